@@ -33,8 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the plugins with the tables that a release left in one kind of database, as a role that may not create or alter
- * tables. The constants say what each release had done by then. Later releases have the tables of 0.3.0, so their
- * files hold only further rows.
+ * tables. The constants say what each release had done by then. Later releases have the tables of 0.3.0, so their files
+ * hold only further rows.
  */
 @ParameterizedClass
 @ValueSource(strings = {"0.2.0", "0.3.0"})

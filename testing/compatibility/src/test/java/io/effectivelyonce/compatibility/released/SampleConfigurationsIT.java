@@ -50,8 +50,7 @@ class SampleConfigurationsIT {
                     .run(ReleasedFile.of("connect-configs/" + name + ".sql").text());
         }
         servers.database(PostgresVersion.V18, "shop")
-                .run(ReleasedFile.of("0.2.0/connect-configs/polling-outbox.sql")
-                        .text());
+                .run(ReleasedFile.of("0.2.0/connect-configs/polling-outbox.sql").text());
         servers.database(PostgresVersion.V18, "business")
                 .run(ReleasedFile.of("0.4.0/connect-configs/catalog.sql").text());
     }

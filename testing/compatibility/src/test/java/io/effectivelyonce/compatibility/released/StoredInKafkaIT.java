@@ -62,8 +62,8 @@ class StoredInKafkaIT {
     }
 
     /**
-     * The sink rejected the amounts 701 to 706. With 0.3.0, ann re-drove 701, corrected 702, dismissed 703 and 704,
-     * and re-drove 706, which was rejected again.
+     * The sink rejected the amounts 701 to 706. With 0.3.0, ann re-drove 701, corrected 702, dismissed 703 and 704, and
+     * re-drove 706, which was rejected again.
      */
     @Test
     void decisionsKeepWhoMadeThemAndWhy() throws Exception {
