@@ -1,23 +1,20 @@
-# The servers of bin/stack as containers, for a machine with Docker:
+# The sample shop with its servers, for a machine that has only Docker. The second command delivers an order twice.
 #
-#   ./mvnw -Pquick package
-#   (umask 077; echo POSTGRES_PASSWORD=choose-one >.env)
-#   docker compose up
+#   docker compose up --detach
+#   docker compose run --rm demo
 #
-# docs/contributing/README.md has the addresses, and what to do about error messages.
-#
-# The worker is Kafka's own image, with the plugins from the build and the properties in connect-configs. Data are in named volumes,
-# and outlast "down". This removes the containers and their data. Do it after changing the password too: PostgreSQL keeps the one of its first start.
-#
-#   docker compose down -v
-#
-# Prometheus with the alerts (http://localhost:9090/alerts) and Grafana with the dashboard (http://localhost:3000/d/effectively-once) start with
-#
-#   docker compose --profile monitoring up
-#
-# Name the profile before "down" too, or these two stay.
-#
-# The health checks run every few seconds, because each container starts only when those that it needs are healthy.
+# docs/getting-started/container.md has the addresses, the dashboard, and what to do if a container doesn't start.
+
+# Each container starts only when those that it needs are healthy, so the checks run every few seconds. Failed checks
+# don't count during the start period, which allows for a slow laptop that starts three JVMs at once.
+x-health: &health
+  interval: 5s
+  timeout: 30s
+  retries: 24
+  start_period: 10m
+
+# Every port is published on loopback only, so a password that everybody knows is enough. A file .env can set another.
+x-password: &password ${POSTGRES_PASSWORD:-choose-one}
 
 services:
   kafka:
@@ -37,7 +34,7 @@ services:
       KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: "1"
       KAFKA_SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR: "1"
       KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR: "1"
-      # The sinks create missing topics, as the sources would. Otherwise their consumers log a warning twice a second.
+      # The sinks of the outboxes create missing topics, as the sources would. Otherwise their consumers log a warning twice a second.
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: "true"
       KAFKA_NUM_PARTITIONS: "4"
       KAFKA_LOG_DIRS: /var/lib/kafka/data
@@ -47,17 +44,15 @@ services:
       # the first number is also in KAFKA_ADVERTISED_LISTENERS
       - "127.0.0.1:9092:9092"
     healthcheck:
+      <<: *health
       # Kafka's own tools would start a JVM each time
       test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/localhost/19092"]
-      interval: 5s
-      timeout: 10s
-      retries: 24
 
   postgres:
     image: postgres:18
     command: ["postgres", "-c", "wal_level=logical"]
     environment:
-      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?write POSTGRES_PASSWORD=choose-one into the file .env}
+      POSTGRES_PASSWORD: *password
       POSTGRES_USER: postgres
       SQL_FOLDER: /sql
     ports:
@@ -67,6 +62,7 @@ services:
       - ./connect-configs/sql:/sql:ro
       - ./connect-configs/sql/create.sh:/docker-entrypoint-initdb.d/create.sh:ro
     healthcheck:
+      <<: *health
       # Connects by the container's name, as the worker does: on 127.0.0.1 the server asks for no password, and while it creates the
       # databases it listens only on its socket. Reads the last table of each database, which an interrupted start leaves out.
       test:
@@ -75,9 +71,8 @@ services:
           export PGPASSWORD="$$POSTGRES_PASSWORD" &&
           psql -h "$$HOSTNAME" -U postgres -d shop -c 'select from outbox limit 0' &&
           psql -h "$$HOSTNAME" -U postgres -d business -c 'select from invoices_naive limit 0'
-      interval: 2s
-      timeout: 5s
-      retries: 60
+      # A wrong password never heals, and this server starts in seconds.
+      start_period: 1m
 
   elasticsearch:
     image: docker.elastic.co/elasticsearch/elasticsearch:9.5.3
@@ -92,10 +87,8 @@ services:
     ports:
       - "127.0.0.1:9200:9200"
     healthcheck:
+      <<: *health
       test: ["CMD", "curl", "--silent", "--fail", "http://localhost:9200/_cluster/health?wait_for_status=yellow&timeout=5s"]
-      interval: 5s
-      timeout: 10s
-      retries: 24
 
   # Receives the shop's mails and relays none. Its page shows them: http://localhost:8025
   mailpit:
@@ -109,13 +102,13 @@ services:
     ports:
       - "127.0.0.1:8025:8025"
     healthcheck:
+      <<: *health
       test: ["CMD", "/mailpit", "readyz"]
-      interval: 2s
-      timeout: 5s
-      retries: 60
 
   connect:
-    image: apache/kafka:4.3.1
+    build: .
+    # Each "up" builds the image, which takes seconds unless the checkout has changed.
+    pull_policy: build
     command: ["/opt/kafka/bin/connect-distributed.sh", "/connect-configs/worker.properties"]
     # the sinks wait up to 25 seconds for the replies to their last mails and requests
     stop_grace_period: 30s
@@ -124,7 +117,7 @@ services:
       POSTGRES_HOST: postgres
       POSTGRES_PORT: "5432"
       POSTGRES_USER: postgres
-      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?write POSTGRES_PASSWORD=choose-one into the file .env}
+      POSTGRES_PASSWORD: *password
       ELASTICSEARCH_URL: http://elasticsearch:9200
       SMTP_HOST: mailpit
       SMTP_PORT: "1025"
@@ -143,35 +136,6 @@ services:
       - "127.0.0.1:8083:8083"
     volumes:
       - ./connect-configs:/connect-configs:ro
-      # Docker would create a missing folder as root, and the build could no longer write there
-      - type: bind
-        source: ./testing/end-to-end/target/plugins
-        target: /opt/connect-plugins
-        read_only: true
-        bind: &built
-          create_host_path: false
-      - type: bind
-        source: ./testing/local-stack/parts/debezium-postgres/target/lib
-        target: /opt/debezium/debezium-postgres/lib
-        read_only: true
-        bind: *built
-      # The snapshot mode resume_at_slot must be within Debezium's folder.
-      - type: bind
-        source: ./debezium-resume/target/lib
-        target: /opt/debezium/debezium-postgres/resume
-        read_only: true
-        bind: *built
-      - type: bind
-        source: ./testing/local-stack/parts/jmx-exporter/target/lib
-        target: /opt/jmx-exporter
-        read_only: true
-        bind: *built
-      # the command, whose folder bin is on the PATH there
-      - type: bind
-        source: ./cli/target/unpacked/unpacked
-        target: /usr/local
-        read_only: true
-        bind: *built
     depends_on:
       kafka:
         condition: service_healthy
@@ -182,14 +146,22 @@ services:
       mailpit:
         condition: service_healthy
     healthcheck:
+      <<: *health
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://localhost:8083/health"]
-      interval: 5s
-      timeout: 5s
-      retries: 24
 
   create-queues:
     image: apache/kafka:4.3.1
-    entrypoint: ["sh", "-c", "PATH=$$PATH:/opt/kafka/bin sh /connect-configs/create-queues.sh kafka:19092"]
+    # The sinks of the copy create no topic, and would log a warning twice a second before the first order.
+    entrypoint:
+      - sh
+      - -c
+      - >-
+        export PATH=$$PATH:/opt/kafka/bin &&
+        sh /connect-configs/create-queues.sh kafka:19092 &&
+        kafka-topics.sh --bootstrap-server kafka:19092 --create --if-not-exists --topic tables.public.orders --partitions 1
+    environment:
+      # The script starts a JVM for each queue, and each ends before the optimising compiler is of use.
+      KAFKA_OPTS: -XX:TieredStopAtLevel=1
     volumes:
       - ./connect-configs:/connect-configs:ro
     depends_on:
@@ -207,6 +179,22 @@ services:
       create-queues:
         condition: service_completed_successfully
 
+  # The profile keeps "up" from starting it. It depends on no service, because "run" would build and register again.
+  demo:
+    image: postgres:18
+    profiles: [demo]
+    entrypoint: ["bash", "/demo/demo.sh"]
+    # Ctrl-C doesn't end a shell that is a container's first process.
+    init: true
+    environment:
+      PGHOST: postgres
+      PGUSER: postgres
+      PGPASSWORD: *password
+      MAILPIT: mailpit:8025
+      METRICS: connect:9404
+    volumes:
+      - ./examples/compose:/demo:ro
+
   prometheus:
     image: prom/prometheus:v2.42.0
     profiles: [monitoring]
@@ -219,10 +207,8 @@ services:
       connect:
         condition: service_healthy
     healthcheck:
+      <<: *health
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://localhost:9090/-/ready"]
-      interval: 5s
-      timeout: 5s
-      retries: 24
 
   grafana:
     image: grafana/grafana:13.2.3
@@ -241,10 +227,8 @@ services:
       prometheus:
         condition: service_healthy
     healthcheck:
+      <<: *health
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://localhost:3000/api/health"]
-      interval: 5s
-      timeout: 5s
-      retries: 24
 
 volumes:
   kafka:

@@ -231,26 +231,6 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- unpacks the published archive for docker-compose.yml, which mounts it -->
-            <id>plugins</id>
-            <phase>package</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>io.effectivelyonce</groupId>
-                  <artifactId>bundle</artifactId>
-                  <version>${project.version}</version>
-                  <type>zip</type>
-                  <outputDirectory>${project.build.directory}/plugins</outputDirectory>
-                </artifactItem>
-              </artifactItems>
-              <overWriteReleases>true</overWriteReleases>
-            </configuration>
-          </execution>
-          <execution>
             <!-- the archive from which connect-configs/strimzi builds an image, to test its checksum -->
             <id>debezium</id>
             <phase>process-test-resources</phase>

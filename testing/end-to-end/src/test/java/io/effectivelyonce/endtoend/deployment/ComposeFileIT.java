@@ -45,11 +45,8 @@ class ComposeFileIT {
     }
 
     @Test
-    void theMessageForAMissingPasswordContainsTheLineToWrite() throws IOException, InterruptedException {
-        ProgramOutput output = read(file(), "");
-
-        assertThat(output.code()).isEqualTo(1);
-        assertThat(output.text()).contains("write POSTGRES_PASSWORD=choose-one into the file .env");
+    void needsNoPassword() throws IOException, InterruptedException {
+        assertThat(read(file(), "")).isEqualTo(new ProgramOutput(0, ""));
     }
 
     private static String file() throws IOException {

@@ -28,20 +28,43 @@ class ComposeTest {
     private final Checkout checkout = Checkout.find();
 
     @Test
-    void everyMountedPathIsInTheCheckoutOrCreatedByTheBuild() {
+    void mountsNothingOfABuild() {
         assertThat(mounted()).contains("./connect-configs").allSatisfy(path -> {
-            if (path.contains("/target/")) {
-                assertThat(path)
-                        .isIn(
-                                "./cli/target/unpacked/unpacked",
-                                "./debezium-resume/target/lib",
-                                "./testing/end-to-end/target/plugins",
-                                "./testing/local-stack/parts/debezium-postgres/target/lib",
-                                "./testing/local-stack/parts/jmx-exporter/target/lib");
-            } else {
-                assertThat(checkout.root().resolve(path)).exists();
-            }
+            assertThat(path).doesNotContain("/target/");
+            assertThat(checkout.root().resolve(path)).exists();
         });
+    }
+
+    @Test
+    void buildsWorkerAtEachStart() {
+        assertThat(service("connect").get("build")).isEqualTo(".");
+        assertThat(service("connect").get("pull_policy")).isEqualTo("build");
+    }
+
+    /** The tests' own build has made the files of the image, and the image's build must name their modules. */
+    @Test
+    void copiesOnlyWhatItBuilds() throws IOException {
+        List<String> built = List.of(
+                dockerfile().replaceFirst("(?s).*--projects (\\S+).*", "$1").split(",", -1));
+
+        assertThat(Pattern.compile("([\\w./-]+)/target/(\\S+)")
+                        .matcher(dockerfile().replace("/checkout/", ""))
+                        .results())
+                .hasSameSizeAs(built)
+                .allSatisfy(file -> {
+                    assertThat(built).contains(file.group(1).replace("testing/local-stack/parts/", ":part-"));
+                    assertThat(checkout.root().resolve(file.group(1)).resolve("target"))
+                            .isDirectoryContaining("glob:**/" + file.group(2));
+                });
+    }
+
+    @Test
+    void publishesPortsOnLoopback() {
+        assertThat(services().values())
+                .filteredOn(service -> service.containsKey("ports"))
+                .hasSize(7)
+                .allSatisfy(service -> assertThat((List<?>) service.get("ports"))
+                        .allMatch(port -> port.toString().startsWith("127.0.0.1:")));
     }
 
     @Test
@@ -49,12 +72,10 @@ class ComposeTest {
         // A test may name a file without its extension.
         String tests = sourcesOfTests().replace(".json\"", "\"").replace(".sql\"", "\"");
 
-        assertThat(mounted().filter(path -> !path.contains("/target/")).flatMap(this::files))
-                .hasSizeGreaterThan(10)
-                .allSatisfy(file -> {
-                    String name = file.getFileName().toString().replaceFirst("\\.(json|sql)$", "");
-                    assertThat(tests).containsAnyOf("\"" + name + "\"", "/" + name + "\"");
-                });
+        assertThat(mounted().flatMap(this::files)).hasSizeGreaterThan(10).allSatisfy(file -> {
+            String name = file.getFileName().toString().replaceFirst("\\.(json|sql)$", "");
+            assertThat(tests).containsAnyOf("\"" + name + "\"", "/" + name + "\"");
+        });
     }
 
     private String sourcesOfTests() throws IOException {
@@ -122,10 +143,8 @@ class ComposeTest {
     @Test
     void everyLongRunningServiceHasAHealthCheck() {
         assertThat(services()).allSatisfy((name, service) -> {
-            if (!List.of("register-connectors", "create-queues").contains(name)) {
-                assertThat(service.containsKey("healthcheck"))
-                        .as("health check of " + name)
-                        .isTrue();
+            if (!List.of("register-connectors", "create-queues", "demo").contains(name)) {
+                assertThat(service.get("healthcheck")).as(name).asString().contains("test=", "start_period=");
             }
         });
     }
@@ -137,19 +156,17 @@ class ComposeTest {
     }
 
     @Test
-    void mountsSnapshotModeInDebeziumsFolder() {
-        assertThat(mounts())
-                .filteredOn(mount -> mount.contains(":/opt/debezium/debezium-postgres/"))
-                .hasSize(2)
-                .anyMatch(mount -> mount.startsWith("./debezium-resume/target/lib:"));
+    void copiesSnapshotModeIntoDebeziumsFolder() throws IOException {
+        assertThat(dockerfile())
+                .contains(
+                        "/debezium-postgres/target/lib /opt/debezium/debezium-postgres\n",
+                        "/debezium-resume/target/lib /opt/debezium/debezium-postgres\n");
     }
 
     @Test
-    void thePluginsAreMountedOnTheWorkersPluginPath() throws IOException {
-        String volumes = mounts().toList().toString();
-
-        assertThat(workerProperties().getProperty("plugin.path").split(","))
-                .allSatisfy(path -> assertThat(volumes).contains(":" + path));
+    void copiesPluginsToPluginPath() throws IOException {
+        assertThat(workerProperties().getProperty("plugin.path").split(",", -1))
+                .allSatisfy(path -> assertThat(dockerfile()).containsPattern("\nCOPY .* " + path + "[/\n]"));
     }
 
     private Properties workerProperties() throws IOException {
@@ -180,17 +197,12 @@ class ComposeTest {
     }
 
     @Test
-    void theFileContainsNoPassword() throws IOException {
-        assertThat(compose()).doesNotContainPattern("(?m)PASSWORD: +[^$ ]");
-    }
-
-    @Test
-    void theMessageForAMissingPasswordContainsTheLineToWrite() throws IOException {
-        assertThat(Pattern.compile("\\$\\{POSTGRES_PASSWORD[^}]*}")
-                        .matcher(compose())
-                        .results())
-                .hasSize(2)
-                .allSatisfy(use -> assertThat(use.group()).contains(":?write POSTGRES_PASSWORD=", ".env"));
+    void takesPasswordFromEnvFile() {
+        assertThat(List.of(
+                        environment("postgres").get("POSTGRES_PASSWORD"),
+                        environment("connect").get("POSTGRES_PASSWORD"),
+                        environment("demo").get("PGPASSWORD")))
+                .allMatch("${POSTGRES_PASSWORD:-choose-one}"::equals);
     }
 
     /**
@@ -231,8 +243,8 @@ class ComposeTest {
     }
 
     @Test
-    void putsConfiguredCommandOnPath() {
-        assertThat(mounts()).contains("./cli/target/unpacked/unpacked:/usr/local");
+    void putsConfiguredCommandOnPath() throws IOException {
+        assertThat(dockerfile()).contains(" /cli /usr/local\n");
         assertThat(service("connect").get("command"))
                 .asString()
                 .contains("connect-distributed.sh, " + environment("connect").get("EFFECTIVELY_ONCE_WORKER_CONFIG"));
@@ -241,12 +253,16 @@ class ComposeTest {
     @Test
     void aTopicHasTheSamePartitionsWhetherASourceOrASinkCreatesIt() throws IOException {
         assertThat(environment("kafka").get("KAFKA_AUTO_CREATE_TOPICS_ENABLE")).isEqualTo("true");
-        for (Connector source :
-                List.of(Connector.SOURCE_OUTBOX, Connector.SOURCE_EMAIL_OUTBOX, Connector.SOURCE_TABLES)) {
+        for (Connector source : List.of(Connector.SOURCE_OUTBOX, Connector.SOURCE_EMAIL_OUTBOX)) {
             assertThat(checkout.connector(source))
                     .contains("\"topic.creation.default.partitions\": \""
                             + environment("kafka").get("KAFKA_NUM_PARTITIONS") + "\"");
         }
+        assertThat(checkout.connector(Connector.SOURCE_TABLES))
+                .contains("\"topic.creation.default.partitions\": \"1\"");
+        assertThat(service("create-queues").get("entrypoint"))
+                .asString()
+                .contains("--topic tables.public.orders --partitions 1");
     }
 
     private Map<?, ?> environment(String service) {
@@ -278,23 +294,14 @@ class ComposeTest {
         for (Map<?, ?> service : services().values()) {
             Object volumes = service.get("volumes");
             if (volumes != null) {
-                ((List<?>) volumes).forEach(volume -> mounts.add(mount(volume)));
+                ((List<?>) volumes).forEach(volume -> mounts.add(volume.toString()));
             }
         }
         return mounts.stream();
     }
 
-    /** The file has the long form where Docker would create a missing folder with the short one. */
-    private static String mount(Object volume) {
-        return volume instanceof Map<?, ?> mount ? mount.get("source") + ":" + mount.get("target") : volume.toString();
-    }
-
-    @Test
-    void dockerNeverCreatesTheFoldersOfTheBuild() {
-        assertThat((List<?>) service("connect").get("volumes"))
-                .filteredOn(volume -> mount(volume).contains("/target/"))
-                .hasSize(5)
-                .allSatisfy(volume -> assertThat(volume).asString().contains("create_host_path=false"));
+    private String dockerfile() throws IOException {
+        return Files.readString(checkout.root().resolve("Dockerfile"));
     }
 
     private Map<?, ?> service(String name) {

@@ -62,11 +62,12 @@ class QuickstartComposeTest {
     /** PostgreSQL's image names its first database after the user. */
     @Test
     void logsInAsTheContainersUser() {
-        assertThat(environment("postgres", "POSTGRES_PASSWORD")).startsWith("${POSTGRES_PASSWORD:");
+        assertThat(environment("postgres", "POSTGRES_PASSWORD"))
+                .isEqualTo("${POSTGRES_PASSWORD:-" + variables.get("PGPASSWORD") + "}");
         assertThat(variables)
                 .containsEntry("PGUSER", environment("postgres", "POSTGRES_USER"))
-                .containsEntry("PGDATABASE", environment("postgres", "POSTGRES_USER"))
-                .containsEntry("PGPASSWORD", variables.get("POSTGRES_PASSWORD"));
+                .containsEntry("PGDATABASE", environment("postgres", "POSTGRES_USER"));
+        assertThat(setUp).contains("psql() { docker compose exec -T -e PGUSER -e PGDATABASE postgres psql ");
     }
 
     @Test
