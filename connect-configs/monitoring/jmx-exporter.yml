@@ -7,6 +7,7 @@ includeObjectNames:
   - kafka.connect:*
   - io.effectivelyonce:*
   - kafka.consumer:type=consumer-fetch-manager-metrics,*
+  - debezium.*:type=connector-metrics,*
 rules:
   # What our plugins measure: shown by the worker from Kafka 4.1 on, in a domain of their own on older ones.
   - pattern: '(?:kafka\.connect|io\.effectivelyonce)<type=plugins, connector=([^,>]+), task=([0-9]+), ([a-z]+)=([^,>]+)><>([a-z0-9-]+)-total:'
@@ -39,6 +40,22 @@ rules:
     name: kafka_connect_connector_connector_type
     value: 1
     labels: {connector: "$1", connector_type: "$2"}
+    type: GAUGE
+  - pattern: 'kafka\.connect<type=connector-metrics, connector=([^,>]+)><>connector-class: ([\w.]+)'
+    name: kafka_connect_connector_connector_class
+    value: 1
+    labels: {connector: "$1", connector_class: "$2"}
+    type: GAUGE
+
+  # Whether Debezium reads its database. Its task stays "running" while it can't, and these two disappear. They don't name
+  # the connector: the label server is its topic.prefix.
+  - pattern: 'debezium\.\w+<type=connector-metrics, context=streaming, server=([^,>]+)[^>]*><>Connected:'
+    name: debezium_connected
+    labels: {server: "$1"}
+    type: GAUGE
+  - pattern: 'debezium\.\w+<type=connector-metrics, context=snapshot, server=([^,>]+)[^>]*><>SnapshotRunning:'
+    name: debezium_snapshot_running
+    labels: {server: "$1"}
     type: GAUGE
 
   # What Connect measures of each task.

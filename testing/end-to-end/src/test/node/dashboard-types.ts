@@ -6,6 +6,7 @@ import type {
   Options as TimeSeriesOptions,
 } from './node_modules/@grafana/schema/dist/types/raw/composable/timeseries/panelcfg/x/types.gen';
 import type { Options as StatOptions } from './node_modules/@grafana/schema/dist/types/raw/composable/stat/panelcfg/x/types.gen';
+import type { Options as TableOptions } from './node_modules/@grafana/schema/dist/types/raw/composable/table/panelcfg/x/types.gen';
 
 // JSON contains the values of an enum as strings, but Grafana's types have its members
 type Plain<T> = T extends string
@@ -23,10 +24,13 @@ interface Query {
   expr: string;
   legendFormat: string;
   editorMode: 'code';
-  range: true;
+  range: boolean;
+  instant?: true;
+  format?: 'table';
 }
 
 type Defaults = Omit<NonNullable<Panel['fieldConfig']>['defaults'], 'custom'>;
+type Overrides = NonNullable<Panel['fieldConfig']>['overrides'];
 
 type Kind<Type extends string, Options, Field> = Omit<Panel, 'type' | 'options' | 'fieldConfig' | 'targets'> & {
   type: Type;
@@ -34,12 +38,15 @@ type Kind<Type extends string, Options, Field> = Omit<Panel, 'type' | 'options' 
   description: string;
   options: Options;
   targets: Query[];
-  fieldConfig: { defaults: Defaults & { unit: string; custom?: Field }; overrides: [] };
+  fieldConfig: { defaults: Defaults & { unit: string; noValue: string; custom?: Field }; overrides: Overrides };
 };
 
 type OurPanel =
   | Kind<'timeseries', TimeSeriesOptions, TimeSeriesField>
   | Kind<'stat', StatOptions, never>
-  | (Omit<RowPanel, 'type'> & { type: 'row' });
+  | Kind<'table', TableOptions, never>;
 
-export type OurDashboard = Plain<Omit<Dashboard, 'panels'> & { panels: OurPanel[] }>;
+// A collapsed row contains its panels.
+type OurRow = Omit<RowPanel, 'type' | 'panels'> & { type: 'row'; panels: OurPanel[] };
+
+export type OurDashboard = Plain<Omit<Dashboard, 'panels'> & { panels: (OurPanel | OurRow)[] }>;

@@ -177,13 +177,14 @@ final class FailureScenarios {
     }
 
     /**
-     * Causes the problems: an invalid record, a replay, versions that start at 1 again, two changes with one version, a
-     * task that stops at a record, and a request with an unknown result.
+     * Causes the problems: an invalid and an unreadable record, a replay, versions that start at 1 again, two changes
+     * with one version, a task that stops at a record, and a request with an unknown result.
      */
     void begin() throws Exception {
         List<String> events =
                 Stream.generate(UUID::randomUUID).limit(30).map(UUID::toString).toList();
         flow.send(name("troubled"), "nameless", "{}", Map.of("eventType", "OrderPaid"));
+        flow.send(name("troubled"), "unreadable", "no JSON", Map.of());
         flow.sendOrders(name("troubled"), events, 6);
         for (long version = 1; version <= 50; version++) {
             flow.sendProduct(name("frozen"), "lamp", version);

@@ -46,9 +46,17 @@ final class MonitoringFiles {
 
     /** Writes the same files, but with alerts that fire as soon as their expression holds. */
     static Path immediate(Path folder, List<String> targets) throws IOException {
+        return withRules(folder, targets, quickened(Files.readString(alerts())));
+    }
+
+    /** The same, but the rules look as far back as they do for users. */
+    static Path withoutDelays(Path folder, List<String> targets) throws IOException {
+        return withRules(folder, targets, Files.readString(alerts()));
+    }
+
+    private static Path withRules(Path folder, List<String> targets, String rules) throws IOException {
         Path configuration = quickened(folder, targets);
-        Path rules = folder.resolve("alerts.yml");
-        Files.writeString(rules, Files.readString(rules).replaceAll("(?m)^ +for: .*\n", ""));
+        Files.writeString(folder.resolve("alerts.yml"), rules.replaceAll("(?m)^ +for: .*\n", ""));
         return configuration;
     }
 

@@ -203,6 +203,7 @@ class MonitoringIT {
         List<PanelQuery> queries = PanelQuery.all().stream()
                 .filter(query -> !query.expression().contains(OF_THE_COMMAND))
                 .filter(query -> !query.expression().contains(OF_SLOTS))
+                .filter(query -> !query.isPlaceholder())
                 .toList();
         assertThat(queries).hasSizeGreaterThan(20);
         List<String> empty = new ArrayList<>();

@@ -14,16 +14,25 @@ import java.util.List;
  */
 record PanelQuery(String panel, String expression) {
     static List<PanelQuery> all() throws IOException {
+        return in(new ObjectMapper().readTree(MonitoringFiles.dashboard().toFile()));
+    }
+
+    /** The queries of the panels of a dashboard, or of a collapsed row. */
+    private static List<PanelQuery> in(JsonNode parent) {
         List<PanelQuery> queries = new ArrayList<>();
-        for (JsonNode panel : new ObjectMapper()
-                .readTree(MonitoringFiles.dashboard().toFile())
-                .path("panels")) {
+        for (JsonNode panel : parent.path("panels")) {
             for (JsonNode target : panel.path("targets")) {
                 queries.add(new PanelQuery(
                         panel.path("title").asText(), target.path("expr").asText()));
             }
+            queries.addAll(in(panel));
         }
         return queries;
+    }
+
+    /** Whether the query has a value only while its panel would otherwise be empty. */
+    boolean isPlaceholder() {
+        return expression.startsWith("0 * ");
     }
 
     /** The query for these connectors, with rates over a few scrapes. */

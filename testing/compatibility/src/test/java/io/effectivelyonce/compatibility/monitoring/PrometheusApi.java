@@ -48,6 +48,12 @@ final class PrometheusApi {
         return series;
     }
 
+    /** The series that the expression has now, each with its {@code metric} and its {@code value}. */
+    JsonNode now(String expression) {
+        return get("/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8))
+                .path("result");
+    }
+
     /** The names of all stored metrics. */
     Set<String> names() {
         Set<String> names = new TreeSet<>();

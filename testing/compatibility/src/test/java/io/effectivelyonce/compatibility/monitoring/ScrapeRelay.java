@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Stands between Prometheus and an exporter, and responds at once with the exporter's last response. Prometheus
  * abandons a scrape after its interval, so with the short interval of the tests it would never get the metrics of a
- * slow worker.
+ * slow worker. If the exporter has failed, so does the next scrape.
  */
 final class ScrapeRelay implements AutoCloseable {
     private static final int UNAVAILABLE = 503;
@@ -22,7 +22,7 @@ final class ScrapeRelay implements AutoCloseable {
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final HttpClient client = HttpClient.newHttpClient();
     private final String exporter;
-    private CompletableFuture<Void> scrape = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> scrape = CompletableFuture.completedFuture(null);
     private volatile HttpResponse<byte[]> last;
 
     /** @param exporter its address, as {@code host:port} */
@@ -44,7 +44,7 @@ final class ScrapeRelay implements AutoCloseable {
                     .header("Accept", exchange.getRequestHeaders().getFirst("Accept"))
                     .build();
             scrape = client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
-                    .thenAccept(response -> last = response);
+                    .whenComplete((response, failure) -> last = response);
         }
         HttpResponse<byte[]> response = last;
         try (exchange) {

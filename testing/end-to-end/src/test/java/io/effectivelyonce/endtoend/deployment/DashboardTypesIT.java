@@ -46,18 +46,25 @@ class DashboardTypesIT {
 
     @Test
     void everyPanelHasItsOwnPositionAndId() throws IOException {
+        JsonNode panels = new ObjectMapper().readTree(dashboard()).path("panels");
+        List<Integer> ids = new ArrayList<>(idsOfPlaced(panels));
+        panels.forEach(row -> ids.addAll(idsOfPlaced(row.path("panels"))));
+
+        assertThat(ids).hasSizeGreaterThan(panels.size()).doesNotHaveDuplicates();
+    }
+
+    /** Checks the positions of the panels of one list. Those of different collapsed rows may be the same. */
+    private static List<Integer> idsOfPlaced(JsonNode panels) {
         List<Integer> ids = new ArrayList<>();
         List<String> positions = new ArrayList<>();
-        for (JsonNode panel : new ObjectMapper().readTree(dashboard()).path("panels")) {
+        for (JsonNode panel : panels) {
+            JsonNode position = panel.path("gridPos");
             ids.add(panel.path("id").asInt());
-            positions.add(panel.path("gridPos").path("x") + "/"
-                    + panel.path("gridPos").path("y"));
-            assertThat(panel.path("gridPos").path("x").asInt()
-                            + panel.path("gridPos").path("w").asInt())
-                    .isBetween(1, 24);
+            positions.add(position.path("x") + "/" + position.path("y"));
+            assertThat(position.path("x").asInt() + position.path("w").asInt()).isBetween(1, 24);
         }
-        assertThat(ids).isNotEmpty().doesNotHaveDuplicates();
         assertThat(positions).doesNotHaveDuplicates();
+        return ids;
     }
 
     private static String dashboard() throws IOException {
