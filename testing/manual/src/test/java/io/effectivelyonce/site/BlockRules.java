@@ -2,9 +2,10 @@ package io.effectivelyonce.site;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Finds the ways in which a pasted block would continue after an error. It knows only the manual's style of bash. */
+/** Finds the ways in which a pasted block would go wrong. It knows only the manual's style of bash. */
 final class BlockRules {
     private static final String STRICT_SUBSHELL = "(?ms)\\(\n *set -euo pipefail\n.*?^\\)$";
     private static final String FUNCTION = "(?m)^[\\w.-]+\\(\\) (\\{.*}$|(?s:\\{\n.*?^})|subshell)";
@@ -14,7 +15,24 @@ final class BlockRules {
 
     private static final String READING = "effectively-once (status|trace|verify)\\b.*";
 
+    private static final String HERE_DOCUMENT = "(?ms)(<<'?END'?[^\n]*\n).*?^END\n";
+    private static final String QUOTED = "'[^']*'|\"(?:[^\"\\\\]++|\\\\.)*+\"";
+    private static final String COMMENT = "(?<!\\S)#.*";
+
     private BlockRules() {}
+
+    /**
+     * Returns the comments outside here-documents. An interactive zsh has no comments, so it passes their words as
+     * arguments, and waits for the end of a quotation if one has an apostrophe.
+     */
+    static List<String> comments(String block) {
+        return Pattern.compile(QUOTED + "|" + COMMENT)
+                .matcher(block.replaceAll(HERE_DOCUMENT, "$1"))
+                .results()
+                .map(MatchResult::group)
+                .filter(text -> text.startsWith("#"))
+                .toList();
+    }
 
     /** Returns a remedy for each rule that a block of commands breaks. */
     static List<String> checkShell(String block) {
@@ -57,8 +75,8 @@ final class BlockRules {
 
     /** Removes here-documents, quoted text and comments, and joins the lines of each command. */
     private static String withoutData(String block) {
-        return block.replaceAll("(?ms)(<<'?END'?[^\n]*\n).*?^END\n", "$1")
-                .replaceAll("'[^']*'|\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<!\\S)#.*", "")
+        return block.replaceAll(HERE_DOCUMENT, "$1")
+                .replaceAll(QUOTED + "|" + COMMENT, "")
                 .replaceAll("(\\\\|\\||&&) *\n", "$1 ");
     }
 

@@ -3,8 +3,11 @@ package io.effectivelyonce.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that each block that a user pastes stops at its first error. */
+/** Tests that each block that a user pastes stops at its first error, and works in zsh. */
 @Tag("system")
 class BlocksOnPagesTest {
     private static final Path DOCS = Sources.ROOT.resolve("docs");
@@ -57,6 +60,34 @@ class BlocksOnPagesTest {
     }
 
     @Test
+    void keepsCommentsOutOfBlocks() throws IOException {
+        List<String> findings = new ArrayList<>();
+        List<Path> pages = allPages();
+        for (Path page : pages) {
+            for (FencedCodeBlock block : blocks(page)) {
+                boolean savedAsScript = block.getLiteral().startsWith("#!");
+                if (block.getInfo().matches("sh|shell|bash") && !savedAsScript) {
+                    BlockRules.comments(block.getLiteral())
+                            .forEach(comment -> findings.add(Sources.ROOT.relativize(page) + ": " + comment));
+                }
+            }
+        }
+        assertThat(pages).contains(Sources.ROOT.resolve("README.md"), DOCS.resolve("contributing/README.md"));
+        assertThat(findings).isEmpty();
+    }
+
+    @Test
+    void findsOnlyTheShellsComments() {
+        assertThat(BlockRules.comments("""
+                        # the worker's
+                        echo ${URL#*:} 'a # b' "c # d" # it's
+                        cat <<'END'
+                        # of the file
+                        END
+                        """)).containsExactly("# the worker's", "# it's");
+    }
+
+    @Test
     void findsStatementsWithoutTransaction() {
         assertThat(BlockRules.checkSql("truncate a;\ntruncate b;\n")).isNotEmpty();
     }
@@ -90,6 +121,27 @@ class BlocksOnPagesTest {
             }
         });
         return blocks;
+    }
+
+    /** The pages of the whole checkout, without the copies that a build makes. */
+    private static List<Path> allPages() throws IOException {
+        List<Path> pages = new ArrayList<>();
+        Files.walkFileTree(Sources.ROOT, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                boolean generated = Stream.of("target", "node_modules", ".git").anyMatch(folder::endsWith);
+                return generated ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (file.toString().endsWith(".md")) {
+                    pages.add(file);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return pages;
     }
 
     static List<Path> pages() throws IOException {
