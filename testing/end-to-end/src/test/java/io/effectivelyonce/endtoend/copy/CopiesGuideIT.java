@@ -14,10 +14,12 @@ import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -156,7 +158,15 @@ class CopiesGuideIT {
             samples.options.put("topic.creation.default.partitions", "4");
             samples.startSinks("orders");
             copyAndWidenKey(samples);
-            samples.source.run("update orders set n = n + 1", "delete from orders where id < 9");
+            samples.source.run("delete from orders where id < 9");
+            // The sinks allow for clocks that differ, so they don't warn in their first seconds.
+            await().atMost(LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+                samples.source.run("update orders set n = n + 1 where id < 40");
+                assertThat(Files.readAllLines(pipeline.stack().connect().log()))
+                        .filteredOn(line -> line.contains("the record is new, but was not applied"))
+                        .anyMatch(line -> line.contains("moved-sink-tables"))
+                        .anyMatch(line -> line.contains("moved-sink-indices"));
+            });
             samples.shell.pasteFailing(
                     samples.named("effectively-once verify sink-indices --rows"), "type or default of a key column");
 
