@@ -32,6 +32,8 @@ class SortKeyTest {
                         key(10L),
                         key("10"),
                         key("9"));
+        assertThat(key(-12)).isLessThan(key(-1.2));
+        assertThat(key(new BigDecimal("-1.2"))).isLessThan(key(0));
         assertThat(key("a", 1)).isLessThan(key("a", 2));
         assertThat(key(Double.NaN)).isGreaterThan(key(Double.MAX_VALUE));
     }

@@ -191,6 +191,9 @@ class DocumentConverterTest {
                 .isEqualTo("12345678901234567890");
         assertThat(idOf(Decimal.schema(2), new BigDecimal("100.00"))).isEqualTo("100");
         assertThat(idOf(Decimal.schema(3), new BigDecimal("12.500"))).isEqualTo("12.5");
+        assertThat(idOf(Decimal.schema(0), new BigDecimal("-12"))).isEqualTo("-12");
+        assertThat(idOf(Decimal.schema(2), new BigDecimal("-1.20"))).isEqualTo("-1.2");
+        assertThat(idOf(Schema.INT32_SCHEMA, -12)).isEqualTo("-12");
         assertThat(idOf(Schema.BOOLEAN_SCHEMA, true)).isEqualTo("true");
         assertThat(idOf(Timestamp.SCHEMA, Date.from(Instant.ofEpochSecond(1_709_200_800))))
                 .isEqualTo("1709200800000");

@@ -21,6 +21,7 @@ class FormTemplateTest {
         assertThat(FormFields.of(
                         "{\"amount\":12.50,\"metadata\":{\"order\":17},\"tags\":[\"a\",{\"b\":1}],\"none\":null}"))
                 .isEqualTo("amount=12.50&metadata%5Border%5D=17&tags%5B0%5D=a&tags%5B1%5D%5Bb%5D=1");
+        assertThat(FormFields.of("{\"a\":-1.20,\"b\":-12e2,\"c\":-12}")).isEqualTo("a=-1.20&b=-1200&c=-12");
         assertThat(FormFields.with("", "key", "a b")).isEqualTo("key=a+b");
         assertThat(FormFields.with("monkey=1", "key", new BigDecimal("1.0").toString()))
                 .isEqualTo("monkey=1&key=1.0");

@@ -185,6 +185,8 @@ class EventMetadataHeadersTest {
                 Arguments.of(SchemaBuilder.int64().optional().defaultValue(0L).build(), null, "null"),
                 Arguments.of(Schema.INT64_SCHEMA, -1L, "a lower number"),
                 Arguments.of(Decimal.schema(1), new BigDecimal("1.5"), "a fraction"),
+                Arguments.of(Decimal.schema(1), new BigDecimal("-1.2"), "a fraction"),
+                Arguments.of(Decimal.schema(1), new BigDecimal("-12.0"), "a lower number"),
                 Arguments.of(Decimal.schema(0), new BigDecimal("9223372036854775808"), "a greater number"),
                 Arguments.of(Schema.FLOAT64_SCHEMA, 9007199254740992.0, "another value of type FLOAT64"),
                 Arguments.of(Schema.FLOAT64_SCHEMA, Double.NaN, "another value of type FLOAT64"),

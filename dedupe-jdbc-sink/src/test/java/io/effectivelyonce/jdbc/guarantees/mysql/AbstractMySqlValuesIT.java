@@ -79,6 +79,9 @@ public abstract class AbstractMySqlValuesIT extends TableModePart {
                         "# = ~0"),
                 new Sample("decimal(19,2)", "12345678901234567.89", "# = 12345678901234567.89"),
                 new Sample("decimal(3,2)", new SchemaAndValue(Decimal.schema(2), new BigDecimal("1.55")), "# = 1.55"),
+                new Sample("int", -12.0, "# = -12"),
+                new Sample("tinyint", "-128", "# = -128"),
+                new Sample("decimal(3,2)", new SchemaAndValue(Decimal.schema(2), new BigDecimal("-1.20")), "# = -1.2"),
                 new Sample("float", 0.1f, "# = 0.10000000149011612"),
                 new Sample("double", Double.MAX_VALUE, "# = 1.7976931348623157e308"),
                 new Sample("boolean", "true", "# = 1"),
@@ -200,6 +203,9 @@ public abstract class AbstractMySqlValuesIT extends TableModePart {
     void valuesThatTheServerWouldChangeAreRejected() {
         List<Sample> samples = List.of(
                 new Sample("int", 1.5, "fraction"),
+                new Sample("int", -1.2, "fraction"),
+                new Sample("tinyint", -129, "out of range"),
+                new Sample("decimal(3,2)", -12, "out of range"),
                 new Sample("int", "x", "not a number; correct the record, and write the number as in 1234,"),
                 new Sample(
                         "decimal(10,2)",

@@ -39,6 +39,8 @@ class SourceMigrationsIT {
             new Migration("int", "1067", "integer", "1067"),
             new Migration("int", new SchemaAndValue(Schema.INT64_SCHEMA, 3_000_000_000L), "bigint", "3000000000"),
             new Migration("int", decimal("10.75"), "numeric", "10.75"),
+            new Migration("int", decimal("-1.2"), "numeric", "-1.2"),
+            new Migration("numeric(5,2)", decimal("-1234"), "numeric", "-1234"),
             new Migration("numeric(5,2)", decimal("1.2345"), "numeric", "1.2345"),
             new Migration("numeric(5,2)", decimal("1000"), "numeric", "1000"),
             new Migration("numeric(5,2)", decimal("999.990"), "numeric(5,2)", "999.99"),
