@@ -151,6 +151,7 @@ public abstract class AbstractClaimsBeginIT extends SuitePart {
         setOffset(null);
         try (SinkTaskHarness task = setup.start()) {
             assertThat(task.write(payments(0, 5)).count(Outcome.APPLIED)).isEqualTo(2);
+            assertThat(task.deadLetters()).isEmpty();
         }
     }
 }

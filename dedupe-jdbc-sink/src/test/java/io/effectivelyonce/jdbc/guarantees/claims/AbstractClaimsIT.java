@@ -58,6 +58,8 @@ public abstract class AbstractClaimsIT extends SuitePart {
             task.write(payment(0, id(1), 5), payment(1, id(2), 2));
             task.write(payment(2, id(2), 2), payment(3, id(3), 1));
             assertThat(balance()).isEqualTo("8");
+            assertThat(task.count(Outcome.DUPLICATE)).isOne();
+            assertThat(task.deadLetters()).isEmpty();
             assertThat(task.committable()).isEqualTo(4);
         }
     }

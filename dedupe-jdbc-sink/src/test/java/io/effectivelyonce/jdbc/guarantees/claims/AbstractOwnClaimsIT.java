@@ -345,6 +345,7 @@ public abstract class AbstractOwnClaimsIT extends SuitePart {
 
         try (SinkTaskHarness task = setup.set("event.id.type", "uuid").start()) {
             task.write(paidDaysAgo(0, 0, 1));
+            assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(balance()).isEqualTo("1");
         setup.set("event.id.type", "text")
@@ -372,6 +373,7 @@ public abstract class AbstractOwnClaimsIT extends SuitePart {
         }
         try (SinkTaskHarness task = setup.start()) {
             task.write(paidDaysAgo(0, 0, 1), paidDaysAgo(1, 1, 1));
+            assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(balance()).isEqualTo("2");
     }

@@ -42,6 +42,7 @@ public abstract class AbstractSinkTablesIT extends SuitePart {
         try (SinkTaskHarness task = setup.start()) {
             task.write(event(0, id(1), "Paid", value));
             task.write(event(1, id(1), "Paid", value));
+            assertThat(task.deadLetters()).isEmpty();
             await().until(() -> db.count("processed_events") == 1);
         }
         assertThat(balance()).isEqualTo("1");

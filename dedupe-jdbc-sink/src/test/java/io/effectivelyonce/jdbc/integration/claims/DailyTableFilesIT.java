@@ -56,6 +56,7 @@ class DailyTableFilesIT {
             task.write(paid(0, 1, 1));
             task.write(paid(1, 2, 6));
             task.write(paid(2, 1, 1));
+            assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(amounts()).containsExactly("1", "2");
     }

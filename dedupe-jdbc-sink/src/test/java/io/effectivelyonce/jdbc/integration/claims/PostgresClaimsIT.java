@@ -43,6 +43,7 @@ class PostgresClaimsIT {
                 .start()) {
             task.write(payment(0, id(1), 5));
             task.write(payment(1, id(1), 5), payment(2, id(2), 2));
+            assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(balance()).isEqualTo("7");
         assertThat(postgres.rows("SELECT event_id FROM processed_events ORDER BY 1"))
@@ -58,6 +59,7 @@ class PostgresClaimsIT {
                 SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
             task.write(payment(0, id(1), 5));
             task.write(payment(1, id(1), 5));
+            assertThat(task.deadLetters()).isEmpty();
             task.write(payment(2, id(2), 100));
 
             assertThat(log.text())

@@ -35,6 +35,7 @@ class PostgresSinkTablesIT {
             try (LogCapture log = new LogCapture();
                     SinkTaskHarness second = setup.set("name", "copy").start()) {
                 second.write(payments(0, 2));
+                assertThat(second.deadLetters()).isEmpty();
                 assertThat(log.text())
                         .contains("'dedupe-jdbc-sink shop by copy' and 'dedupe-jdbc-sink shop by payments'");
             }

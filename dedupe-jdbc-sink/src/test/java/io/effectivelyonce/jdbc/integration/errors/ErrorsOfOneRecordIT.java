@@ -76,6 +76,7 @@ class ErrorsOfOneRecordIT {
             postgres.run("DROP TRIGGER fold ON processed_events");
 
             task.awaitOutcomes();
+            assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(postgres.count("notes")).isEqualTo(2);
         assertThat(postgres.count("processed_events")).isEqualTo(2);

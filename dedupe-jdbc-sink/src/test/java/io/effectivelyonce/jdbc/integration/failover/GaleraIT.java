@@ -73,6 +73,7 @@ class GaleraIT {
                 .isEmpty();
         try (SinkTaskHarness task = setup.start()) {
             task.write(SinkRecords.payment(0, SinkRecords.id(0), 7), SinkRecords.payment(1, SinkRecords.id(0), 7));
+            assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(db.rows("SELECT n FROM t")).containsExactly("7");
     }

@@ -175,6 +175,7 @@ class CommitLoopIT {
                 first.lose(PARTITION);
             }
             assertThat(second.count(Outcome.APPLIED)).isZero();
+            assertThat(second.deadLetters()).isEmpty();
         }
         assertThat(postgres.count("payments")).isGreaterThanOrEqualTo(2 + duplicates);
     }
@@ -219,6 +220,7 @@ class CommitLoopIT {
                 await().until(() -> postgres.blockedBackends().size() == 2);
             }
             task.awaitOutcomes();
+            assertThat(task.deadLetters()).isEmpty();
         }
         assertAppliedOnceInOrder(IntStream.range(0, EVENTS));
     }
@@ -235,6 +237,7 @@ class CommitLoopIT {
                 await().until(() -> postgres.blockedBackends().size() == 2);
             }
             next.awaitOutcomes();
+            assertThat(next.deadLetters()).isEmpty();
         }
         assertAppliedOnceInOrder(IntStream.range(0, EVENTS));
     }
