@@ -45,7 +45,7 @@ class ReadingAgainIT extends AbstractCommandIT {
         pay(2);
         awaitOffset(2);
         service.status = 200;
-        run("dead-letters dismiss NAME --all --execute").exits(0);
+        run("dead-letters dismiss NAME --all --execute").exits(0).prints("this sink stores no event ids");
         run("replay NAME --from 1h --execute").exits(1).prints("verdict: unsafe", "although they were dismissed");
 
         connect().pause(name);

@@ -39,7 +39,7 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
         assertThat(trace("--key k7001")).containsExactly("rejected");
         sql("alter table NAME drop constraint small");
         run("dead-letters redrive NAME --all").exits(0);
-        run("dead-letters dismiss NAME --all").exits(0);
+        run("dead-letters dismiss NAME --all").exits(0).prints("a replay skips it");
         assertThat(amounts()).containsExactly("1");
 
         run("dead-letters redrive NAME --key k7001 --execute").exits(0).prints("applied");

@@ -63,6 +63,29 @@ class MariaDbCommandsIT extends AbstractCommandIT {
         assertThat(trace("--key k7001 --key k7002")).containsExactly("applied", "dismissed");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void redrivesOnlyPastVersionGuard(boolean guarded) throws Exception {
+        mariadb.run("create table payments (id int primary key, amount int, version int)");
+        useDatabase("connection.");
+        useQueue();
+        String amount = guarded ? "if(values(version) > version, values(amount), amount)" : "values(amount)";
+        set("connector.class=DedupeJdbcSink", "event.id.from=topic,partition,offset", "statements=pay");
+        set("statements.pay.sql=insert into payments (id, amount, version) values (1, :amount, :version)"
+                + " on duplicate key update amount = " + amount + ", version = greatest(version, values(version))");
+        send("ann", "{\"amount\":\"14,50\",\"version\":1}");
+        send("ann", "{\"amount\":5,\"version\":2}");
+        deploy();
+        awaitOffset(2);
+
+        run("dead-letters redrive NAME --record NAME:0:0 --execute --value-file "
+                        + stack.file("{\"amount\":14,\"version\":1}"))
+                .exits(guarded ? 0 : 1)
+                .prints(guarded ? "applied" : "may undo a later event");
+
+        assertThat(amounts()).containsExactly("5");
+    }
+
     @Test
     void debeziumIsStuckIfItsLoginIsRefusedButNotOnAReplica() throws Exception {
         try (TcpProxy proxy = new TcpProxy(mariadb.server().port())) {
