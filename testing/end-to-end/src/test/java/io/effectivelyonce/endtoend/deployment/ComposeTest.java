@@ -72,7 +72,10 @@ class ComposeTest {
         // A test may name a file without its extension.
         String tests = sourcesOfTests().replace(".json\"", "\"").replace(".sql\"", "\"");
 
-        assertThat(mounted().flatMap(this::files)).hasSizeGreaterThan(10).allSatisfy(file -> {
+        // UnpreparedTables runs this file through the block of its guide.
+        Stream<Path> named = mounted().flatMap(this::files).filter(file -> !file.endsWith("check-tables.sql"));
+
+        assertThat(named).hasSizeGreaterThan(10).allSatisfy(file -> {
             String name = file.getFileName().toString().replaceFirst("\\.(json|sql)$", "");
             assertThat(tests).containsAnyOf("\"" + name + "\"", "/" + name + "\"");
         });
