@@ -210,8 +210,9 @@ final class Batch {
         List<Row> rest = rows.subList(confirmed(), size());
         return rest.stream()
                 .max(Comparator.comparingLong(Row::bytes))
-                .map(largest -> rest.size() + " rows for the topics " + waiting + ": the first has key "
-                        + rest.get(0).key() + ", the largest key " + largest.key() + " and " + largest.bytes()
+                .map(largest -> rest.size() + " rows" + (waiting.isEmpty() ? "" : " for the topics " + waiting)
+                        + ": the first has key "
+                        + rest.get(0).key() + ", and the largest has key " + largest.key() + " and " + largest.bytes()
                         + " bytes");
     }
 

@@ -63,7 +63,7 @@ final class OutboxValidator {
     }
 
     private void check(Connection connection) throws SQLException {
-        database.run(connection, SourceOptions.TABLE, "reading and changing rows of " + config.table(), () -> {
+        database.run(connection, SourceOptions.TABLE, "checking the access to " + config.table(), () -> {
             try {
                 return problem(connection, Dialects.of(config).describe(connection, config));
             } catch (OptionException e) {
@@ -156,7 +156,7 @@ final class OutboxValidator {
                     router.prefix() + RouterOptions.KEY,
                     "the table has no column " + key + "; name one of " + String.join(", ", table.names())
                             + ", or a field of a JSON column, such as " + router.column(RouterOptions.PAYLOAD)
-                            + ".orderId. Empty gives records without a key, and so without an order");
+                            + ".orderId. If the option is empty, records have no key and lose their order");
         }
     }
 

@@ -180,8 +180,8 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private void warnOfUnconfirmed() {
         batch.describeUnconfirmed()
                 .ifPresent(rows -> LOG.warn(
-                        "After {} s, Kafka has not confirmed {}. They stay unmarked in the outbox. If"
-                                + " this happens repeatedly, create the topic if it is missing, or check the brokers,"
+                        "After {} s, Kafka has not confirmed {}. They stay unmarked in the outbox. If the task"
+                                + " has failed, see its error. Otherwise, if this happens repeatedly, create the topic if it is missing, or check the brokers,"
                                 + " a schema registry, and the size limits of the producer and the topic.",
                         (System.currentTimeMillis() - sentAt) / 1000,
                         rows));
@@ -223,8 +223,8 @@ public final class PollingOutboxSourceTask extends SourceTask {
         }
         warnOfUnconfirmed();
         if (!batch.isConfirmed() && silence.mayExplainFailure() && poller.requestRestart()) {
-            LOG.info("The producer has been idle for so long that its transactional id may have"
-                    + " expired. If the task has failed, the connector restarts it once.");
+            LOG.info("If the task has failed, the connector restarts it once, in case the cause is only that the"
+                    + " producer's transactional id has expired.");
         }
         poller.stop(batch);
     }

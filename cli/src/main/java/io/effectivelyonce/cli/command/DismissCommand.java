@@ -36,8 +36,8 @@ final class DismissCommand extends AbstractRepairCommand {
         if (due.isEmpty()) {
             return selection.noneIsOpen(chosen, RecordState.DISMISSED::equals, report);
         }
-        String these = due.size() == 1 ? "this record" : "these " + due.size();
-        if (execute.confirms("close " + these + " without writing or removing any effect", report)) {
+        String these = due.size() == 1 ? "this record" : "these " + due.size() + " records";
+        if (execute.confirms("close " + these + " without applying or undoing anything", report)) {
             sink.requireWorkersPlugins();
             steps.requireDecisions();
             for (int i = 0; i < due.size(); i++) {

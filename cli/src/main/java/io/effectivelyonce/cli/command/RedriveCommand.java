@@ -63,10 +63,10 @@ final class RedriveCommand extends AbstractWriteCommand {
         }
         refuseRisks(rows);
         String what = valueFile
-                .map(file -> "this with the value from " + file)
-                .orElse(due.size() == 1 ? "this record" : "these " + due.size());
-        String plan =
-                "write " + what + " as " + sink.name() + " from this machine, after any later events of their keys";
+                .map(file -> "this record with the value in " + file)
+                .orElse(due.size() == 1 ? "this record" : "these " + due.size() + " records");
+        String plan = "apply " + what + ". The CLI writes from this machine with the configuration of " + sink.name()
+                + ", after any later events of the same key";
         if (!execute.confirms(plan, report)) {
             return ExitCodes.OK;
         }

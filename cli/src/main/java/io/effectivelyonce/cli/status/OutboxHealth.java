@@ -73,7 +73,8 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
             }
             Polling.pause(Polling.PAUSE);
         } while (System.nanoTime() - end < 0);
-        String silence = "no task has taken a row for " + outbox.reactionTime().toSeconds() + " s, or noted why";
+        String silence = "no task has taken a row for " + outbox.reactionTime().toSeconds()
+                + " s, and none has reported a reason";
         Optional<String> problem = outbox.problem();
         if (problem.isPresent()) {
             return withBacklog(Health.State.STUCK, problem.get() + "; ", "repair that, and see the worker's log");

@@ -61,7 +61,8 @@ final class SourceRemedies {
                     + " row. The topic's max.message.bytes and the connector's producer.override.max.request.size must"
                     + " be higher still";
         }
-        return "correct the transform's option if it names the wrong column; if only this row is wrong, set its"
-                + " options behavior.on.invalid.row=quarantine and quarantine.topic, and create that topic";
+        return "if a table.field option of the transform names the wrong column, correct it. If only this row is wrong"
+                + " and outbox-source polls it, correct the row and restart the task. Otherwise give the transform the"
+                + " options behavior.on.invalid.row=quarantine and quarantine.topic, with its prefix, and create that topic";
     }
 }

@@ -96,7 +96,8 @@ public final class DatabaseCheck {
             problems.put(DatabaseOptions.USER, error.getMessage());
             problems.put(
                     DatabaseOptions.PASSWORD,
-                    DatabaseOptions.PASSWORD + " is refused by the database; correct it, or " + DatabaseOptions.USER);
+                    "the database refused the login; check " + DatabaseOptions.PASSWORD + " and "
+                            + DatabaseOptions.USER);
         } else if (error.is(LoginProblem.MISSING_CREDENTIALS) && !config.hasPassword()) {
             problems.put(
                     DatabaseOptions.PASSWORD,

@@ -121,7 +121,11 @@ public abstract class OwnTable {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        String remedy = "; if it was in use, restore it with its rows, and otherwise create it with: "
+        // MySQL's catalog shows a user only the tables on which that user has a privilege.
+        String hidden = database.kind() == DatabaseKind.MYSQL
+                ? "; if it does exist, the user can't see it, and needs the grants from the comments in etc/tables/mysql"
+                : "";
+        String remedy = hidden + "; if it was in use, restore it with its rows, and otherwise create it with: "
                 + creationByHand(connection);
         return Check.first(() -> refusal, () -> database.reasonNotCreatable(connection, missing.get()))
                 .map(reason -> kind + " " + missing.get() + " does not exist and " + reason + remedy);

@@ -44,7 +44,10 @@ public record PendingRows<C extends Column>(
         Optional<C> mark = name.flatMap(wanted -> OutboxTable.named(columns, wanted));
         if (name.isPresent() && mark.isEmpty() && !config.mayLackPublishedColumn()) {
             throw new OptionException(
-                    SourceOptions.PUBLISHED, OutboxTable.noSuchColumn(columns, name.get()) + FOR_A_STATUS);
+                    SourceOptions.PUBLISHED,
+                    OutboxTable.noSuchColumn(columns, name.get())
+                            + ". The source marks published rows in that column. If none is meant for this, add a timestamp column that"
+                            + " allows null; all existing rows then count as unpublished" + FOR_A_STATUS);
         }
         if (mark.isPresent()
                 && !mark.get().isBoolean()

@@ -275,7 +275,7 @@ class PollingOutboxIT {
                 "insert into outbox_event values (gen_random_uuid(), 'o', 'faults', to_jsonb(repeat('x', 6000)), now())");
         String id =
                 shop.rows("select id from outbox_event where type = 'faults'").get(0);
-        awaitLog("the largest key [" + id);
+        awaitLog("the largest has key [" + id);
         awaitRows("select id from outbox_event where published_at is null", id);
     }
 
