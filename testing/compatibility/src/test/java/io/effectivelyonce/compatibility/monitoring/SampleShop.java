@@ -66,6 +66,7 @@ final class SampleShop implements AutoCloseable {
                     new TypeReference<LinkedHashMap<String, String>>() {});
             if (name.equals("sink-naive")) {
                 config.keySet().removeIf(option -> option.startsWith("errors.deadletterqueue."));
+                config.put("errors.log.enable", "true");
             }
             stack.connect().rest().put(name, config);
         }
