@@ -19,7 +19,7 @@ import java.util.Set;
  * @param tables the names of the tables that get rows, each as its parts
  */
 public record AppendingBody(List<Expression> expressions, Set<List<String>> tables) {
-    /** @param definition the trigger's CREATE TRIGGER as the server prints it */
+    /** Reads a trigger from its CREATE TRIGGER as the server prints it, and from the source of its function. */
     public static AppendingBody of(String definition, String source) throws NotCombinableException {
         AppendingBody body = new AppendingBody(new ArrayList<>(), new LinkedHashSet<>());
         Expression trigger = tokens(definition);

@@ -105,7 +105,7 @@ class AppendingTriggersIT {
     }
 
     /** Holds everything that has to equal the result of single events. */
-    private record Result(List<String> orders, List<String> audit, List<Long> rejected) {}
+    record Result(List<String> orders, List<String> audit, List<Long> rejected) {}
 
     private static JdbcSinkProperties batches(Sink sink, String transactionPerEvent) {
         return sink.properties()
@@ -178,7 +178,7 @@ class AppendingTriggersIT {
         return records;
     }
 
-    private static Stream<Arguments> sinksAndTables() {
+    static Stream<Arguments> sinksAndTables() {
         return Stream.of(Sink.values()).flatMap(sink -> Stream.of(arguments(sink, false), arguments(sink, true)));
     }
 
@@ -212,7 +212,7 @@ class AppendingTriggersIT {
     }
 
     /** Each of these would have another result if the rows shared a statement. */
-    private static Stream<Arguments> triggersThatSeeLaterRows() {
+    static Stream<Arguments> triggersThatSeeLaterRows() {
         return withBothModes(
                 arguments("it has a subquery", body(APPEND.formatted(COUNT))),
                 arguments("it reads a table", body("INSERT INTO audit (what) SELECT count(*) FROM orders;")),
@@ -241,7 +241,7 @@ class AppendingTriggersIT {
         assertThat(log).contains("row by row", "orders has trigger audit, which may do more than append rows", reason);
     }
 
-    private static Stream<Arguments> migrations() {
+    static Stream<Arguments> migrations() {
         return withBothModes(
                 arguments("it has a subquery", body(APPEND.formatted(COUNT))),
                 arguments("audit has trigger note", TRIGGER_ON_AUDIT));
@@ -320,7 +320,7 @@ class AppendingTriggersIT {
     @ParameterizedTest
     @EnumSource(names = {"INSERT_STATEMENT", "TABLE_UPSERT"})
     void goesOnAfterAuditSchemaIsHidden(Sink sink) {
-        String role = "writer_" + sink.ordinal();
+        String role = sink.upserts() ? "upserter" : "inserter";
         postgres.run(TABLE + AUDIT + body("INSERT INTO hidden.audit (what) VALUES (NEW.id);") + """
                  SECURITY DEFINER; CREATE SCHEMA hidden; ALTER TABLE audit SET SCHEMA hidden;
                 CREATE ROLE %1$s LOGIN PASSWORD 'secret'; GRANT ALL ON SCHEMA public, hidden TO %1$s;
