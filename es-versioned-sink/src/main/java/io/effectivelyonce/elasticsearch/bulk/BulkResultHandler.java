@@ -38,7 +38,8 @@ final class BulkResultHandler {
 
     /** Applies the results of one request. This also completes older operations on the same documents. */
     void completed(ItemResults items) {
-        items.checkConflicts(recreatedTopics);
+        // A conflict is no success if its record is from another log, so this can take it out of the completed ones.
+        items.withdrawConflicts(recreatedTopics);
         List<CompletedOperation> completed = items.completed();
         completed.forEach(each ->
                 staleWrites.onResult(each.operation(), each.outcome(), items.existingVersion(each.operation())));
@@ -48,8 +49,9 @@ final class BulkResultHandler {
         BulkLog.completed(all);
         results.put(all);
         items.invalid().forEach(this::rejected);
+        // These records get no outcome yet. The task compares the mark with the topic, and then reads them again.
         items.marksToCheck().forEach((queued, mark) -> {
-            queue.rejectAndStop(queued);
+            queue.removeAndStop(queued);
             queued.record().assignment().requestRewind(Rewind.toCheck(mark));
         });
     }
@@ -57,7 +59,7 @@ final class BulkResultHandler {
     /** Rejects an invalid record. If the task stops at this record, later records of its partition aren't sent. */
     void rejected(QueuedOperation queued, RecordException error) {
         if (tolerance.stopsAt(error)) {
-            queue.rejectAndStop(queued);
+            queue.removeAndStop(queued);
         } else {
             queue.reject(queued);
         }

@@ -101,7 +101,7 @@ final class ItemResults {
     }
 
     /** Takes the duplicate and stale operations of another log out of the completed ones. */
-    void checkConflicts(RecreatedTopics topics) {
+    void withdrawConflicts(RecreatedTopics topics) {
         for (CompletedOperation each : completed) {
             if (each.outcome() != Outcome.APPLIED) {
                 topics.check(each.operation(), each.outcome(), this);

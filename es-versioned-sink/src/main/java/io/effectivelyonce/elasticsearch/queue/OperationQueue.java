@@ -167,10 +167,13 @@ public final class OperationQueue {
         notifyIfMoreReady(readyBefore);
     }
 
-    /** Removes an invalid operation that stops the task: later ones of its partition aren't sent. */
-    public synchronized void rejectAndStop(QueuedOperation invalid) {
+    /**
+     * Removes an operation at which its partition stops, because the task fails or reads it again. Later operations of
+     * that partition aren't sent.
+     */
+    public synchronized void removeAndStop(QueuedOperation operation) {
         int readyBefore = documents.ready();
-        documents.rejectAndStop(invalid);
+        documents.removeAndStop(operation);
         notifyIfMoreReady(readyBefore);
     }
 

@@ -170,10 +170,10 @@ final class PendingDocuments {
         update(document);
     }
 
-    /** The same for an operation that stops the task: later ones of its partition aren't sent. */
-    void rejectAndStop(QueuedOperation invalid) {
-        stops.merge(invalid.record().assignment(), invalid.record().offset(), Math::min);
-        reject(invalid);
+    /** Removes an operation that was in flight, and at which its partition stops: later ones aren't sent. */
+    void removeAndStop(QueuedOperation operation) {
+        stops.merge(operation.record().assignment(), operation.record().offset(), Math::min);
+        reject(operation);
         dropObsolete();
     }
 

@@ -172,7 +172,7 @@ class PendingDocumentsTest {
     void sendsOnlyRecordsBeforeFailure() {
         List<QueuedOperation> sent = partitions.send(TestOperations.write("a", 1), TestOperations.write("bad", 1));
         partitions.send(TestOperations.write("a", 2), TestOperations.write("c", 1));
-        documents.rejectAndStop(sent.get(1));
+        documents.removeAndStop(sent.get(1));
         partitions.acknowledge(sent.get(0), Outcome.APPLIED);
         assertThat(documents.ready()).isZero();
         partitions.produce(1, TestOperations.write("d", 1));
