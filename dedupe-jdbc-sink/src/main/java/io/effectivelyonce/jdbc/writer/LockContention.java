@@ -14,18 +14,28 @@ import org.slf4j.LoggerFactory;
  * Owns the state of giving way. A batch gives way to another session that locks the same rows by rolling back. Its
  * writer then goes through the {@linkplain Stage stages}, which {@link AttemptPolicy} applies to the next attempts.
  * Only the writer's thread uses this class.
+ *
+ * <pre>
+ * when                                                           the stage becomes
+ * a batch gives way, and took no turn or only its first one      IN_TURNS
+ * a batch gives way in its second turn in a row, or a later one  EACH_EVENT if the loop is safe, otherwise HALVED
+ * no batch has given way for FEWER_LOCKS_FOR                     IN_TURNS, from EACH_EVENT or HALVED
+ * the writer has another session                                 IN_TURNS, from EACH_EVENT
+ * no batch has given way for TURNS_FOR                           FREE
+ * </pre>
  */
 final class LockContention {
     private static final Logger LOG = LoggerFactory.getLogger(LockContention.class);
 
     /** After this time the writer tries a whole batch again, which may hold up the other session for a moment. */
-    private static final Duration FEWER_LOCKS = Duration.ofSeconds(5);
+    private static final Duration FEWER_LOCKS_FOR = Duration.ofSeconds(5);
 
     /**
-     * Turns last longer, so that the next whole batch still takes one. They have to end, because they slow down tasks
-     * that share no row, and one passing lock on a table starts them.
+     * The writer takes turns for longer than it takes fewer locks, so that its next whole batch still waits for its
+     * turn. Turns must end, because a single brief lock on a table starts them, and they slow down tasks that share no
+     * row.
      */
-    private static final Duration TURNS = Duration.ofSeconds(9);
+    private static final Duration TURNS_FOR = Duration.ofSeconds(9);
 
     /** The first batch in its turn can still meet a task that doesn't take turns yet. */
     private static final int TRIES_IN_TURNS = 2;
@@ -77,11 +87,11 @@ final class LockContention {
 
     /** Returns the state for the next attempt. */
     State state(WriteSession session) {
-        if (latest.stage() == Stage.FREE || hasPassed(TURNS, gaveWayAt)) {
+        if (latest.stage() == Stage.FREE || hasPassed(TURNS_FOR, gaveWayAt)) {
             return State.of(Stage.FREE);
         }
         boolean lostLoop = latest.stage() == Stage.EACH_EVENT && !gaveWayIn.equals(Optional.of(session));
-        return lostLoop || hasPassed(FEWER_LOCKS, gaveWayAt) ? State.of(Stage.IN_TURNS) : latest;
+        return lostLoop || hasPassed(FEWER_LOCKS_FOR, gaveWayAt) ? State.of(Stage.IN_TURNS) : latest;
     }
 
     /** Moves to the next stage after an attempt was rolled back. This method must be called between transactions. */
@@ -106,7 +116,7 @@ final class LockContention {
             LOG.info(
                     "A batch has given way to another session that locks the same rows. For {} seconds, the sink {}."
                             + " The metric batches-given-way-total counts how often that happens.",
-                    FEWER_LOCKS.toSeconds(),
+                    FEWER_LOCKS_FOR.toSeconds(),
                     latest.stage() == Stage.EACH_EVENT ? "commits each event separately" : "writes smaller batches");
         }
     }

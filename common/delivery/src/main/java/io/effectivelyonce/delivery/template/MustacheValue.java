@@ -83,7 +83,7 @@ record MustacheValue(
     private SelectedValue find(Placeholder inner, Selector inItem) {
         SelectedValue ofItem = inItem.select(formatter.record(), item);
         boolean meansItem = item.present() && inner.isShort() && !inner.name().equals(ValueWriter.EVENT_ID);
-        return ofItem.present() || meansItem ? ofItem : formatter.values().findTag(inner, formatter.record());
+        return ofItem.present() || meansItem ? ofItem : formatter.values().selectForMustache(inner, formatter.record());
     }
 
     /**

@@ -28,7 +28,16 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Finds the values of placeholders, and writes them as JSON or text. */
+/**
+ * Finds the values of placeholders, and writes them as JSON or text. Each use has its own lookup:
+ *
+ * <pre>
+ * lookup             a missing value                a field whose JSON is null
+ * select             fails if it is required        has no value, so the placeholder's default applies
+ * selectForJson      fails if it is required        has a value
+ * selectForMustache  is left to the tag or section  is left to the tag or section
+ * </pre>
+ */
 public final class ValueWriter {
     static final String EVENT_ID = "event.id";
 
@@ -104,7 +113,7 @@ public final class ValueWriter {
      */
     public SelectedValue selectForJson(Placeholder placeholder, SinkRecord record) {
         MustacheTemplate template = templates.get(placeholder.name());
-        SelectedValue found = template == null ? find(placeholder, record) : template.render(record, this);
+        SelectedValue found = template == null ? read(placeholder, record) : template.render(record, this);
         shadowed.check(placeholder, found, record);
         if (!found.present() && placeholder.isRequired()) {
             throw new RecordException(placeholder + " is missing; "
@@ -118,8 +127,8 @@ public final class ValueWriter {
     }
 
     /** Returns the value of a Mustache tag that doesn't belong to the item of a section. */
-    SelectedValue findTag(Placeholder tag, SinkRecord record) {
-        SelectedValue found = find(tag, record);
+    SelectedValue selectForMustache(Placeholder tag, SinkRecord record) {
+        SelectedValue found = read(tag, record);
         shadowedInMustache.check(tag, found, record);
         return found;
     }
@@ -128,7 +137,7 @@ public final class ValueWriter {
      * The value in the record. A field {@code event.id} of the value comes before the event id, because released
      * templates mean that.
      */
-    private SelectedValue find(Placeholder placeholder, SinkRecord record) {
+    private SelectedValue read(Placeholder placeholder, SinkRecord record) {
         SelectedValue found = placeholder.select(record);
         if (!found.present() && placeholder.isRequired() && placeholder.name().equals(EVENT_ID)) {
             return SelectedValue.ofText(eventIds.apply(record));
