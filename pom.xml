@@ -529,7 +529,7 @@
               <project.root>${project.root}</project.root>
               <results.folder>${test.results}</results.folder>
             </systemPropertyVariables>
-            <!-- over before the better compiler has paid off: half the processor time -->
+            <!-- The tests end before the JVM's optimising compiler is of use. Without it they take half the processor time. -->
             <argLine>${short-lived.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -770,7 +770,7 @@
               </configuration>
             </execution>
             <execution>
-              <!-- what a public repository refuses a POM without, whether inherited or not -->
+              <!-- Maven Central refuses a POM that neither has nor inherits these elements. -->
               <id>pom</id>
               <goals>
                 <goal>enforce</goal>
@@ -778,7 +778,7 @@
               <configuration>
                 <rules>
                   <requirePluginVersions>
-                    <!-- a lifecycle that nobody runs here -->
+                    <!-- The project doesn't use Maven's site, so that plugin needs no version. -->
                     <unCheckedPluginList>org.apache.maven.plugins:maven-site-plugin</unCheckedPluginList>
                   </requirePluginVersions>
                   <requireProperty>

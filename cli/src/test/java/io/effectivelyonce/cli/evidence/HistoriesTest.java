@@ -55,6 +55,9 @@ class HistoriesTest {
         assertThat(answers(histories))
                 .containsKeys(RecordState.APPLIED, RecordState.NOT_APPLIED, RecordState.REJECTED, RecordState.DISMISSED)
                 .doesNotContainKey(RecordState.CANNOT_KNOW);
+        // The histories check only the answers that they get, so a CLI that never said "safe" or "idle" and wrote
+        // nothing would pass. These floors rule that out: a history has at least one idle answer on average, and a
+        // safe replay and a re-drive, which need more to coincide, come at least once in eight histories.
         assertThat(histories.stream().mapToInt(history -> history.safeReplays).sum())
                 .isGreaterThan(HISTORIES / 8);
         assertThat(histories.stream().mapToInt(history -> history.idle).sum()).isGreaterThan(HISTORIES);

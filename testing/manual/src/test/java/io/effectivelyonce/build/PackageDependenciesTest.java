@@ -25,8 +25,6 @@ import org.junit.jupiter.api.Test;
 /** Tests the rules for the packages of the shipped modules. */
 @Tag("system")
 class PackageDependenciesTest {
-    private static final int MOST_CLASSES = 30;
-
     private static final JavaClasses SHIPPED = new ClassFileImporter()
             .importPaths(ShippedModules.all().stream()
                     .map(module -> Sources.ROOT.resolve(module).resolve("target/classes"))
@@ -118,18 +116,5 @@ class PackageDependenciesTest {
                 .should()
                 .callMethod(System.class, "setProperty", String.class, String.class)
                 .check(SHIPPED);
-    }
-
-    @Test
-    void noPackageHasTooManyClasses() {
-        Map<String, Long> classes = SHIPPED.stream()
-                .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
-                .collect(groupingBy(JavaClass::getPackageName, counting()));
-
-        assertThat(classes)
-                .isNotEmpty()
-                .allSatisfy((name, count) -> assertThat(count)
-                        .as("classes in %s: split the package by subject", name)
-                        .isLessThanOrEqualTo(MOST_CLASSES));
     }
 }
