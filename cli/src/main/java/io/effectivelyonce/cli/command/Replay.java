@@ -1,0 +1,183 @@
+package io.effectivelyonce.cli.command;
+
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
+import io.effectivelyonce.cli.evidence.ReplayPlan;
+import io.effectivelyonce.cli.evidence.ReplayRanges;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
+import io.effectivelyonce.cli.groups.SwitchFromGroup;
+import io.effectivelyonce.cli.groups.SwitchToGroup;
+import io.effectivelyonce.cli.kafka.ConsumerGroup;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.cli.sink.OffsetMover;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.sink.SinkOffsets;
+import io.effectivelyonce.cli.status.RemovedRecords;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Checks whether a sink can read its topics again from a time, and then moves its offsets back. */
+final class Replay {
+    private static final String FORCE_IF_HARMLESS = "only if you have checked that the above does no harm, add --force";
+
+    private final AbstractRepairCommand command;
+    private final Sink sink;
+    private final String connector;
+    private final Report report;
+    private final SinkEvidence evidence;
+    private final Instant from;
+    private final boolean force;
+
+    /** @param outdated the decisions that mark the dead letters and earlier decisions which the replay outdates */
+    private record Reading(ReplayPlan plan, List<Decision> outdated, long oldestTimestamp) {}
+
+    Replay(AbstractRepairCommand command, Instant from, boolean force) {
+        this.command = command;
+        this.sink = command.sink;
+        this.connector = command.connector;
+        this.report = command.report;
+        this.evidence = new SinkEvidence(sink);
+        this.from = from;
+        this.force = force;
+    }
+
+    void run() {
+        ReplayRanges ranges =
+                ReplayRanges.of(evidence.offsets(), sink.ranges(), sink.reader().ranges(sink.topics(), from));
+        List<OffsetRange> moved = ranges.moved();
+        Reading reading = plan(evidence, sink.connector().isStandingStill() ? ranges.toTheEnd() : moved);
+        reading.plan().print(report);
+        printEdits(reading.oldestTimestamp());
+        printOffsets(moved, evidence.offsets());
+        if (!reading.plan().isSafe() && !force) {
+            throw CommandException.refused("nothing was changed; " + adviceIfUnsafe(moved));
+        }
+        if (!command.execute.confirms(describe(moved, sink.connector().is("PAUSED")), report)) {
+            return;
+        }
+        if (moved.isEmpty()) {
+            command.steps.store(reading.outdated());
+        } else {
+            sink.connect().requireAccessToOffsets(sink.connector());
+            sink.connect().stopFor(sink.connector(), () -> move(moved, reading.outdated()), () -> true);
+        }
+        report.note(
+                sink.connect().restore(sink.connector())
+                        ? "Resumed. Follow it with: effectively-once status " + connector
+                        : connector + " stays paused, and reads from there when you resume it.");
+    }
+
+    private Reading plan(SinkEvidence current, List<OffsetRange> ranges) {
+        List<Decision> outdated = new ArrayList<>();
+        LongSummaryStatistics timestamps = new LongSummaryStatistics();
+        ReplayPlan plan = current.planReading(ranges, each -> {
+            timestamps.accept(each.raw().timestamp());
+            if (each.isOutdatedByReplay()) {
+                outdated.add(command.repairs(evidence).replayed(each));
+            }
+        });
+        return new Reading(plan, outdated, timestamps.getMin());
+    }
+
+    /** Few people may read the config topic, so only a sink that has nothing but versions gets the warning. */
+    private void printEdits(long oldestTimestamp) {
+        Optional<List<String>> edits = evidence.editsSince(oldestTimestamp);
+        edits.ifPresent(lines -> report.lines("changed", lines));
+        if (edits.isEmpty()
+                && !sink.writesIndex()
+                && sink.traits().idTable().isEmpty()
+                && sink.traits().hasVersions()) {
+            report.warn("the workers' config topic can't be read, so the verdict assumes that version.from hasn't"
+                    + " changed since --from; check that yourself, or ask again with the properties and login of a"
+                    + " distributed worker");
+        }
+    }
+
+    private String adviceIfUnsafe(List<OffsetRange> moved) {
+        if (sink.inspector().cluster().isPresent()) {
+            return "to repair a restored index, replay --from beginning, because a later start can leave writes lost and"
+                    + " bring deleted documents back. Only if you accept the above, add --force";
+        }
+        // A replay moves offsets only backwards, so a later start changes nothing if none is moved.
+        return (moved.isEmpty() ? "" : "choose a later --from, or, ") + FORCE_IF_HARMLESS;
+    }
+
+    private void move(List<OffsetRange> moved, List<Decision> outdated) {
+        new RemovedRecords(sink.cluster().deployedSink(connector)).keep().ifPresent(report::note);
+        command.steps.store(Stream.concat(outdated.stream(), checkAgain(moved).stream()).toList());
+        OffsetMover.to(moved.stream().map(OffsetRange::first).toList(), sink);
+    }
+
+    private void printOffsets(List<OffsetRange> moved, SinkOffsets offsets) {
+        List<ReportRow> rows = moved.stream()
+                .map(range -> new ReportRow()
+                        .cell("partition", range.partition())
+                        .cell("committed", offsets.committed().get(range.partition()))
+                        .cell("new", range.from()))
+                .toList();
+        report.summary("offsets", rows, row -> false);
+        List<OffsetRange> all = sink.ranges();
+        moved.stream()
+                .filter(range -> from.isAfter(Instant.EPOCH)
+                        && range.from() > 0
+                        && all.stream().anyMatch(whole -> whole.first().equals(range.first())))
+                .flatMap(range -> sink.reader().firstOfEach(List.of(range)).stream())
+                .max(Comparator.comparingLong(ConsumerRecord::timestamp))
+                .ifPresent(first -> report.note("Kafka has removed the records before " + RecordPosition.of(first)
+                        + " of " + Instant.ofEpochMilli(first.timestamp())
+                        + ", so the replay begins later than --from."));
+        if (sink.connector().isStandingStill() && offsets.committed().isEmpty() && moved.isEmpty()) {
+            report.note(
+                    connector + " has no committed offsets: it is new, or they have expired. Kafka lets it begin at "
+                            + offsets.reset() + " (auto.offset.reset), whatever --from says.");
+        }
+    }
+
+    private String describe(List<OffsetRange> moved, boolean paused) {
+        if (moved.isEmpty()) {
+            return (paused ? "leave " + connector + " paused" : "only resume " + connector) + ", and move no offset";
+        }
+        return "stop " + connector + ", move its offsets back, and " + (paused ? "pause it again" : "resume it");
+    }
+
+    /**
+     * Checks the records that the tasks have committed since the first check, because the replay reads those again too.
+     * Returns the decisions that the replay outdates among them.
+     */
+    private List<Decision> checkAgain(List<OffsetRange> checked) {
+        Map<TopicPartition, Long> committed = sink.offsets().committed();
+        List<OffsetRange> later = checked.stream()
+                .map(range -> new OffsetRange(
+                        range.partition(), range.until(), committed.getOrDefault(range.partition(), 0L)))
+                .filter(range -> range.size() > 0)
+                .toList();
+        if (later.isEmpty()) {
+            return List.of();
+        }
+        Reading reading = plan(new SinkEvidence(sink), later);
+        if (!reading.plan().isSafe() && !force) {
+            reading.plan().print(report);
+            throw CommandException.refused("the offsets were not moved, because of what " + connector
+                    + " has read since the check; " + FORCE_IF_HARMLESS);
+        }
+        return reading.outdated();
+    }
+}
