@@ -1,17 +1,12 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.decisions.Decision;
-import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.ReplayRanges;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
-import io.effectivelyonce.cli.groups.SwitchFromGroup;
-import io.effectivelyonce.cli.groups.SwitchToGroup;
-import io.effectivelyonce.cli.kafka.ConsumerGroup;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.OffsetMover;
@@ -25,14 +20,9 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
-import picocli.CommandLine.ArgGroup;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Checks whether a sink can read its topics again from a time, and then moves its offsets back. */
 final class Replay {
@@ -122,7 +112,8 @@ final class Replay {
 
     private void move(List<OffsetRange> moved, List<Decision> outdated) {
         new RemovedRecords(sink.cluster().deployedSink(connector)).keep().ifPresent(report::note);
-        command.steps.store(Stream.concat(outdated.stream(), checkAgain(moved).stream()).toList());
+        command.steps.store(
+                Stream.concat(outdated.stream(), checkAgain(moved).stream()).toList());
         OffsetMover.to(moved.stream().map(OffsetRange::first).toList(), sink);
     }
 
