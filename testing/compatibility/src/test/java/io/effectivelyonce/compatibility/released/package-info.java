@@ -6,8 +6,8 @@
  *
  * <p>The files in {@code src/test/resources/released} come from the first release, those in a folder with the name of a
  * version are what that release added, and those in {@code types} name their release. The first two releases both
- * showed the version 0.1.0-SNAPSHOT, so they are called {@code 0.1.0-first} and {@code 0.1.0} here. The options are from
- * {@code doc/options.json} in the archives, the rows from Debezium's connectors with a real MariaDB and a real
+ * showed the version 0.1.0-SNAPSHOT, so they are called {@code 0.1.0-first} and {@code 0.1.0} here. The options are
+ * from {@code doc/options.json} in the archives, the rows from Debezium's connectors with a real MariaDB and a real
  * PostgreSQL, and everything else from runs of the released plugins and command on real servers. These files must never
  * change; only {@code types/corrected.tsv} grows, by values that a release wrote wrongly or rejected. If a version
  * stores data in another format, it needs a migration, which a test applies to these files.
