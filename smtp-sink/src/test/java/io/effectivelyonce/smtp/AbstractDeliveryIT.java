@@ -121,6 +121,8 @@ abstract class AbstractDeliveryIT {
             other.put(mails);
             one.awaitOutcomes();
             other.awaitOutcomes();
+            assertThat(one.deadLetters()).isEmpty();
+            assertThat(other.deadLetters()).isEmpty();
         }
         assertThat(server.subjects()).hasSize(41).doesNotHaveDuplicates();
         assertThat(statuses()).containsOnly("sent");

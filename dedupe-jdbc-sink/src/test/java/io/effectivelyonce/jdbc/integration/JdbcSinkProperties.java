@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigValue;
@@ -38,6 +39,7 @@ public final class JdbcSinkProperties {
     private final Map<String, String> config = new LinkedHashMap<>();
 
     private Supplier<SinkTask> newTask = DedupeJdbcSinkTask::new;
+    private UnaryOperator<SinkTaskHarness> checks = UnaryOperator.identity();
 
     private JdbcSinkProperties() {}
 
@@ -95,6 +97,12 @@ public final class JdbcSinkProperties {
         return set("foreign.key.wait.ms", clock.millisOf(steps));
     }
 
+    /** Starts each task with {@link SinkTaskHarness#failingOnUncheckedRejections}. */
+    public JdbcSinkProperties failingOnUncheckedRejections() {
+        checks = SinkTaskHarness::failingOnUncheckedRejections;
+        return this;
+    }
+
     public Map<String, String> config() {
         return Map.copyOf(config);
     }
@@ -116,13 +124,13 @@ public final class JdbcSinkProperties {
     }
 
     public SinkTaskHarness start() {
-        return SinkTaskHarness.start(newTask, config());
+        return checks.apply(SinkTaskHarness.start(newTask, config()));
     }
 
     /** A task that has the usual partition in this cluster, and continues from this offset. */
     public SinkTaskHarness start(FakeCluster cluster, long committed) {
         cluster.commit(SinkRecords.PARTITION, committed);
-        return SinkTaskHarness.start(newTask, new FakeSinkTaskContext(config(), cluster))
+        return checks.apply(SinkTaskHarness.start(newTask, new FakeSinkTaskContext(config(), cluster)))
                 .assign(SinkRecords.PARTITION);
     }
 }

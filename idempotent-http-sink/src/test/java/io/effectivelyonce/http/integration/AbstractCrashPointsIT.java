@@ -242,6 +242,7 @@ abstract class AbstractCrashPointsIT {
                             () -> assertThat(table.statuses()).isNotEmpty().isSubsetOf("sent", "not_done"));
             try (SinkTaskHarness successor = successor(receiver, "fail")) {
                 successor.put(records).awaitOutcomes();
+                assertThat(successor.deadLetters()).isEmpty();
             }
             assertThat(receiver.done()).hasSize(100).doesNotHaveDuplicates();
         }

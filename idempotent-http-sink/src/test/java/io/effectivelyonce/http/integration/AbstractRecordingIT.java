@@ -199,6 +199,8 @@ abstract class AbstractRecordingIT {
             other.put(records);
             one.awaitOutcomes();
             other.awaitOutcomes();
+            assertThat(one.deadLetters()).isEmpty();
+            assertThat(other.deadLetters()).isEmpty();
 
             assertThat(receiver.done()).hasSize(300).doesNotHaveDuplicates();
             assertThat(one.count(Outcome.APPLIED) + other.count(Outcome.APPLIED))

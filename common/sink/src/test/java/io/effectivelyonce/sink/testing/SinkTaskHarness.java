@@ -34,6 +34,7 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
     private final ScriptedConsumer consumer;
     private final SinkTaskRuntime runtime;
     private boolean stopped;
+    private boolean failsOnUncheckedRejections;
 
     private SinkTaskHarness(Supplier<? extends SinkTask> newTask, FakeSinkTaskContext context) {
         super(context);
@@ -51,6 +52,15 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
 
     public static SinkTaskHarness start(Supplier<? extends SinkTask> task, FakeSinkTaskContext context) {
         return new SinkTaskHarness(task, context);
+    }
+
+    /**
+     * Makes {@link #close} fail if the test has ignored dead letters. A rejected record has no effect either, so a test
+     * of a duplicate that only looks at the target would otherwise pass.
+     */
+    public SinkTaskHarness failingOnUncheckedRejections() {
+        failsOnUncheckedRejections = true;
+        return this;
     }
 
     /** Assigns partitions in a rebalance. */
@@ -318,6 +328,9 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
     @Override
     public void close() {
         stop();
+        if (failsOnUncheckedRejections) {
+            requireCheckedRejections();
+        }
     }
 
     /** The offsets that the last commit would pass to {@code preCommit}. */

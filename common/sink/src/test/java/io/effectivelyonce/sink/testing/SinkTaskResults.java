@@ -7,6 +7,8 @@ import java.util.List;
 abstract class SinkTaskResults {
     final FakeSinkTaskContext context;
 
+    private boolean checkedRejections;
+
     SinkTaskResults(FakeSinkTaskContext context) {
         this.context = context;
     }
@@ -16,12 +18,22 @@ abstract class SinkTaskResults {
     }
 
     public List<DeadLetter> deadLetters() {
+        checkedRejections = true;
         return context.deadLetters();
     }
 
     /** The number of records with this outcome. */
     public long count(Outcome outcome) {
+        checkedRejections |= outcome == Outcome.REJECTED;
         return metric("records-total", outcome.label()).longValue();
+    }
+
+    /** Fails if the task has written dead letters, and the test has neither read nor counted them. */
+    void requireCheckedRejections() {
+        if (!checkedRejections && !context.deadLetters().isEmpty()) {
+            throw new AssertionError("the task has rejected records, which the test doesn't check: "
+                    + context.deadLetters().get(0).error());
+        }
     }
 
     public Number metric(String name) {

@@ -487,6 +487,10 @@ public abstract class AbstractCrashPointsIT extends SuitePart {
             assertThat(run.kind().sends())
                     .allMatch(pattern -> Pattern.compile(pattern).matcher(text).find());
             goOn(run, 0, successor);
+            Set<Long> rejected = new TreeSet<>();
+            collect(run, task, rejected);
+            collect(run, successor, rejected);
+            assertThat(rejected).isEqualTo(run.kind().rejected());
             return points;
         }
     }

@@ -147,6 +147,8 @@ public abstract class AbstractMySqlHandlersIT extends SuitePart {
 
         try (SinkTaskHarness task = sink.start()) {
             task.write(transfers());
+            assertThat(task.deadLetters())
+                    .allSatisfy(letter -> assertThat(letter.error()).hasMessageContaining("check violation"));
         }
 
         assertThat(effect()).isEqualTo(direct).doesNotContain("0 0");

@@ -113,6 +113,7 @@ public abstract class AbstractMySqlKeysIT extends TableModePart {
                 + (text ? ", ('007'), ('lamp')" : ""));
         try (SinkTaskHarness task = upserts().start()) {
             task.write(tombstone(0, text ? 7 : "7x"), tombstone(1, 0));
+            assertThat(task.deadLetters()).hasSize(text ? 0 : 1);
         }
         assertThat(db.rows("SELECT id FROM orders ORDER BY id"))
                 .isEqualTo(text ? List.of("007", "lamp") : List.of("7"));

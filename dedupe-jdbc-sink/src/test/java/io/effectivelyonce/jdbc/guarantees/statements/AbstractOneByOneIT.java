@@ -93,6 +93,7 @@ public abstract class AbstractOneByOneIT extends TableModePart {
     private static void write(JdbcSinkProperties setup, int offset, String key, String value) {
         try (SinkTaskHarness task = setup.start()) {
             task.write(SinkRecords.row(offset, key, value == null ? null : SinkRecords.fields("v", value)));
+            assertThat(task.deadLetters()).hasSize("refused".equals(value) ? 1 : 0);
         }
     }
 }

@@ -82,7 +82,7 @@ public record ServerUnderTest(DatabaseExtension db, String scheme) {
     }
 
     private JdbcSinkProperties connected(JdbcSinkProperties setup) {
-        return setup.set("connection.url", url(db.server().port()));
+        return setup.set("connection.url", url(db.server().port())).failingOnUncheckedRejections();
     }
 
     /** An id as the claims table has it. */
