@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -86,7 +85,7 @@ abstract class AbstractMySqlErrorsIT extends MySqlFixture {
 
     @Test
     void aServerInOfflineModeIsAnOutage() {
-        if (version == MySqlVersion.MARIADB) {
+        if (version.isMariaDb()) {
             return; // it has no such mode
         }
         database.run("SET GLOBAL offline_mode = ON");
@@ -119,7 +118,7 @@ abstract class AbstractMySqlErrorsIT extends MySqlFixture {
     /** MySQL refuses the write if it may use GTIDs; otherwise the rollback warns. */
     @Test
     void aTableWithoutTransactionsHasOneCauseOnBothServers() throws SQLException {
-        boolean gtids = version != MySqlVersion.MARIADB;
+        boolean gtids = !version.isMariaDb();
         database.run(
                 "CREATE TABLE old (n int) ENGINE=MyISAM" + (gtids ? "; SET GLOBAL enforce_gtid_consistency = ON" : ""));
         try (Connection connection = connect();

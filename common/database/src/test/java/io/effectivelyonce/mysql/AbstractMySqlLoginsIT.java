@@ -79,7 +79,7 @@ abstract class AbstractMySqlLoginsIT extends MySqlFixture {
         Map<String, String> problems = new DatabaseCheck(config(host(database), "useSSL=false"), Duration.ofMinutes(2))
                 .problems(connection -> loggedIn.set(true));
 
-        if (version == MySqlVersion.MARIADB) {
+        if (version.isMariaDb()) {
             assertThat(problems).isEmpty();
             assertThat(loggedIn).isTrue();
         } else {
@@ -120,11 +120,19 @@ abstract class AbstractMySqlLoginsIT extends MySqlFixture {
                 .isTrue();
         assertThat(List.of(
                         config(host(database), "sslMode=VERIFY_IDENTITY" + trust),
-                        config(host(database), "useSSL=true&verifyServerCertificate=true"),
                         config(host(replicaWithoutTls), "sslMode=REQUIRED"),
                         config(host(replicaWithoutTls), "requireSSL=true")))
                 .allSatisfy(config -> assertThat(problems(config).get(DatabaseOptions.URL))
                         .contains("TLS failed", "name its authority"));
+
+        String unknownAuthority = problems(config(host(database), "useSSL=true&verifyServerCertificate=true"))
+                .get(DatabaseOptions.URL);
+        if (version == MySqlVersion.MARIADB_11_8) {
+            // This server proves with the password's hash that the certificate is its own.
+            assertThat(unknownAuthority).isNull();
+        } else {
+            assertThat(unknownAuthority).contains("TLS failed", "name its authority");
+        }
     }
 
     @Test

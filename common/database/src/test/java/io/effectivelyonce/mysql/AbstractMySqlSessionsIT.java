@@ -8,7 +8,6 @@ import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -39,7 +38,7 @@ abstract class AbstractMySqlSessionsIT extends MySqlFixture {
                 "serverTimezone=Asia/Tokyo&characterEncoding=latin1&allowMultiQueries=true&sessionVariables=div_precision_increment=7";
         try (Connection connection = ConnectionFactory.connect(config(host(database), options))) {
             assertThat(connection.getMetaData().getURL()).startsWith(scheme);
-            assertThat(MySqlSessions.isMariaDb(connection)).isEqualTo(version == MySqlVersion.MARIADB);
+            assertThat(MySqlSessions.isMariaDb(connection)).isEqualTo(version.isMariaDb());
             assertThat(MySqlSessions.value(
                             connection, "concat_ws(' ', @@time_zone, @@lock_wait_timeout, @@div_precision_increment)"))
                     .isEqualTo("+00:00 10 7");

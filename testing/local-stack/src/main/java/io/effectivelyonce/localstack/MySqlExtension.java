@@ -49,7 +49,7 @@ public final class MySqlExtension extends DatabaseExtension {
         return builder.mysql(version, settings -> {
             // Syncs cost time, and protect only against a crash of the machine, which no test causes.
             settings.set("sync_binlog", 0).set("innodb_flush_method", "nosync").set("innodb_doublewrite", "OFF");
-            if (version == MySqlVersion.MARIADB) {
+            if (version.isMariaDb()) {
                 settings.set("debug_no_sync", "ON");
             } else {
                 // These threads spin while they wait for commits.

@@ -195,7 +195,7 @@ public abstract class AbstractMySqlTablesIT extends SuitePart {
                 SinkTaskHarness task =
                         server.rows().set("insert.mode", "insert").start()) {
             task.put(texts("a", "b", "c", "d"));
-            await().until(() -> log.text().contains("MySQL 8.4 or MariaDB 10.11"));
+            await().until(() -> log.text().contains("MySQL 8.0.33 or MariaDB 10.11"));
 
             assertThat(task.poll().deadLetters()).isEmpty();
             assertThat(log.text()).doesNotContain("private");

@@ -20,11 +20,13 @@ import java.util.Optional;
 /**
  * The server program of MySQL from conda-forge, or of MariaDB from Debian.
  *
+ * @param loader the beginning of the command, if the program can't be started by itself
  * @param server the program, in a subfolder of the installation
  * @param environment the environment variables that it needs
  * @param template the data folder that all servers copy, because creating one takes seconds
  */
-record MySqlPrograms(MySqlVersion version, Path server, Map<String, String> environment, Path template) {
+record MySqlPrograms(
+        MySqlVersion version, List<String> loader, Path server, Map<String, String> environment, Path template) {
     private static final String MARIADB_PACKAGE = "mariadb-server-core";
     private static final String MARIADB = "usr/sbin/mariadbd";
     private static final Path INSTALLED_MARIADB = Path.of("/", MARIADB);
@@ -51,24 +53,42 @@ record MySqlPrograms(MySqlVersion version, Path server, Map<String, String> envi
         Optional<CondaPackage> conda = version.conda();
         if (conda.isPresent()) {
             Path home = conda.get().folder();
-            return new MySqlPrograms(version, home.resolve("bin/mysqld"), Map.of(), Path.of(home + "-data"));
+            return new MySqlPrograms(version, List.of(), home.resolve("bin/mysqld"), Map.of(), Path.of(home + "-data"));
         }
-        Path template = Files.createDirectories(layout.programs("debian")).resolve("mariadb-data");
+        Path debian = Files.createDirectories(layout.programs("debian"));
+        if (version == MySqlVersion.MARIADB_11_8) {
+            DebianPackage unpacked = mariaDb11().orElseThrow();
+            return new MySqlPrograms(
+                    version,
+                    unpacked.loader(),
+                    unpacked.program(MARIADB),
+                    Map.of(),
+                    debian.resolve("mariadb-11.8-data"));
+        }
+        Path template = debian.resolve("mariadb-data");
         if (Files.isExecutable(INSTALLED_MARIADB)) {
-            return new MySqlPrograms(version, INSTALLED_MARIADB, Map.of(), template);
+            return new MySqlPrograms(version, List.of(), INSTALLED_MARIADB, Map.of(), template);
         }
         DebianPackage unpacked = DebianPackage.named(MARIADB_PACKAGE).orElseThrow();
-        return new MySqlPrograms(version, unpacked.program(MARIADB), unpacked.environment(), template);
+        return new MySqlPrograms(version, List.of(), unpacked.program(MARIADB), unpacked.environment(), template);
     }
 
-    static boolean hasMariaDb() {
+    static boolean hasMariaDb(MySqlVersion version) {
+        if (version == MySqlVersion.MARIADB_11_8) {
+            return mariaDb11().isPresent();
+        }
         return Files.isExecutable(INSTALLED_MARIADB)
                 || DebianPackage.named(MARIADB_PACKAGE).isPresent();
     }
 
+    private static Optional<DebianPackage> mariaDb11() {
+        return DebianPackage.ofRelease(MARIADB_PACKAGE, "trixie", "resolute");
+    }
+
     /** The beginning of every command on this data folder. Later options override earlier ones. */
     List<String> command(Path data) {
-        List<String> command = new ArrayList<>(List.of(server.toString(), "--no-defaults"));
+        List<String> command = new ArrayList<>(loader);
+        command.addAll(List.of(server.toString(), "--no-defaults"));
         command.addAll(List.of("--basedir=" + home(), "--datadir=" + data));
         // a starting server deletes the temporary files of all others in the same folder
         command.add("--tmpdir=" + data);
@@ -76,7 +96,7 @@ record MySqlPrograms(MySqlVersion version, Path server, Map<String, String> envi
         command.add("--user=root");
         // A small redo log makes the copy cheap. The X protocol would listen on a fixed port.
         command.addAll(
-                version == MySqlVersion.MARIADB
+                version.isMariaDb()
                         ? List.of("--innodb_log_file_size=16M")
                         : List.of("--innodb_redo_log_capacity=32M", "--mysqlx=OFF"));
         return command;
@@ -99,7 +119,7 @@ record MySqlPrograms(MySqlVersion version, Path server, Map<String, String> envi
 
     private void initialize(Path data, Path log) throws IOException {
         List<String> command = command(data);
-        if (version == MySqlVersion.MARIADB) {
+        if (version.isMariaDb()) {
             command.addAll(0, List.of("sh", "-c", BOOTSTRAP, home().toString()));
         } else {
             command.add("--initialize-insecure");

@@ -9,7 +9,7 @@ final class MySqlStandby extends Standby {
 
     MySqlStandby(MySqlServer primary, MySqlServer server) {
         super(primary, server);
-        this.mariaDb = primary.version() == MySqlVersion.MARIADB;
+        this.mariaDb = primary.version().isMariaDb();
     }
 
     void follow() throws SQLException {

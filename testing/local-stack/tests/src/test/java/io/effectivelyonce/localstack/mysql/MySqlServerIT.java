@@ -26,6 +26,7 @@ class MySqlServerIT {
     void aCommitWhoseAnswerIsLostSurvivesAKillAndACopy(MySqlVersion version) throws Exception {
         try (MySqlExtension database = start(version);
                 LostCommitProxy proxy = new LostCommitProxy(database.server().port(), () -> true)) {
+            assertThat(database.rows("SELECT version()").get(0)).startsWith(version.number());
             MySqlServer server = database.server();
             String url = server.jdbcUrl(proxy.port(), database.name());
             assertThatThrownBy(() -> DriverManager.getConnection(url, server.user(), ""))
