@@ -246,7 +246,10 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                 .filter(topic -> !existing.contains(topic))
                 .findFirst()
                 .map(topic -> "topic " + topic + " doesn't exist" + suggestion(topic))
-                .map(why -> Health.stuck(why, "correct topics, or let the source write its first event"));
+                .map(why -> Health.stuck(
+                        why,
+                        "correct topics, or let the source write its first event. For a copy of an empty table,"
+                                + " create the topic with one partition"));
     }
 
     private String suggestion(String topic) {
