@@ -64,6 +64,8 @@ public abstract class AbstractExtremeValuesIT extends TableModePart {
     @Test
     void bindsOrRejectsEveryParameter() {
         List<String> columns = createOrders();
+        // On MySQL, a duplicate of the highest int in a primary key is taken for an exhausted AUTO_INCREMENT.
+        db.run(server.pick("SELECT 1", "ALTER TABLE orders DROP PRIMARY KEY, ADD UNIQUE (id)"));
         String parameters = columns.stream().map(column -> ":" + column).collect(Collectors.joining(", "));
 
         check(
