@@ -30,7 +30,7 @@ class AppendingTriggersIT {
     /** A batch has enough rows for COPY. */
     private static final int BATCH = 60;
 
-    private static final long SEED = Long.getLong("seed", 15);
+    private static final long SEED = Long.getLong("seed", 22);
     private static final String INSERT = "INSERT INTO orders (id, n) VALUES (:key, :n)";
     private static final String APPEND = "INSERT INTO audit (what) VALUES (%s);";
     private static final String COUNT = "(SELECT count(*) FROM orders)";

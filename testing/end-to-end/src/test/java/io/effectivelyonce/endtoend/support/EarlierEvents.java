@@ -32,7 +32,7 @@ public final class EarlierEvents {
 
     /** Commits the events one by one. Each has its version as its payload. */
     public static void insert(Database database, String table, String aggregateType) throws SQLException {
-        Random random = new Random(Long.getLong("seed", 1));
+        Random random = new Random(Long.getLong("seed", 22));
         List<Connection> pool = new ArrayList<>();
         try {
             while (pool.size() < CONNECTIONS) {
