@@ -184,7 +184,6 @@
             </configuration>
           </execution>
           <execution>
-            <!-- for bin/effectively-once -->
             <id>unpacked</id>
             <phase>package</phase>
             <goals>
@@ -192,11 +191,8 @@
             </goals>
             <configuration>
               <descriptors>
-                <descriptor>src/assembly/cli.xml</descriptor>
+                <descriptor>src/assembly/unpacked.xml</descriptor>
               </descriptors>
-              <formats>
-                <format>dir</format>
-              </formats>
               <finalName>unpacked</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>

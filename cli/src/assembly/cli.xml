@@ -6,49 +6,7 @@
     <format>zip</format>
     <format>tar.gz</format>
   </formats>
-  <files>
-    <file>
-      <source>src/main/sh/effectively-once</source>
-      <outputDirectory>bin</outputDirectory>
-      <fileMode>0755</fileMode>
-    </file>
-    <file>
-      <source>src/main/sh/effectively-once-functions.sh</source>
-      <outputDirectory>bin</outputDirectory>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>${project.root}/LICENSE</source>
-      <outputDirectory>doc</outputDirectory>
-    </file>
-    <file>
-      <source>${project.root}/NOTICE</source>
-      <outputDirectory>doc</outputDirectory>
-    </file>
-    <file>
-      <source>${project.root}/docs/operating/cli.md</source>
-      <outputDirectory>doc</outputDirectory>
-      <destName>command.md</destName>
-    </file>
-  </files>
-  <fileSets>
-    <fileSet>
-      <!-- A file set, because the file may be missing: CycloneDX's Maven plugin does nothing when Maven is offline. -->
-      <directory>${project.build.directory}</directory>
-      <outputDirectory>doc</outputDirectory>
-      <includes>
-        <include>sbom.json</include>
-      </includes>
-    </fileSet>
-    <fileSet>
-      <directory>${project.build.directory}/licences</directory>
-      <outputDirectory>doc/licences</outputDirectory>
-    </fileSet>
-  </fileSets>
-  <dependencySets>
-    <dependencySet>
-      <outputDirectory>lib</outputDirectory>
-      <scope>runtime</scope>
-    </dependencySet>
-  </dependencySets>
+  <componentDescriptors>
+    <componentDescriptor>contents.xml</componentDescriptor>
+  </componentDescriptors>
 </assembly>

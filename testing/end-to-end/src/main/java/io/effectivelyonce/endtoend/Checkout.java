@@ -73,6 +73,16 @@ public record Checkout(Path root) {
         }
     }
 
+    /** The folder with the CLI's scripts, for the {@code PATH}. */
+    public Path cliScripts() {
+        return root.resolve("cli/target/unpacked/bin");
+    }
+
+    /** The script that starts the CLI. */
+    public Path cli() {
+        return cliScripts().resolve("effectively-once");
+    }
+
     /** The folder with the jar of debezium-resume. */
     public Path debeziumResume() {
         return root.resolve("debezium-resume/target/lib");

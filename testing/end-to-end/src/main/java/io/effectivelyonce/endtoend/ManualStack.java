@@ -76,7 +76,7 @@ public record ManualStack(Pipeline pipeline, SchemaRegistry registry, Optional<M
     private void writeShellFiles(Checkout checkout, Path folder, boolean withMariaDb) throws IOException {
         Path bin = folder.resolve("bin");
         KafkaScripts.write(checkout, bin);
-        Path cli = checkout.root().resolve("cli/target/unpacked/unpacked/bin/effectively-once");
+        Path cli = checkout.cli();
         writeLauncher(bin, cli, pipeline.stack().connect().commandEnvironment());
         Path functions = cli.resolveSibling("effectively-once-functions.sh");
         Files.writeString(bin.resolve(functions.getFileName()), Files.readString(functions));

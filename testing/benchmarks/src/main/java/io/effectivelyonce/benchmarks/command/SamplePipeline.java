@@ -205,7 +205,7 @@ final class SamplePipeline implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(
                 0,
-                root.resolve("cli/target/unpacked/unpacked/bin/effectively-once")
+                root.resolve("cli/target/unpacked/bin/effectively-once")
                         .toString());
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(mailApi);

@@ -174,7 +174,7 @@ class VerifyTablesIT {
     private Process start(String... options) throws IOException {
         ProcessBuilder command = new ProcessBuilder(
                         SecuredStack.ROOT
-                                .resolve("cli/target/unpacked/unpacked/bin/effectively-once")
+                                .resolve("cli/target/unpacked/bin/effectively-once")
                                 .toString(),
                         "verify",
                         "sink.properties",

@@ -26,9 +26,7 @@ public record CommandRun(String line, int exitCode, String output) {
         List<String> command = new ArrayList<>(List.of(arguments.split(" ")));
         command.add(
                 0,
-                Checkout.find()
-                        .root()
-                        .resolve("cli/target/unpacked/unpacked/bin/effectively-once")
+                Checkout.find().cli()
                         .toString());
         // Linux shares the processors between sessions first, and each server has its own. Without one, the command
         // would take many

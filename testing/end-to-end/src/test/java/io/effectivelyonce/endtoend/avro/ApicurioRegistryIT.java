@@ -221,8 +221,7 @@ class ApicurioRegistryIT {
         PostgresServer postgres = pipeline.stack().postgres();
         List<String> command = new ArrayList<>(List.of(
                 "sh",
-                checkout.root()
-                        .resolve("cli/target/unpacked/unpacked/bin/effectively-once")
+                checkout.cli()
                         .toString()));
         command.addAll(List.of(arguments));
         Path log = Files.createTempFile(registry.folder(), "command-", ".log");

@@ -96,7 +96,7 @@ record ClusterMove(LocalStack from, LocalStack to, Path folder, Map<String, Stri
     private String run(String commands, Map<String, String> environment) throws IOException, InterruptedException {
         Checkout checkout = Checkout.find();
         environment.put("JAVA_OPTS", CliJvm.options());
-        Path cli = checkout.root().resolve("cli/target/unpacked/unpacked/bin");
+        Path cli = checkout.cliScripts();
         environment.put("PATH", cli + File.pathSeparator + CommandLineTools.path(checkout));
         String setup = "cd " + KafkaScripts.quoted(folder.toString()) + "\n";
         ProgramOutput output = RunbookPage.named(checkout, "Another Kafka cluster")

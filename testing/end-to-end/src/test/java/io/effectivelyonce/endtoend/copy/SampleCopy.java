@@ -52,7 +52,7 @@ final class SampleCopy implements AutoCloseable {
         options.put("heartbeat.interval.ms", "500");
 
         ProcessBuilder bash = CommandLineTools.shell(pipeline).directory(folder.toFile());
-        Path cli = pipeline.checkout().root().resolve("cli/target/unpacked/unpacked/bin");
+        Path cli = pipeline.checkout().cliScripts();
         bash.environment().putAll(pipeline.stack().connect().commandEnvironment());
         bash.environment().put("PATH", cli + File.pathSeparator + CommandLineTools.path(pipeline.checkout()));
         bash.environment().put("JAVA_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");

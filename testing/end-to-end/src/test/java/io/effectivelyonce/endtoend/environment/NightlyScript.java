@@ -61,7 +61,7 @@ public final class NightlyScript {
     /** Runs commands with the paths of this worker's machine, in another time zone than the servers'. */
     private static String runAsCron(String commands, ConnectWorker worker) throws IOException, InterruptedException {
         Map<String, String> variables = worker.commandEnvironment();
-        Path cli = Checkout.find().root().resolve("cli/target/unpacked/unpacked");
+        Path cli = Checkout.find().cliScripts().getParent();
         String script = commands.replace("http://localhost:8083", worker.url())
                 .replaceAll(
                         "/\\S+\\.properties", Matcher.quoteReplacement(variables.get("EFFECTIVELY_ONCE_WORKER_CONFIG")))

@@ -56,7 +56,7 @@ final class GoLivePipeline implements AutoCloseable {
         Map<String, String> variables = bash.environment();
         variables.putAll(worker.commandEnvironment());
         variables.put(
-                "PATH", CHECKOUT.root().resolve("cli/target/unpacked/unpacked/bin") + ":" + variables.get("PATH"));
+                "PATH", CHECKOUT.cliScripts() + ":" + variables.get("PATH"));
         variables.put("CONNECT", worker.url());
         variables.put("POSTGRES", postgres.host() + ":" + postgres.port());
         variables.put("PGPORT", Integer.toString(postgres.port()));

@@ -69,7 +69,7 @@ final class MySqlGuidePipeline implements AutoCloseable {
         CommandLineTools.equip(bash, CHECKOUT);
         Map<String, String> variables = bash.environment();
         variables.putAll(stack.connect().commandEnvironment());
-        Path cli = CHECKOUT.root().resolve("cli/target/unpacked/unpacked/bin");
+        Path cli = CHECKOUT.cliScripts();
         variables.put("PATH", own + ":" + cli + ":" + variables.get("PATH"));
         variables.put("CONNECT", stack.connect().url());
         variables.put("KAFKA", stack.kafka().bootstrapServers());

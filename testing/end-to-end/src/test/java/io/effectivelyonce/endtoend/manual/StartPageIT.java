@@ -220,7 +220,7 @@ class StartPageIT {
                         postgres.password()));
         CommandLineTools.equip(bash, CHECKOUT);
         bash.environment().putAll(worker.commandEnvironment());
-        Path cli = CHECKOUT.root().resolve("cli/target/unpacked/unpacked/bin");
+        Path cli = CHECKOUT.cliScripts();
         bash.environment().compute("PATH", (name, path) -> cli + ":" + path);
         Process typed = bash.start();
         if (!typed.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {

@@ -140,7 +140,7 @@ class SwitchedSinksIT {
         shell.environment().putAll(worker.commandEnvironment());
         shell.environment().put("CONNECT", worker.url());
         shell.environment().put("JAVA_OPTS", CliJvm.options());
-        Path cli = Checkout.find().root().resolve("cli/target/unpacked/unpacked/bin");
+        Path cli = Checkout.find().cliScripts();
         shell.environment().merge("PATH", cli.toString(), (others, own) -> own + File.pathSeparator + others);
         return shell;
     }

@@ -166,7 +166,7 @@ class SpringOrdersIT {
     private static ProgramOutput testConnectors(Path connectors) throws IOException, InterruptedException {
         ProcessBuilder shell =
                 shell().command("bash", connectors.resolve("test/test.sh").toString());
-        Path cli = Checkout.find().root().resolve("cli/target/unpacked/unpacked/bin");
+        Path cli = Checkout.find().cliScripts();
         shell.environment().merge("PATH", cli.toString(), (others, own) -> own + File.pathSeparator + others);
         shell.environment().put("JAVA_OPTS", CliJvm.options());
         return ProgramOutput.of(shell, LIMIT);

@@ -111,7 +111,7 @@ class SpringShopIT {
                 "SMTP_HOST", mailpit.host(),
                 "SMTP_PORT", Integer.toString(mailpit.port())));
         variables.put("JAVA_OPTS", CliJvm.options());
-        Path cli = CHECKOUT.root().resolve("cli/target/unpacked/unpacked/bin");
+        Path cli = CHECKOUT.cliScripts();
         variables.put("PATH", cli + File.pathSeparator + CommandLineTools.path(CHECKOUT));
         return bash;
     }
