@@ -9,7 +9,6 @@ import io.effectivelyonce.sink.testing.LogCapture;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+/** This test is not in common/core, because it needs the context of a sink's task. */
 class TaskMetricsTest {
     private static final Metric TOTAL = Metric.of("batches-total", "Batches.");
     private static final Metric RETRIES = Metric.by("cause", "retries-total", "Retries.");
@@ -118,22 +118,5 @@ class TaskMetricsTest {
         assertThat(jmx.getAttribute(plain, "batches-total")).isEqualTo(4);
         next.close();
         assertThat(jmx.queryNames(new ObjectName("io.effectivelyonce:*"), null)).isEmpty();
-    }
-
-    @Test
-    void valuesExpireAfterAMinute() {
-        AtomicLong clock = new AtomicLong();
-        WindowedStat recent = new WindowedStat(clock::get);
-        recent.add(10);
-        recent.add(20);
-        clock.addAndGet(31_000_000_000L);
-        recent.add(3);
-        assertThat(recent.average()).isEqualTo(11);
-        assertThat(recent.max()).isEqualTo(20);
-        clock.addAndGet(30_000_000_000L);
-        assertThat(recent.max()).isEqualTo(3);
-        clock.addAndGet(90_000_000_000L);
-        assertThat(recent.max()).isZero();
-        assertThat(recent.average()).isZero();
     }
 }

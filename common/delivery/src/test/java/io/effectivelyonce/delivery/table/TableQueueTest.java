@@ -4,11 +4,8 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.Scheduler;
-import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.sink.testing.Waiting;
-import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -16,19 +13,27 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class TableQueueTest {
+    private record EmptyRequest(String eventId) implements Request {
+        @Override
+        public byte[] body() {
+            return new byte[0];
+        }
+
+        @Override
+        public Optional<Object> recordKey() {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean isIdempotent() {
+            return false;
+        }
+    }
 
     private final TableQueue queue = new TableQueue(Scheduler.system());
 
     private static TableWork.Request request(String consumer, String event) {
-        DeliveryRequest request = new DeliveryRequest(
-                "POST",
-                URI.create("http://127.0.0.1/mails"),
-                List.of(),
-                new byte[0],
-                event,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        Request request = new EmptyRequest(event);
         return new TableWork.Request(new Claim(consumer, request, UUID.randomUUID(), true, false), answer -> {});
     }
 

@@ -1,11 +1,8 @@
-package io.effectivelyonce.http.config;
+package io.effectivelyonce.httpcommon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.delivery.config.ResponseMeaning;
-import io.effectivelyonce.delivery.config.ResponseRules;
-import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,21 +25,5 @@ class StatusCodesTest {
     @ValueSource(strings = {"40", "6xx", "-500", "500-400", "40x", "600"})
     void anythingElseIsRefused(String codes) {
         assertThatThrownBy(() -> StatusCodes.parse(codes)).isInstanceOf(IllegalArgumentException.class);
-    }
-
-    @Test
-    void aRuleMatchesStatusAndText() {
-        ResponseRules rules = new ResponseRules(
-                ResponseRules.parse("reject:409:invalid_idempotent_request|retry:409|success:200:\"ok\":true"),
-                StatusCodes.parse("200-299"),
-                StatusCodes.parse("500-"));
-        assertThat(rules.meaning(409, "{\"name\":\"invalid_idempotent_request\"}"))
-                .contains(ResponseMeaning.REJECT);
-        assertThat(rules.meaning(409, "")).contains(ResponseMeaning.RETRY);
-        assertThat(rules.meaning(200, "{\"ok\":true}")).contains(ResponseMeaning.SUCCESS);
-        assertThat(rules.meaning(200, "")).isEmpty();
-        assertThat(rules.readBody()).isTrue();
-        assertThatThrownBy(() -> ResponseRules.parse("ignore:409")).hasMessageContaining("must begin with");
-        assertThatThrownBy(() -> ResponseRules.parse("retry")).hasMessageContaining("missing its status");
     }
 }
