@@ -84,7 +84,7 @@ public abstract class AbstractSinkIT {
     @Test
     void aRepeatedEventHasNoSecondEffect() {
         write(event(1, "Placed"), event(2, "Placed"));
-        write(event(1, "Placed"));
+        assertThat(write(event(1, "Placed")).deadLetters()).isEmpty();
         assertThat(effectsIn(target)).isEqualTo(2);
     }
 
@@ -95,7 +95,7 @@ public abstract class AbstractSinkIT {
     void selectorsIdentifyAnEffect(String selectors, int effects) {
         config.put(idOption, selectors);
         write(event(1, "Placed"), event(2, "Paid"));
-        write(event(3, "Placed"));
+        assertThat(write(event(3, "Placed")).deadLetters()).isEmpty();
         assertThat(effectsIn(target)).isEqualTo(effects);
     }
 
@@ -402,7 +402,7 @@ public abstract class AbstractSinkIT {
             assertThat(effectsIn(target)).isEqualTo(2);
             assertThat(inspector.lookUp(List.of(second)).get(0).finding()).isIn(Finding.APPLIED, Finding.REPEATABLE);
         }
-        write(second);
+        assertThat(write(second).deadLetters()).isEmpty();
         assertThat(effectsIn(target)).isEqualTo(2);
     }
 

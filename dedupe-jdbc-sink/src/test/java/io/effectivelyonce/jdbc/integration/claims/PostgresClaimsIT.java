@@ -88,7 +88,7 @@ class PostgresClaimsIT {
                     for (int n : order) {
                         records.add(SinkRecords.at(partition, payment(offset++, id(n), 1)));
                     }
-                    task.write(records);
+                    assertThat(task.write(records).deadLetters()).isEmpty();
                 } catch (Throwable e) {
                     problems.add(e);
                 }

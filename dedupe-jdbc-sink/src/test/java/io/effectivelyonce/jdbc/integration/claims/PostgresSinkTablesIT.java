@@ -64,6 +64,7 @@ class PostgresSinkTablesIT {
         try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
             task.write(payments(0, 3));
             assertThat(task.count(Outcome.APPLIED)).isEqualTo(2);
+            assertThat(task.deadLetters()).isEmpty();
         }
     }
 }
