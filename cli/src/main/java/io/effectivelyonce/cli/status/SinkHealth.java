@@ -35,8 +35,17 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                 .or(this::notedWait)
                 .or(this::hangingTransaction)
                 .or(this::overdueWithoutNote)
-                .or(this::missingTopic)
-                .orElseGet(this::working);
+                .orElseGet(this::workingOrMissingTopic);
+    }
+
+    /** A topic that may be missing must not hide that the records of the other topics are all rejected. */
+    private Health workingOrMissingTopic() {
+        Optional<Health> missing = missingTopic();
+        if (missing.filter(health -> !health.remedy().isEmpty()).isPresent()) {
+            return missing.get();
+        }
+        Health working = working();
+        return working.remedy().isEmpty() ? missing.orElse(working) : working;
     }
 
     /** An old note counts too, because a task that waits through a rebalance can't renew its note. */
@@ -246,10 +255,20 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                 .filter(topic -> !existing.contains(topic))
                 .findFirst()
                 .map(topic -> "topic " + topic + " doesn't exist" + suggestion(topic))
-                .map(why -> Health.stuck(
-                        why,
-                        "correct topics, or let the source write its first event. For a copy of an empty table,"
-                                + " create the topic with one partition"));
+                .map(why -> leavesTopicsToSource()
+                        ? new Health(progress(), why, "", Optional.empty(), true)
+                        : Health.stuck(why, "correct topics, or let the source write its first event"));
+    }
+
+    /** The samples for copies have this option, so an empty table has no topic although all is well. */
+    private boolean leavesTopicsToSource() {
+        return sink.connector()
+                .written("consumer.override.allow.auto.create.topics")
+                .equalsIgnoreCase("false");
+    }
+
+    private Health.State progress() {
+        return backlog.lag() == 0 ? Health.State.IDLE : Health.State.MOVING;
     }
 
     private String suggestion(String topic) {
@@ -261,7 +280,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
     }
 
     private Health working() {
-        Health.State state = backlog.lag() == 0 ? Health.State.IDLE : Health.State.MOVING;
+        Health.State state = progress();
         List<Optional<TaskNote>> notes = backlog.ranges.stream()
                 .filter(range -> range.until() > 0)
                 .map(range -> backlog.note(range.partition()))

@@ -67,6 +67,16 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
+    void acceptsTopicThatSourceHasYetToCreate() throws Exception {
+        jdbcSink();
+        set("topics=NAME,NAME.empty");
+        run("status " + configFile()).exits(1).prints("stuck", name + ".empty doesn't exist");
+
+        set("consumer.override.allow.auto.create.topics=false");
+        run("status " + configFile()).exits(0).prints("idle", name + ".empty doesn't exist");
+    }
+
+    @Test
     void leadsFromOldBackupToReplay() throws Exception {
         jdbcSink();
         set("dedupe.table.name=NAME_claims", "offsets.table.name=NAME_offsets");
