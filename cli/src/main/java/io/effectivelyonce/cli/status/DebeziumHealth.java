@@ -159,15 +159,17 @@ final class DebeziumHealth {
     private static Health checkGrants(Connection connection, Map<String, String> options) throws SQLException {
         String[] tables =
                 patterns(options, options.containsKey(SNAPSHOT_TABLES) ? SNAPSHOT_TABLES : "table.include.list");
-        List<String> grants = Sql.texts(
-                connection,
-                MISSING_GRANTS,
-                tables,
-                new DebeziumOptions(options).slot(),
-                RawOptions.text(options, "signal.data.collection"));
-        return grants.isEmpty() || RawOptions.text(options, "snapshot.mode").matches("(?i)no_data|never")
-                ? RUNNING
-                : Health.stuck("its role may not read a table for the snapshot", "run " + String.join("; ", grants));
+        String slot = new DebeziumOptions(options).slot();
+        List<String> needed = Sql.texts(connection, MISSING_GRANTS, tables, slot, "");
+        if (!needed.isEmpty() && !RawOptions.text(options, "snapshot.mode").matches("(?i)no_data|never")) {
+            return Health.stuck("its role may not read a table for the snapshot", "run " + String.join("; ", needed));
+        }
+        // Streaming needs no grant, so one that only an incremental snapshot would lack raises no alarm.
+        String signals = RawOptions.text(options, "signal.data.collection");
+        List<String> later = signals.isEmpty() ? List.of() : Sql.texts(connection, MISSING_GRANTS, tables, slot, signals);
+        String why = "an incremental snapshot would end early, because its role may not read a table; before you request"
+                + " one, run " + String.join("; ", later);
+        return later.isEmpty() ? RUNNING : new Health(Health.State.RUNNING, why, "", Optional.empty(), true);
     }
 
     private static String[] patterns(Map<String, String> options, String list) {

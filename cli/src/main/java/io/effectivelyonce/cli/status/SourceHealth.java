@@ -70,7 +70,9 @@ final class SourceHealth {
             if (health.state() != Health.State.RUNNING || connector.isFromFile()) {
                 return health;
             }
-            Health progress = checkProgress(status, cluster).orElse(health);
+            Health progress = checkProgress(status, cluster)
+                    .filter(found -> found.state() != Health.State.RUNNING || !health.isAlwaysShown())
+                    .orElse(health);
             return progress.state() == Health.State.RUNNING
                     ? DebeziumHealth.absentTask(connector, worker).orElse(progress)
                     : progress;

@@ -326,9 +326,9 @@ class StatusIT extends AbstractCommandIT {
 
             sql("create table NAME.signals (id text)");
             set("signal.data.collection=NAME.signals", "table.include.list=NAME.outbox,NAME.signals");
-            run("status " + configFile()).exits(1).prints(grant).hides("signals TO");
+            run("status " + configFile()).exits(0).prints(grant).hides("signals TO");
             sql(grant);
-            run("status " + configFile()).exits(0);
+            run("status " + configFile()).exits(0).hides("GRANT");
             set("table.include.list=NAME.outbox");
         }
 
