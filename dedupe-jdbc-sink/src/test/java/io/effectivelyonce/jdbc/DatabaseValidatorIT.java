@@ -117,7 +117,7 @@ class DatabaseValidatorIT {
         assertThat(onlyProblem(
                         JdbcSinkProperties.payments(postgres).set("connection.url", postgres.url() + "x"),
                         "connection.url"))
-                .contains("3D000");
+                .contains("3D000", "correct the database's name in connection.url");
     }
 
     /**

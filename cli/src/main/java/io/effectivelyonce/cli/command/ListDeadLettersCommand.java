@@ -78,6 +78,10 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
         if (selection.isGiven() || values) {
             report.table("events", events);
         }
+        if (!events.isEmpty() && !values) {
+            report.note("Add --values to see the records and their whole errors. If a value is wrong, dead-letters"
+                    + " redrive takes the corrected one with --value-file; see docs/runbook/dead-letters.md.");
+        }
         return ExitCodes.okIf(events.isEmpty() && known);
     }
 

@@ -124,6 +124,9 @@ final class Replay {
                         .cell("committed", offsets.committed().get(range.partition()))
                         .cell("new", range.from()))
                 .toList();
+        if (!rows.isEmpty()) {
+            report.caption("The sink's committed offsets, and the new ones from which it would read:");
+        }
         report.summary("offsets", rows, row -> false);
         List<OffsetRange> all = sink.ranges();
         moved.stream()

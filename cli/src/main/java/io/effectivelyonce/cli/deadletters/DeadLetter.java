@@ -97,10 +97,12 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
             String thrown = type.substring(type.lastIndexOf('.') + 1);
             String root = StackTraces.rootCause(header(queued, "exception.stacktrace"))
                     .orElse(thrown);
-            return header(queued, "stage").toLowerCase(Locale.ROOT).replace('_', '.')
+            String stage = header(queued, "stage").toLowerCase(Locale.ROOT).replace('_', '.');
+            return stage
                     + FAILS_WITH
                     + thrown
-                    + (root.equals(thrown) ? "" : ", caused by " + root);
+                    + (root.equals(thrown) ? "" : ", caused by " + root)
+                    + (stage.endsWith("converter") ? ", so the sink can't read the record" : "");
         }
         return reasonIn(header(queued, "exception.message"));
     }

@@ -113,6 +113,10 @@ public record RepairAdvice(RecordEvidence record) {
             return Optional.of(
                     "look at the target, and at the record with --values. Go on only if the effect is there or is not wanted");
         }
+        if (record.isOpen() && record.invalid().isPresent() && riskOfRedriving().isEmpty()) {
+            return Optional.of("it would be rejected again. Correct the connector, or write the corrected value to a file"
+                    + " and add --value-file FILE");
+        }
         return riskOfRedriving()
                 .filter(risk -> (record.isOpen() || record.isMissing()) && !record.shows(Finding.IN_DOUBT))
                 .map(risk -> "look at the target. Only if the effect is absent and still wanted, add --force to "

@@ -39,8 +39,16 @@ public final class ReplayPlan {
 
     public void print(Report report) {
         report.field("verdict", verdict());
-        report.table("found", stateRows());
-        report.table("records", effects.keySet().stream().map(this::row).toList());
+        print(report, "What has become of the records so far:", "found", stateRows());
+        print(report, "What they would do if the sink read them now, with the first record of each kind:", "records",
+                effects.keySet().stream().map(this::row).toList());
+    }
+
+    private static void print(Report report, String caption, String name, List<ReportRow> rows) {
+        if (!rows.isEmpty()) {
+            report.caption(caption);
+        }
+        report.table(name, rows);
     }
 
     private ReportRow row(ReplayEffect effect) {

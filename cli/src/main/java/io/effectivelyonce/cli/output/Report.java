@@ -77,6 +77,13 @@ public final class Report implements AutoCloseable {
         members.put(name, value);
     }
 
+    /** Prints a line directly above the next table. The JSON output doesn't have it. */
+    public void caption(String text) {
+        separate();
+        print(text);
+        printed = false;
+    }
+
     /** Prints a table, whose rows must all have the same columns. */
     public void table(String name, List<ReportRow> rows) {
         members.put(name, rows.stream().map(ReportRow::json).toList());

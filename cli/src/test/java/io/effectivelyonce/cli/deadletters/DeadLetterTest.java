@@ -25,13 +25,13 @@ class DeadLetterTest {
         Exception wrapped = new SerializationException("secret", new ConnectException("secret"));
 
         assertThat(reasonFor(new DataException("secret", wrapped)))
-                .isEqualTo("value.converter fails with DataException, caused by ConnectException");
+                .isEqualTo("value.converter fails with DataException, caused by ConnectException, so the sink can't read the record");
     }
 
     @Test
     void takesNoCauseFromMessage() {
         assertThat(reasonFor(new DataException("value\nCaused by: a.SecretException")))
-                .isEqualTo("value.converter fails with DataException");
+                .isEqualTo("value.converter fails with DataException, so the sink can't read the record");
     }
 
     @ParameterizedTest

@@ -103,9 +103,11 @@ public final class DatabaseCheck {
                     DatabaseOptions.PASSWORD,
                     DatabaseOptions.PASSWORD + " is missing, and the server asks for one: " + error.getMessage());
         } else {
-            String hint = error.is(LoginProblem.SETTING)
-                    ? "; " + new SqlStateHints(DatabaseOptions.NAMES, Map.of()).of(error)
-                    : "";
+            boolean isSetting = error.is(LoginProblem.SETTING) || error.kind() == DatabaseException.Kind.CONFIGURATION;
+            String hint = error.hint(DatabaseOptions.NAMES)
+                    .filter(any -> isSetting)
+                    .map("; "::concat)
+                    .orElse("");
             problems.put(DatabaseOptions.URL, error.getMessage() + hint + ServerCheck.REMEDY);
         }
     }

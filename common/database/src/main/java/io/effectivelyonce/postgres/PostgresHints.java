@@ -47,6 +47,7 @@ final class PostgresHints {
         byState.put(
                 "42704",
                 "see in the server's log what is unknown; give the role a missing setting with ALTER ROLE ... SET");
+        byState.put("3D000", "correct the database's name in " + options.url());
         byState.put("26000", pooler);
         byState.put("42P05", pooler);
         byState.put(

@@ -34,6 +34,7 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
                         .path("reasons")
                         .findValuesAsText("open"))
                 .containsExactly("2", "1");
+        run("dead-letters list NAME").prints("Add --values", "--value-file");
         runUnpacked("dead-letters list NAME --values").prints("private\\u001b").hides("\u001b");
         run("dead-letters redrive NAME --key k7001 --execute").exits(1).prints("rejected");
         assertThat(trace("--key k7001")).containsExactly("rejected");
