@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.event;
 
-import io.effectivelyonce.jdbc.encoding.IsoTimestamp;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.event.EventTimes;
@@ -120,9 +119,7 @@ public final class EventTimeExtractor {
 
     private static Instant instant(Selector selector, SelectedValue selected) {
         Object value = selected.value();
-        // the general parser takes more than ten times as long
-        Optional<Instant> usual = value instanceof String text ? IsoTimestamp.moment(text) : Optional.empty();
-        return usual.or(() -> EventTimes.read(selected))
+        return EventTimes.read(selected)
                 .orElseThrow(() -> new RecordException(selector
                         + " is not a time: it is neither a string, a timestamp, an integer of milliseconds, nor"
                         + " seconds from 10^9 to 10^11 with decimal places"

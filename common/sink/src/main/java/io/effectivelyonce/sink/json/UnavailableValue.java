@@ -37,7 +37,9 @@ public final class UnavailableValue {
 
     private final byte[] bytes;
     private final List<String> strings;
-    private final MultiStringSearch inJson;
+
+    /** The placeholder's forms in JSON, with one character for each byte of their UTF-8. */
+    private final List<String> inJson;
 
     /**
      * @param placeholder text, or {@code hex:} and hexadecimal bytes, as in Debezium's option; empty if there is no
@@ -49,8 +51,9 @@ public final class UnavailableValue {
         Stream<String> numbers = bytes.length == 0
                 ? Stream.empty()
                 : Stream.of(Arrays.toString(bytes).replace(" ", ""));
-        inJson = new MultiStringSearch(Stream.concat(strings.stream().map(UnavailableValue::quoted), numbers)
-                .toList());
+        inJson = Stream.concat(strings.stream().map(UnavailableValue::quoted), numbers)
+                .map(text -> bytewise(text.getBytes(StandardCharsets.UTF_8)))
+                .toList();
     }
 
     /**
@@ -186,7 +189,12 @@ public final class UnavailableValue {
 
     /** Returns whether JSON in UTF-8 contains the placeholder as a value. */
     public boolean isIn(byte[] json) {
-        return inJson.anyIn(json);
+        return !inJson.isEmpty() && inJson.stream().anyMatch(bytewise(json)::contains);
+    }
+
+    /** The JDK searches only in strings, and ISO 8859-1 makes one of any bytes without decoding them. */
+    private static String bytewise(byte[] text) {
+        return new String(text, StandardCharsets.ISO_8859_1);
     }
 
     /**

@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.mysql.value;
 
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.core.data.TimeValues;
-import io.effectivelyonce.jdbc.encoding.IsoTimestamp;
 import io.effectivelyonce.jdbc.encoding.TimeEncoder;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.time.DateTimeException;
@@ -59,7 +58,7 @@ final class MySqlTimeEncoder {
 
     /** Returns whether the text is a date with a time. */
     static boolean isTimestamp(String text) {
-        return text.length() > IsoTimestamp.DATE && MOMENT.matcher(text).matches();
+        return text.length() > "2026-03-04".length() && MOMENT.matcher(text).matches();
     }
 
     static boolean isTimeOfDay(String text) {
@@ -68,7 +67,7 @@ final class MySqlTimeEncoder {
 
     private static LocalDateTime moment(Schema schema, Object value, MySqlType type) {
         if (value instanceof String text) {
-            return IsoTimestamp.moment(text).map(MySqlTimeEncoder::inUtc).orElseGet(() -> parsed(text, type));
+            return parsed(text, type);
         }
         LogicalType logical = LogicalType.of(schema);
         if (logical == LogicalType.DATE) {

@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.postgres.encoding;
 
-import io.effectivelyonce.jdbc.encoding.IsoTimestamp;
 import io.effectivelyonce.jdbc.encoding.TimeEncoder;
 import java.text.ParsePosition;
 import java.time.DateTimeException;
@@ -151,7 +150,7 @@ final class ZonedText {
      * slow.
      */
     private static boolean isUsual(String text) {
-        for (int i = beginsWithIsoDate(text) ? IsoTimestamp.DATE + 1 : 0; i < text.length(); i++) {
+        for (int i = beginsWithIsoDate(text) ? "2026-03-04T".length() : 0; i < text.length(); i++) {
             if (!TextEncoder.isTimeCharacter(text.charAt(i))) {
                 return TextEncoder.isUtc(text, i);
             }
