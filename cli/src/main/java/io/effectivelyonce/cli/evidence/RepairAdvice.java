@@ -114,8 +114,9 @@ public record RepairAdvice(RecordEvidence record) {
                     "look at the target, and at the record with --values. Go on only if the effect is there or is not wanted");
         }
         if (record.isOpen() && record.invalid().isPresent() && riskOfRedriving().isEmpty()) {
-            return Optional.of("it would be rejected again. Correct the connector, or write the corrected value to a file"
-                    + " and add --value-file FILE");
+            return Optional.of(
+                    "it would be rejected again. Correct the connector, or write the corrected value to a file"
+                            + " and add --value-file FILE");
         }
         return riskOfRedriving()
                 .filter(risk -> (record.isOpen() || record.isMissing()) && !record.shows(Finding.IN_DOUBT))

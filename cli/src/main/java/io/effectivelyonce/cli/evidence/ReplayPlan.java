@@ -40,7 +40,10 @@ public final class ReplayPlan {
     public void print(Report report) {
         report.field("verdict", verdict());
         print(report, "What has become of the records so far:", "found", stateRows());
-        print(report, "What they would do if the sink read them now, with the first record of each kind:", "records",
+        print(
+                report,
+                "What they would do if the sink read them now, with the first record of each kind:",
+                "records",
                 effects.keySet().stream().map(this::row).toList());
     }
 

@@ -166,9 +166,11 @@ final class DebeziumHealth {
         }
         // Streaming needs no grant, so one that only an incremental snapshot would lack raises no alarm.
         String signals = RawOptions.text(options, "signal.data.collection");
-        List<String> later = signals.isEmpty() ? List.of() : Sql.texts(connection, MISSING_GRANTS, tables, slot, signals);
-        String why = "an incremental snapshot would end early, because its role may not read a table; before you request"
-                + " one, run " + String.join("; ", later);
+        List<String> later =
+                signals.isEmpty() ? List.of() : Sql.texts(connection, MISSING_GRANTS, tables, slot, signals);
+        String why =
+                "an incremental snapshot would end early, because its role may not read a table; before you request"
+                        + " one, run " + String.join("; ", later);
         return later.isEmpty() ? RUNNING : new Health(Health.State.RUNNING, why, "", Optional.empty(), true);
     }
 

@@ -25,7 +25,8 @@ class DeadLetterTest {
         Exception wrapped = new SerializationException("secret", new ConnectException("secret"));
 
         assertThat(reasonFor(new DataException("secret", wrapped)))
-                .isEqualTo("value.converter fails with DataException, caused by ConnectException, so the sink can't read the record");
+                .isEqualTo(
+                        "value.converter fails with DataException, caused by ConnectException, so the sink can't read the record");
     }
 
     @Test

@@ -203,10 +203,7 @@ final class SamplePipeline implements AutoCloseable {
 
     private Answer run(String javaOptions, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(arguments));
-        command.add(
-                0,
-                root.resolve("cli/target/unpacked/bin/effectively-once")
-                        .toString());
+        command.add(0, root.resolve("cli/target/unpacked/bin/effectively-once").toString());
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(mailApi);
         builder.environment()

@@ -24,10 +24,7 @@ public record CommandRun(String line, int exitCode, String output) {
 
     private static CommandRun on(ConnectWorker worker, String arguments, String javaOptions) {
         List<String> command = new ArrayList<>(List.of(arguments.split(" ")));
-        command.add(
-                0,
-                Checkout.find().cli()
-                        .toString());
+        command.add(0, Checkout.find().cli().toString());
         // Linux shares the processors between sessions first, and each server has its own. Without one, the command
         // would take many
         // times as long on a busy machine.

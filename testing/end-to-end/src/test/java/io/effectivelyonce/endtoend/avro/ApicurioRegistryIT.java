@@ -219,10 +219,7 @@ class ApicurioRegistryIT {
     private String command(String... arguments) throws IOException {
         ConnectWorker worker = pipeline.stack().connect();
         PostgresServer postgres = pipeline.stack().postgres();
-        List<String> command = new ArrayList<>(List.of(
-                "sh",
-                checkout.cli()
-                        .toString()));
+        List<String> command = new ArrayList<>(List.of("sh", checkout.cli().toString()));
         command.addAll(List.of(arguments));
         Path log = Files.createTempFile(registry.folder(), "command-", ".log");
         ServerProcess.run(

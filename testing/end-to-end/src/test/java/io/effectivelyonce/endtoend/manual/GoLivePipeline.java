@@ -55,8 +55,7 @@ final class GoLivePipeline implements AutoCloseable {
         CommandLineTools.equip(bash, CHECKOUT);
         Map<String, String> variables = bash.environment();
         variables.putAll(worker.commandEnvironment());
-        variables.put(
-                "PATH", CHECKOUT.cliScripts() + ":" + variables.get("PATH"));
+        variables.put("PATH", CHECKOUT.cliScripts() + ":" + variables.get("PATH"));
         variables.put("CONNECT", worker.url());
         variables.put("POSTGRES", postgres.host() + ":" + postgres.port());
         variables.put("PGPORT", Integer.toString(postgres.port()));
