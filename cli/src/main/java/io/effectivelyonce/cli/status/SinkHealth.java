@@ -142,14 +142,15 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
         }
         return takesNoWrites(
                 "a table",
-                "a full disk. If it says that the sink's own table or rows are gone, restore them before any restart");
+                "a renamed column, a missing privilege or a full disk. The task then continues on its own. If the log"
+                        + " says that the sink's own table or rows are gone, restore them before any restart");
     }
 
     private Health takesNoWrites(String what, String examples) {
         return Health.stuck(
                 what + " on " + servers.storeName() + " takes no writes"
                         + serverProblem().map(": "::concat).orElse(""),
-                "repair it; the worker's log has the server's reason, such as " + examples);
+                "remove the cause that the worker's log names, such as " + examples);
     }
 
     /**

@@ -82,6 +82,7 @@ class HttpStatusIT extends AbstractCommandIT {
             awaitStatus("a table on " + database + " takes no writes");
             run("status NAME")
                     .exits(1)
+                    .prints("a renamed column, a missing privilege or a full disk")
                     .hides("is down", URI.create(service.url()).getAuthority());
             assertThat(service.received).hasSize(1);
 
