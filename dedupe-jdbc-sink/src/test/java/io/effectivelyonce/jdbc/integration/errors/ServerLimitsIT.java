@@ -111,12 +111,15 @@ class ServerLimitsIT {
                   RETURN NEW;
                 END $$;
                 CREATE TRIGGER dawdle BEFORE INSERT ON notes FOR EACH ROW EXECUTE FUNCTION dawdle()""");
-        try (SinkTaskHarness task = notes("INSERT INTO notes VALUES (:event.id, :body)")
-                .set("transaction.per.event", "never")
-                .start()) {
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = notes("INSERT INTO notes VALUES (:event.id, :body)")
+                        .set("transaction.per.event", "never")
+                        .start()) {
             task.write(notes(0, 200));
             assertThat(task.count("retries-total", "57014")).isBetween(1L, 8L);
-            assertThat(task.metric("in-flight-limit").intValue()).isLessThan(100);
+            // How far the last successes raise the limit again depends on their speed.
+            assertThat(task.metric("in-flight-limit").intValue()).isLessThan(500);
+            assertThat(log.text()).contains("so it gets less work");
         }
         assertThat(postgres.count("notes")).isEqualTo(200);
     }

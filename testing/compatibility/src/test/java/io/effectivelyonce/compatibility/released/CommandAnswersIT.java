@@ -179,6 +179,8 @@ class CommandAnswersIT {
             ask.answers.compare("replay NAME --from beginning # unchanged", command.run(replay));
             edited.config.put("dedupe.consumer", "another");
             ask.answers.compare("preview FILE # edited", ask.runForFile("preview"));
+            // A running task would soon store where the new consumer's claims begin, which changes the verdict.
+            edited.worker().rest().stop(edited.name);
             edited.start();
             ask.answers.compare("replay NAME --from beginning # edited", command.run(replay));
             edited.config.put("batch.size", "0");
