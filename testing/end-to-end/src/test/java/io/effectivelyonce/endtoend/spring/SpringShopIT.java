@@ -318,8 +318,9 @@ class SpringShopIT {
         mailpit.stop();
         orders.place(1);
         topic("dead-letters.notification").records(2);
-        mailpit.start();
+        // The server stays down until the sink has committed both records, because a late attempt would send one.
         awaitRead();
+        mailpit.start();
         CommandRun open = CommandRun.on(worker, "dead-letters list notification");
         assertThat(open.output()).contains("open: 2", "record.max.attempts allows have failed");
 
