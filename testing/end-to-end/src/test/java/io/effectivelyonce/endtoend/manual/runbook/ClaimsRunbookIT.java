@@ -41,7 +41,7 @@ class ClaimsRunbookIT extends Runbook {
             // event
             await().atMost(LIMIT)
                     .until(() -> pipeline.business()
-                                    .rows(page("Events that are too old", 0))
+                                    .rows("select 1 from processed_events_horizon")
                                     .size()
                             == 1);
             payAsOf(Instant.now().minus(KEPT.multipliedBy(4)));
