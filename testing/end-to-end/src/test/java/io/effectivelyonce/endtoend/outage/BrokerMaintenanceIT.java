@@ -214,7 +214,7 @@ class BrokerMaintenanceIT {
         pay();
         List<String> paid = paidOrders();
         patiently().untilAsserted(() -> {
-            restartSinkIfQueueTimedOut();
+            restartAfterTimedOutStart();
             Set<String> invoiced = Set.copyOf(invoices());
             assertThat(paid.stream().filter(order -> !invoiced.contains(order)).count())
                     .as(() -> "orders without an invoice, with the connectors "
@@ -225,11 +225,16 @@ class BrokerMaintenanceIT {
 
     /**
      * A slow worker drops out of its group while a broker is silent, so its tasks start again. Connect then fails a
-     * sink's task whose new client has asked that broker for the dead letter queue.
+     * sink's task whose new client has asked that broker for the dead letter queue, and a source whose new client has
+     * asked it for the topic of the offsets.
      */
-    private void restartSinkIfQueueTimedOut() {
-        if (rest().status(SINK).toString().contains("Could not initialize dead letter queue")) {
-            rest().restartFailed(SINK);
+    private void restartAfterTimedOutStart() {
+        for (String connector : CONNECTORS) {
+            String status = rest().status(connector).toString();
+            if (status.contains("Could not initialize dead letter queue")
+                    || status.contains("Timeout expired while trying to create topic")) {
+                rest().restartFailed(connector);
+            }
         }
     }
 
