@@ -36,7 +36,7 @@ record ReleasedFile(Path path) {
     static List<ReleasedFile> existingOfEachRelease(String name) {
         return Stream.of(
                         "", "0.1.0/", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/", "0.7.0/", "0.8.0/", "0.9.0/",
-                        "0.10.0/", "0.11.0/", "0.12.0/", "0.13.0/", "0.14.0/")
+                        "0.10.0/", "0.11.0/", "0.12.0/", "0.13.0/", "0.14.0/", "0.15.0/")
                 .map(folder -> of(folder + name))
                 .filter(file -> Files.exists(file.path()))
                 .toList();

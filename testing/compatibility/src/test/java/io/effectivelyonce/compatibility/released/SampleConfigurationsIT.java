@@ -37,7 +37,8 @@ class SampleConfigurationsIT {
                         ReleasedFile.in("0.4.0/connect-configs"),
                         ReleasedFile.in("0.11.0/connect-configs"),
                         ReleasedFile.in("0.12.0/connect-configs"),
-                        ReleasedFile.in("0.14.0/connect-configs"))
+                        ReleasedFile.in("0.14.0/connect-configs"),
+                        ReleasedFile.in("0.15.0/connect-configs"))
                 .flatMap(files -> files)
                 .filter(file -> file.toString().endsWith(".json"));
     }

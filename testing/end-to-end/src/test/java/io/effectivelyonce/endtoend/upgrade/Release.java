@@ -101,6 +101,11 @@ public enum Release {
             "1d450d0b2ac6b950a88390b295692bed21ffe06f",
             "0.14.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink"),
+    V0_15_0(
+            "1012f3ffb79024dcb38bbfc1a9d950a87fe2b3f8",
+            "0.15.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink");
 
     static final Release LAST = values()[values().length - 1];
