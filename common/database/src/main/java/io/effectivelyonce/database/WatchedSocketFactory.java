@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
 import javax.net.SocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,20 @@ public final class WatchedSocketFactory extends SocketFactory {
         long writingFor() {
             long begun = since;
             return writing ? (System.nanoTime() - begun) / 1_000_000 : 0;
+        }
+
+        /**
+         * Closes the socket if it can't connect. Neither MariaDB's driver nor Java before 24 does that, and the
+         * watchdog keeps each socket and its file descriptor until the socket is closed.
+         */
+        @Override
+        public void connect(SocketAddress server, int timeout) throws IOException {
+            try {
+                super.connect(server, timeout);
+            } catch (IOException e) {
+                close();
+                throw e;
+            }
         }
 
         @Override
