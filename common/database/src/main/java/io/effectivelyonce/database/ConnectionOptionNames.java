@@ -8,4 +8,11 @@ package io.effectivelyonce.database;
  * @param password the option of the role's password
  * @param driverPrefix the prefix of options that are passed to the driver as properties
  */
-public record ConnectionOptionNames(String url, String user, String password, String driverPrefix) {}
+public record ConnectionOptionNames(String url, String user, String password, String driverPrefix) {
+    /**
+     * Whether options can set the driver's properties. If only the URL can, the prefix begins with the URL's option.
+     */
+    boolean hasDriverOptions() {
+        return !driverPrefix.startsWith(url);
+    }
+}

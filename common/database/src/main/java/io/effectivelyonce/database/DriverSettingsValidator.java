@@ -56,7 +56,7 @@ public final class DriverSettingsValidator {
                 .sorted()
                 .flatMap(name -> name.equalsIgnoreCase("user")
                                 || DriverPlugins.SECRET.matcher(name).matches()
-                        ? Stream.of(credentials())
+                        ? Stream.of(credentialsIn(name))
                         : database.refusal(url, name, properties.get(name), allNames(url)).stream()
                                 .map(why -> options.url() + " sets " + name + ", which is refused: " + why))
                 .distinct()
@@ -91,6 +91,17 @@ public final class DriverSettingsValidator {
     private static int hostsEnd(String url) {
         int end = url.indexOf('?');
         return end < 0 ? url.length() : end;
+    }
+
+    /** Only the login's own user and password fit into the options of those names. */
+    private String credentialsIn(String property) {
+        if (property.equalsIgnoreCase("user") || property.equalsIgnoreCase("password")) {
+            return credentials();
+        }
+        String remedy = options.hasDriverOptions()
+                ? "use " + options.driverPrefix() + property
+                : "this connection has no option for that secret, so use a key or a store that needs no password";
+        return options.url() + " contains credentials in " + property + ", which the REST API would show; " + remedy;
     }
 
     private String credentials() {

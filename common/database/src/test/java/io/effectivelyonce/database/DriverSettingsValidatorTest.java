@@ -26,8 +26,7 @@ class DriverSettingsValidatorTest {
             strings = {
                 "jdbc:postgresql://me:Private@server/shop",
                 "jdbc:postgresql://server/shop?user=me",
-                "jdbc:postgresql://server/shop?password=Private",
-                "jdbc:postgresql://server/shop?sslpassword=Private"
+                "jdbc:postgresql://server/shop?password=Private"
             })
     void credentialsInTheUrlAreRefusedWithoutRepeatingThem(String url) {
         assertThat(validator.urlProblem(url))
@@ -44,6 +43,22 @@ class DriverSettingsValidatorTest {
                 .hasValueSatisfying(problem -> assertThat(problem).startsWith("db." + property + " is refused: "));
         assertThat(validator.urlProblem("jdbc:postgresql://server/shop?" + property + "=" + value))
                 .hasValueSatisfying(problem -> assertThat(problem).contains("sets " + property));
+    }
+
+    @Test
+    void namesOptionForPasswordOfKey() {
+        String url = "jdbc:postgresql://server/shop?sslpassword=Private";
+        DriverSettingsValidator withoutDriverOptions = new DriverSettingsValidator(
+                new ConnectionOptionNames("db.url", "db.user", "db.password", "db.url with ?"));
+
+        assertThat(validator.urlProblem(url))
+                .contains(
+                        "db.url contains credentials in sslpassword, which the REST API would show; use db.sslpassword");
+        assertThat(validator.propertyProblem("jdbc:postgresql://server/shop", "sslpassword", "Private"))
+                .isEmpty();
+        assertThat(withoutDriverOptions.urlProblem(url).orElseThrow())
+                .endsWith(
+                        "this connection has no option for that secret, so use a key or a store that needs no password");
     }
 
     @Test
