@@ -80,7 +80,15 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         InFlightLimit limit = new InFlightLimit(config.batchSize() * config.writers(), shown, scheduler::nanoTime);
         startThreads(
                 new WriterContext(
-                        config, scheduler, tolerance, results, offsets, limit, metrics, new GivingWayWarning()),
+                        config,
+                        scheduler,
+                        tolerance,
+                        results,
+                        offsets,
+                        limit,
+                        metrics,
+                        new GivingWayWarning(),
+                        new AtomicBoolean()),
                 sources,
                 task,
                 shown);

@@ -7,12 +7,14 @@ import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.ResultQueue;
 import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Holds the objects that all writers of a task share.
  *
  * @param offsets the offsets that are stored in the database; empty if the sink stores none there
  * @param limit limits the number of records in all open transactions; each writer has an equal share
+ * @param hasWritten whether any writer has written an event, which shows that the configuration has worked
  */
 record WriterContext(
         JdbcSinkConfig config,
@@ -22,4 +24,5 @@ record WriterContext(
         Optional<JdbcOffsetStore<JdbcEvent>> offsets,
         InFlightLimit limit,
         WriterMetrics metrics,
-        GivingWayWarning givingWay) {}
+        GivingWayWarning givingWay,
+        AtomicBoolean hasWritten) {}

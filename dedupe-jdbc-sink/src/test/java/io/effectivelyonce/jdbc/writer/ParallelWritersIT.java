@@ -123,6 +123,22 @@ class ParallelWritersIT {
     }
 
     @Test
+    void waitsForRepairOnceAnyWriterHasWritten() {
+        try (SinkTaskHarness task =
+                JdbcSinkProperties.payments(postgres).set("writers", "2").start()) {
+            task.write(payment(0, 1, 0));
+            postgres.run("""
+                    CREATE FUNCTION deny() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE undefined_table; END';
+                    CREATE TRIGGER deny BEFORE INSERT ON payments EXECUTE FUNCTION deny()""");
+            task.put(payment(1, 2, 1)).awaitWaiting();
+
+            postgres.run("DROP FUNCTION deny CASCADE");
+            task.awaitOutcomes();
+            assertThat(balances()).containsExactly("1 ", "2 ");
+        }
+    }
+
+    @Test
     void equalKeysHaveTheSameWriterWhateverTheirSchemas() {
         Schema old = SchemaBuilder.struct()
                 .field("id", Schema.BYTES_SCHEMA)
