@@ -75,7 +75,8 @@ public final class AwsOptions {
                         ROLE,
                         Importance.LOW,
                         "The role to assume with the credentials from aws.credentials.provider."
-                                + " If this is empty, those credentials sign the requests directly.")
+                                + " If this is empty, those credentials sign the requests directly."
+                                + " Requests for this role or a web identity use only the proxy of the JVM, and not proxy.host.")
                 .name(
                         SESSION_NAME,
                         "effectively-once",
