@@ -37,12 +37,14 @@ final class BulkClient {
     private final IndexRegistry indices;
     private final DocumentAdapter documents;
     private final String path;
+    private final Optional<String> pipeline;
     private final String credentialsOption;
     private final boolean compresses;
     private final InFlightRequests inFlight;
     private final BulkMetrics metrics;
 
     /**
+     * @param pipeline the ingest pipeline that the connector's options name
      * @param readTimeout how long to wait for an answer
      * @param credentialsOption the option to check if the credentials are refused or lack a privilege
      * @param compresses whether to compress bodies with gzip
@@ -51,6 +53,7 @@ final class BulkClient {
             HttpTransport transport,
             IndexRegistry indices,
             DocumentAdapter documents,
+            Optional<String> pipeline,
             Duration readTimeout,
             String credentialsOption,
             boolean compresses,
@@ -59,6 +62,7 @@ final class BulkClient {
         this.transport = transport;
         this.indices = indices;
         this.documents = documents;
+        this.pipeline = pipeline;
         this.path = BulkRequest.path(readTimeout, indices.writesOnce());
         this.credentialsOption = credentialsOption;
         this.compresses = compresses;
@@ -159,7 +163,8 @@ final class BulkClient {
      * about this one.
      */
     BulkReply probe(URI node, String index) throws InterruptedException {
-        return reply(transport.postTo(node, path, RequestBody.plain(List.of(NoOpBulkRequest.body(index)))), 1, 0);
+        return reply(
+                transport.postTo(node, path, RequestBody.plain(List.of(NoOpBulkRequest.body(index, pipeline)))), 1, 0);
     }
 
     private BulkReply reply(NodeResponse response, int operations, int bytes) {

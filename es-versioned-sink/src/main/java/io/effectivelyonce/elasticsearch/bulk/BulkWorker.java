@@ -100,12 +100,14 @@ final class BulkWorker {
             if (result.hasProgressed()) {
                 outage.end();
             }
-            if (result.toRetry().isEmpty()) {
-                outage.reset();
-            } else if (!pauseAfter(result)) {
+            if (!result.toRetry().isEmpty() && !pauseAfter(result)) {
                 return;
             }
             toSend = queue.stillNeeded(result.toRetry());
+            if (result.toRetry().stream().noneMatch(QueuedOperation::isActive)) {
+                // Nothing is left to retry, or its partitions were revoked, so a later failure is a new outage.
+                outage.reset();
+            }
         }
     }
 

@@ -59,6 +59,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                 transport,
                 indices,
                 new DocumentAdapter(config, indices),
+                config.pipeline(),
                 config.readTimeout(),
                 config.connection().credentialsKey(),
                 config.compression(),

@@ -2,6 +2,7 @@ package io.effectivelyonce.elasticsearch.bulk;
 
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /**
  * A bulk request that shows whether a node accepts bulk requests, without changing anything. Its only operation indexes
@@ -18,13 +19,17 @@ import java.nio.charset.StandardCharsets;
 final class NoOpBulkRequest {
     private static final String BODY = """
             {"index":{"_index":%s,"_id":"effectively-once-control","require_alias":true,\
-            "if_seq_no":9223372036854775807,"if_primary_term":1}}
+            "if_seq_no":9223372036854775807,"if_primary_term":1%s}}
             {}
             """;
 
     private NoOpBulkRequest() {}
 
-    static byte[] body(String index) {
-        return BODY.formatted(JsonObjects.text(index)).getBytes(StandardCharsets.UTF_8);
+    /**
+     * @param pipeline the connector's pipeline, without which a cluster that has no ingest node would pass the probe
+     */
+    static byte[] body(String index, Optional<String> pipeline) {
+        String pipelineField = pipeline.isPresent() ? ",\"pipeline\":" + JsonObjects.text(pipeline.get()) : "";
+        return BODY.formatted(JsonObjects.text(index), pipelineField).getBytes(StandardCharsets.UTF_8);
     }
 }

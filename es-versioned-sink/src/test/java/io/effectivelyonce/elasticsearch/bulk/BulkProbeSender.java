@@ -12,6 +12,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Sends probes to a server, which has to accept each of them without changing anything. */
@@ -45,6 +46,7 @@ public final class BulkProbeSender implements AutoCloseable {
         create(
                 piped,
                 "\"settings\":{\"index.default_pipeline\":\"" + piped + "\"},\"aliases\":{\"" + piped + "-alias\":{}}");
+        taken(piped + "-alias", Optional.of(piped));
         takenAndNothingChanged(piped);
     }
 
@@ -68,10 +70,15 @@ public final class BulkProbeSender implements AutoCloseable {
     }
 
     private void taken(String index) throws InterruptedException {
+        taken(index, Optional.empty());
+    }
+
+    private void taken(String index, Optional<String> pipeline) throws InterruptedException {
         BulkClient client = new BulkClient(
                 transport,
                 TestConfigs.INDICES,
                 new DocumentAdapter(TestConfigs.CONFIG, TestConfigs.INDICES),
+                pipeline,
                 PATIENCE,
                 TestConfigs.CONFIG.connection().credentialsKey(),
                 false,

@@ -32,7 +32,7 @@ public final class FakeElasticsearch implements AutoCloseable {
     private volatile Supplier<Reply> statistics = () -> new Reply(200, "{}");
 
     /** An operation as it was received. */
-    public record Sent(String action, String index, String id, long version, String versionType) {}
+    public record Sent(String action, String index, String id, long version, String versionType, String pipeline) {}
 
     /** A bulk request as it was received. */
     public record Bulk(List<Sent> operations, String authorization, boolean compressed, int bytes) {
@@ -160,7 +160,8 @@ public final class FakeElasticsearch implements AutoCloseable {
                     meta.get("_index").asText(),
                     meta.get("_id").asText(),
                     meta.path("version").asLong(),
-                    meta.path("version_type").asText()));
+                    meta.path("version_type").asText(),
+                    meta.path("pipeline").asText()));
             if (!action.equals("delete")) {
                 i++;
             }

@@ -318,6 +318,52 @@ class RejectedRequestsTest {
     }
 
     @Test
+    void waitsForIngestNode() throws IOException {
+        AtomicBoolean away = new AtomicBoolean(true);
+        try (FakeElasticsearch server = new FakeElasticsearch(bulk ->
+                        away.get() && bulk.operations().get(0).pipeline().equals("enrich")
+                                ? error(500)
+                                : applied(bulk));
+                SinkTaskHarness task = TestConfigs.start(server.url(), Map.of("pipeline", "enrich"))) {
+            task.put(products("p1", "p2"));
+            await().until(() -> requestsWith(server, "p1") > 12
+                    || !task.poll().deadLetters().isEmpty());
+            assertThat(task.poll().deadLetters()).isEmpty();
+            away.set(false);
+            task.awaitOutcomes();
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void endsOutageOfRevokedRecords() throws IOException {
+        AtomicBoolean revoked = new AtomicBoolean();
+        // The pause after the first failure is longer than the retry timeout.
+        Map<String, String> options = Map.of(
+                "max.in.flight.requests",
+                "1",
+                "retry.timeout.ms",
+                "500",
+                "retry.backoff.ms",
+                "1200",
+                "retry.backoff.max.ms",
+                "1200");
+        try (FakeElasticsearch server = new FakeElasticsearch(bulk -> {
+                    await().untilTrue(revoked);
+                    return requests.incrementAndGet() <= 2 ? error(503) : applied(bulk);
+                });
+                SinkTaskHarness task = TestConfigs.start(server.url(), options)) {
+            task.put(products("p1"));
+            await().until(() -> !server.received().isEmpty());
+            task.revokeAll();
+            revoked.set(true);
+
+            task.write(products("p2"));
+            assertThat(requestsWith(server, "p2")).isEqualTo(2);
+        }
+    }
+
+    @Test
     void requestsThatOverloadTheServerAreSentInSmallerParts() throws IOException {
         try (FakeElasticsearch server =
                         new FakeElasticsearch(bulk -> bulk.operations().size() > 3 ? error(429) : applied(bulk));
