@@ -113,6 +113,11 @@ public record JdbcSinkConfig(
                 options.getInt(ValueOptions.ERROR_LENGTH));
     }
 
+    /** Returns whether the records come in the order of their topics, so that further records may follow. */
+    public boolean expectsOrder() {
+        return !redrives;
+    }
+
     /** Returns whether table mode writes a row only for a higher version. */
     public boolean hasVersions() {
         return table.flatMap(TableConfig::guard).isPresent();

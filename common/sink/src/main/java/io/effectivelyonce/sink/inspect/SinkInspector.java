@@ -3,6 +3,7 @@ package io.effectivelyonce.sink.inspect;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.MetadataFields;
@@ -61,7 +62,13 @@ public abstract class SinkInspector<E> implements AutoCloseable {
 
     protected abstract WriteSet writeSetOf(ConvertedRecord<E> read);
 
-    protected abstract DetachedTask newTask(Map<String, String> props);
+    protected DetachedTask newTask(Map<String, String> props) {
+        throw new UnsupportedOperationException();
+    }
+
+    protected DetachedTask newTask(Map<String, String> props, TaskPurpose purpose) {
+        return newTask(props);
+    }
 
     /**
      * Refuses a {@link RestampedRecord} if its timestamp is needed only after the conversion, because of what the
@@ -239,7 +246,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         if (appliesTooOld) {
             changed.put(TooOldBehavior.OPTION, "apply");
         }
-        return newTask(changed);
+        return newTask(changed, TaskPurpose.REPAIR);
     }
 
     /** Adds the converted record to the list, or returns the evidence that the record is filtered or invalid. */

@@ -7,6 +7,7 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.OutcomeMetrics;
 import io.effectivelyonce.sink.StartedSinkTask;
 import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -31,8 +32,12 @@ public final class DetachedTask implements AutoCloseable {
     private final TaskMetrics metrics = TaskMetrics.detached();
     private final StartedSinkTask<?> started;
 
-    /** Starts a new task with a connector's normalized configuration. */
+    /** Starts a new task for a repair, with a connector's normalized configuration. */
     public DetachedTask(AbstractSinkTask<?> task, Map<String, String> configured) {
+        this(task, configured, TaskPurpose.REPAIR);
+    }
+
+    public DetachedTask(AbstractSinkTask<?> task, Map<String, String> configured, TaskPurpose purpose) {
         Map<String, String> props = new HashMap<>(configured);
         props.keySet().removeIf(key -> key.startsWith("errors."));
         props.put("errors.tolerance", "all");
