@@ -40,11 +40,14 @@ public final class Fingerprint {
             for (int i = 0; i < text.length(); i++) {
                 hash = combine(hash, text.charAt(i));
             }
-        } else if (value instanceof Long || value instanceof Integer) {
+        } else if (value instanceof Long
+                || value instanceof Integer
+                || value instanceof Short
+                || value instanceof Byte) {
             hash = combine(-2, ((Number) value).longValue());
         } else if (value instanceof Struct struct) {
             for (Field field : struct.schema().fields()) {
-                hash += ofField(field.name(), struct.get(field), depth);
+                hash += ofField(field.name(), struct.getWithoutDefault(field.name()), depth);
             }
         } else if (value instanceof Map<?, ?> map) {
             for (Map.Entry<?, ?> entry : map.entrySet()) {

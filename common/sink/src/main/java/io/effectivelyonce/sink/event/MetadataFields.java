@@ -108,7 +108,12 @@ public final class MetadataFields {
             return value;
         }
         Map<Object, Object> others = new HashMap<>();
-        fieldNames(value).forEach(name -> others.put(name, field(value, name)));
+        for (Object name : fieldNames(value)) {
+            // A null differs from its field's default in the data, whereas Debezium's metadata needs its defaults.
+            others.put(
+                    name,
+                    value instanceof Struct struct ? struct.getWithoutDefault((String) name) : field(value, name));
+        }
         others.keySet().removeAll(metadata);
         Map<String, Object> table = metadata.contains("source") ? tableIn(field(value, "source")) : Map.of();
         if (!table.isEmpty()) {

@@ -26,6 +26,19 @@ class MetadataFieldsTest {
     }
 
     @Test
+    void tellsNullFromDefault() {
+        Schema schema = SchemaBuilder.struct()
+                .field("total", SchemaBuilder.int32().optional().defaultValue(7).build())
+                .field("__op", Schema.OPTIONAL_STRING_SCHEMA)
+                .build();
+        Struct withNull = new Struct(schema).put("__op", "u");
+        Struct withDefault = new Struct(schema).put("__op", "u").put("total", 7);
+
+        assertThat(byDefault.removedFrom(withNull)).isEqualTo(fields("total", null));
+        assertThat(Fingerprint.of(withNull)).isNotEqualTo(Fingerprint.of(withDefault));
+    }
+
+    @Test
     void keepsFieldsThatTellEventsApart() {
         assertThat(byDefault.namesIn(fields("__op", "d", "__deleted", "true", "__table", "a", "__type", "Paid")))
                 .isEmpty();
