@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.event;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.event.EventTimes;
+import io.effectivelyonce.sink.event.HeaderTimeWarning;
 import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
@@ -42,10 +43,12 @@ public final class EventTimeExtractor {
     private static final String REMEDY = "; repair the record, or set event.time.from to where its time is";
 
     private final Optional<Selector> selector;
+    private final Optional<HeaderTimeWarning> headerTimes;
     private final Clock clock;
 
     private EventTimeExtractor(Optional<Selector> selector, Clock clock) {
         this.selector = selector;
+        this.headerTimes = selector.map(HeaderTimeWarning::new);
         this.clock = clock;
     }
 
@@ -96,7 +99,7 @@ public final class EventTimeExtractor {
         return Instant.ofEpochMilli(id.get().getMostSignificantBits() >>> 16);
     }
 
-    private static Instant at(Selector selector, SinkRecord record) {
+    private Instant at(Selector selector, SinkRecord record) {
         SelectedValue selected = UnionStructs.unwrap(selector.select(record));
         if (!selected.hasValue() && selector.root() == SelectorRoot.TIMESTAMP) {
             // Each dead letter of this record would get the time of its rejection, and with it a claim of another day.
@@ -108,6 +111,7 @@ public final class EventTimeExtractor {
         if (!selected.hasValue()) {
             throw new RecordException("the event's time is missing in " + selector + selector.hint(record) + REMEDY);
         }
+        headerTimes.orElseThrow().check(selected.value());
         try {
             return instant(selector, selected);
         } catch (DateTimeException | ArithmeticException e) {

@@ -43,12 +43,14 @@ public final class VersionExtractor {
     private final Selector from;
     private final Reaction reaction;
     private final MixedTimeUnitsWarning mixedUnits;
+    private final HeaderTimeWarning headerTimes;
     private final ShadowedFieldWarning shadowed = new ShadowedFieldWarning("version.from=%s", "");
 
     public VersionExtractor(Selector from, Reaction reaction) {
         this.from = from;
         this.reaction = reaction;
         this.mixedUnits = new MixedTimeUnitsWarning(from);
+        this.headerTimes = new HeaderTimeWarning(from);
     }
 
     public long of(SinkRecord record) {
@@ -71,6 +73,7 @@ public final class VersionExtractor {
         if (found.value() instanceof Long number && number < Long.MAX_VALUE) {
             return nonNegative(number);
         }
+        headerTimes.check(found.value());
         BigInteger version = isTime(found) ? micros(found) : whole(found.value());
         if (version.signum() < 0) {
             throw invalid("is negative");
