@@ -10,9 +10,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Opens each session on a new connection. */
 public final class JdbcSessionSource implements SessionSource {
+    private static final Logger LOG = LoggerFactory.getLogger(JdbcSessionSource.class);
+
     private final Dialect dialect;
     private final RefreshableConnectionConfig connectionConfig;
 
@@ -53,6 +57,9 @@ public final class JdbcSessionSource implements SessionSource {
             if (stopped) {
                 inBackground(Sql::abortQuietly);
             }
+            if (!connectedBefore) {
+                warnOfMissingRetention(opened);
+            }
             ready = dialect.open(opened, connectionConfig, connectedBefore);
             return ready;
         } catch (SQLException e) {
@@ -61,6 +68,20 @@ public final class JdbcSessionSource implements SessionSource {
         } finally {
             if (ready == null) {
                 Sql.closeQuietly(opened);
+            }
+        }
+    }
+
+    /** Validation refuses this, but another connector with the same consumer name may have got a retention since. */
+    private void warnOfMissingRetention(Connection opened) throws SQLException {
+        try {
+            if (dialect.claimsTable().isPresent()) {
+                dialect.claimsTable().get().retentionProblem(opened).ifPresent(LOG::warn);
+            }
+        } catch (SQLException e) {
+            // A warning must not stop the task, but a lost connection is retried.
+            if (opened.isClosed()) {
+                throw e;
             }
         }
     }
