@@ -57,6 +57,19 @@ public abstract class AbstractClaimsBeginIT extends SuitePart {
         assertThat(db.count("payments")).isEqualTo(before);
     }
 
+    @Test
+    void recordsBeginWhenClaimsAreTurnedOnUnderNewName() {
+        FakeCluster cluster = new FakeCluster().append(payments(0, 2));
+        try (SinkTaskHarness task = setup.set("dedupe.mode", "none").start(cluster, 0)) {
+            task.awaitOutcomes();
+        }
+        setup.set("dedupe.mode", "table").set("dedupe.consumer", "deduplicated");
+        takeOverAndReset(4);
+
+        assertThat(db.count("payments")).isEqualTo(4);
+        assertStopsAt(payments(0, 4));
+    }
+
     @ParameterizedTest
     @CsvSource({"1,4", "3,4", "1,2"})
     void aReplayStopsAtTheRecordsOfTheOtherSinkEvenIfNoneHasComeSince(String writers, int end) {
