@@ -47,7 +47,7 @@ public final class PostgresDatabase implements Database {
      */
     private static final String TRIGGERS = """
             SELECT DISTINCT tgname FROM pg_trigger JOIN tree ON tgrelid = id
-            WHERE NOT tgisinternal AND tgenabled <> 'D' AND tgtype & 2 <> 0 AND tgtype & %d <> 0""";
+            WHERE NOT tgisinternal AND tgenabled <> 'D' AND tgtype & 2 <> 0 AND tgtype & %s <> 0""";
 
     private static final String RULES =
             "SELECT DISTINCT rulename FROM pg_rewrite JOIN tree ON ev_class = id WHERE ev_enabled <> 'D'";

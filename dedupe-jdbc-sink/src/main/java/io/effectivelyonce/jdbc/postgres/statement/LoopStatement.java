@@ -139,7 +139,7 @@ public final class LoopStatement {
                 types.size(),
                 "",
                 i -> variable(i) + types.get(i) + " := \"loop input\"[\"loop at\" + " + (i + 1) + "];");
-        return "WHEN '%d' THEN DECLARE %s BEGIN %s \"loop at\" := \"loop at\" + %d; END;\n"
+        return "WHEN '%s' THEN DECLARE %s BEGIN %s \"loop at\" := \"loop at\" + %s; END;\n"
                 .formatted(label, declarations, body, types.size() + 1);
     }
 }
