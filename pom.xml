@@ -138,6 +138,7 @@
     <progressbar.version>0.10.1</progressbar.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-jdbc.version>6.2.19</spring-jdbc.version>
     <spring-modulith.version>1.4.13</spring-modulith.version>
     <eventuate-tram.version>0.35.0.RELEASE</eventuate-tram.version>
     <spring-kafka.version>4.0.9</spring-kafka.version>
@@ -371,6 +372,11 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-jdbc</artifactId>
         <version>${spring-boot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework</groupId>
+        <artifactId>spring-jdbc</artifactId>
+        <version>${spring-jdbc.version}</version>
       </dependency>
       <dependency>
         <groupId>org.springframework.kafka</groupId>

@@ -70,6 +70,12 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- the listener with whose results those of the statements are compared -->
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

@@ -260,12 +260,13 @@ class DatabaseValidatorIT {
         try (LogCapture log = new LogCapture()) {
             assertThat(setup.set(
                                     "statements.one.sql",
-                                    "UPDATE accounts SET balance = :price::numeric * 2, trail = to_timestamp(:ms / 1000)::text WHERE id = :id")
+                                    "UPDATE accounts SET balance = :price::numeric * 2 + 2 * :count::bigint, trail = to_timestamp(:ms * 1000)"
+                                            + " || (now() + :grace + 30 * interval '1 day')::text WHERE id = :id")
                             .problems())
                     .isEmpty();
             assertThat(log.text())
                     .contains("gives parameter :value.ms the type int4")
-                    .doesNotContain("price")
+                    .doesNotContain("price", "value.count", "value.grace")
                     .doesNotContain("value.id");
         }
     }

@@ -1,5 +1,7 @@
 package io.effectivelyonce.sql;
 
+import java.util.regex.Pattern;
+
 /**
  * A word, a literal, a named parameter or an operator character in SQL text.
  *
@@ -9,6 +11,10 @@ package io.effectivelyonce.sql;
  * @param parameter the token's index among the named parameters of the text, or -1 if the token is not a parameter
  */
 public record Token(String gap, String source, int position, int parameter) {
+    /** On MySQL a name such as 2fa_codes needs no quotes, unless it could be a number such as 1e5, 0x1F or 0b11. */
+    private static final Pattern NAME_AFTER_DIGIT =
+            Pattern.compile("(?i)(?!(\\d+(e\\d*)?|0x\\p{XDigit}+|0b[01]+)$)[\\p{L}\\p{N}_]+");
+
     /** Returns whether the token is one of these keywords or operators, ignoring case. */
     public boolean is(String... words) {
         for (String word : words) {
@@ -33,6 +39,9 @@ public record Token(String gap, String source, int position, int parameter) {
     /** Returns whether the token is an identifier, with or without quotes, or a keyword. */
     public boolean isName() {
         char first = source.charAt(0);
+        if (Character.isDigit(first)) {
+            return NAME_AFTER_DIGIT.matcher(source).matches();
+        }
         return first == '"' || first == '`' || ((Character.isLetter(first) || first == '_') && !source.endsWith("'"));
     }
 

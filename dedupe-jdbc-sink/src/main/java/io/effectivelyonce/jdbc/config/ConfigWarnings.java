@@ -21,6 +21,8 @@ final class ConfigWarnings {
 
     private static final Pattern SETS_VARIABLE = Pattern.compile("(?i):=|\\binto\\s+@|\\bcall\\b");
 
+    private static final Pattern HIDDEN_PLACEHOLDER = Pattern.compile("\\s*#\\{ *([\\w.]+)");
+
     private ConfigWarnings() {}
 
     static List<String> of(OptionValues values) {
@@ -44,6 +46,7 @@ final class ConfigWarnings {
                             + " in quotes, where it is plain text; remove them to use the record's value"));
             aboutForeignPlaceholders(statement, config).ifPresent(warnings::add);
         }
+        SortedSessionState.warning(config).ifPresent(warnings::add);
         if (ForeignPlaceholders.TEXT.occurIn(values.text(TableModeOptions.TABLE_NAME_FORMAT))) {
             warnings.add(TableModeOptions.TABLE_NAME_FORMAT
                     + " has a placeholder of another tool, which is plain text here; write ${topic} or ${topic.table}");
@@ -72,7 +75,7 @@ final class ConfigWarnings {
     private static Optional<String> aboutForeignPlaceholders(StatementConfig statement, JdbcSinkConfig config) {
         String key = StatementOptions.sqlOf(statement.name());
         String withoutComments = statement.sql().tokens().stream()
-                .map(token -> (token.gap().isEmpty() ? "" : " ") + token.source())
+                .map(token -> withoutComments(token.gap()) + token.source())
                 .collect(Collectors.joining());
         Matcher variable = AT_PARAMETER.matcher(withoutComments.replaceAll("'[^']*'", "''"));
         if (variable.find()
@@ -84,6 +87,15 @@ final class ConfigWarnings {
                     + variable.group(1));
         }
         return ForeignPlaceholders.SQL.warning(key, withoutComments);
+    }
+
+    /** Keeps a placeholder of MyBatis, with which MySQL begins a comment that hides the rest of the line. */
+    private static String withoutComments(String gap) {
+        Matcher placeholder = HIDDEN_PLACEHOLDER.matcher(gap);
+        if (placeholder.lookingAt()) {
+            return " #{" + placeholder.group(1) + "} ";
+        }
+        return gap.isEmpty() ? "" : " ";
     }
 
     private static List<String> aboutIgnoredOptions(JdbcSinkConfig config, OptionValues values) {

@@ -42,8 +42,8 @@ public final class NamedValueEncoder {
         }
     }
 
-    /** A type has a few fixed warnings, and one of them must not hide another. */
-    private void warnOnceOfEach(String name, String warning) {
+    /** Logs a warning unless the task has logged the same one under that name, so that none hides another. */
+    public void warnOnceOfEach(String name, String warning) {
         if (warnedOfValues.add(List.of(name, warning))) {
             LOG.warn("{}: {}", name, warning);
         }

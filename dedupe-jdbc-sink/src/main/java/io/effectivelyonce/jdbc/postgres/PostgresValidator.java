@@ -79,7 +79,7 @@ final class PostgresValidator {
                 connection.prepareStatement(statement.sql().driverText())) {
             for (int index : suspects) {
                 String type = described.getParameterMetaData().getParameterTypeName(index + 1);
-                if (type.startsWith("int")) {
+                if (type.matches("int[248]")) {
                     LOG.warn(
                             "Statement '{}': PostgreSQL gives parameter :{} the type {}, because it is used in arithmetic with an"
                                     + " integer, and refuses fractions and larger numbers. If these can occur, add a cast such as"

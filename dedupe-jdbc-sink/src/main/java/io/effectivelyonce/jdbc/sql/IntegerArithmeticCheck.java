@@ -6,7 +6,8 @@ import java.util.TreeSet;
 
 /**
  * Finds the parameters that are used in arithmetic with an integer literal, as in {@code :price * 2}. PostgreSQL gives
- * such a parameter the literal's type, whatever value is bound.
+ * such a parameter the literal's type, whatever value is bound. A parameter in a division is left out, because it gets
+ * a warning of its own.
  */
 public final class IntegerArithmeticCheck {
     private IntegerArithmeticCheck() {}
@@ -20,12 +21,16 @@ public final class IntegerArithmeticCheck {
                 indexes.add(all.tokens().get(at).parameter());
             }
         }
+        indexes.removeIf(index -> {
+            ParameterPlace place = new ParameterPlace(sql, index);
+            return place.hasCast() || place.isInDivision();
+        });
         return indexes;
     }
 
     private static boolean meetsInteger(Expression all, int parameter, int direction) {
         int operand = parameter + 2 * direction;
-        return all.has(parameter + direction, "+", "-", "*", "/", "%")
+        return all.has(parameter + direction, "+", "-", "*", "%")
                 && operand < all.size()
                 && all.tokens().get(operand).source().matches("\\d+")
                 && !all.has(operand - 1, ".");

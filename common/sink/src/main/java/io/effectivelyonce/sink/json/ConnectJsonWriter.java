@@ -220,10 +220,11 @@ public final class ConnectJsonWriter {
     }
 
     private void map(Schema schema, Map<?, ?> map) throws IOException {
-        boolean stringKeys =
-                schema == null ? hasTextKeys(map) : schema.keySchema().type() == Schema.Type.STRING;
+        // The default header converter gives the header {} a schema that has no schema for the keys.
+        Schema keys = schema == null ? null : schema.keySchema();
+        boolean stringKeys = keys == null ? hasTextKeys(map) : keys.type() == Schema.Type.STRING;
         // an object in JSON without a schema is read as a map too, and must stay an object
-        if (stringKeys && (format.compactMaps() || schema == null)) {
+        if (stringKeys && (format.compactMaps() || keys == null)) {
             object(schema, map);
         } else {
             entries(schema, map);

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  */
 final class BuiltInFunctionTypes {
     static final MySqlType DECIMAL = MySqlType.of("decimal");
+    static final MySqlType DATE = MySqlType.of("date");
     static final MySqlType DATETIME = MySqlType.of("datetime(6)");
     static final MySqlType TEXT = MySqlType.of("longtext");
     static final MySqlParameter TIME = new MySqlParameter(DATETIME, Use.TIME);
@@ -24,10 +25,10 @@ final class BuiltInFunctionTypes {
     private static final MySqlParameter DOCUMENT = new MySqlParameter(MySqlType.of("json"), Use.PASSED);
     private static final MySqlParameter JSON_VALUE = new MySqlParameter(MySqlType.UNKNOWN, Use.JSON_VALUE);
 
+    private static final Set<String> RETURN_DATE = names("curdate current_date date last_day utc_date");
     private static final Set<String> RETURN_TIME = names("""
-            adddate addtime convert_tz curdate current_date current_timestamp date date_add date_sub from_unixtime last_day localtimestamp
-            now str_to_date subdate subtime sysdate timestamp timestampadd utc_date utc_timestamp""");
-
+            adddate addtime convert_tz current_timestamp date_add date_sub from_unixtime localtimestamp now str_to_date subdate subtime
+            sysdate timestamp timestampadd utc_timestamp""");
     private static final Set<String> READ_TIME = names("""
             adddate addtime convert_tz date date_add date_format date_sub datediff day dayname dayofmonth dayofweek dayofyear extract hour
             last_day microsecond minute month monthname quarter second subdate subtime time time_format time_to_sec timediff timestamp
@@ -90,6 +91,9 @@ final class BuiltInFunctionTypes {
 
     /** Returns a type from the family of the function's result, or nothing if that family isn't known. */
     static Optional<MySqlType> result(String function) {
+        if (RETURN_DATE.contains(function)) {
+            return Optional.of(DATE);
+        }
         if (RETURN_TIME.contains(function)) {
             return Optional.of(DATETIME);
         }

@@ -1,19 +1,20 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.mysql.MySqlTableDescription;
 import io.effectivelyonce.sql.Expression;
 import io.effectivelyonce.sql.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /** Looks up the declared types of the columns and routine parameters that one statement refers to. */
@@ -24,20 +25,22 @@ final class DeclaredTypes {
 
     private final Connection connection;
     private final boolean beginsWithTarget;
+    private final QueryScopes scopes;
     private final Map<TableReference, Map<String, MySqlType>> tables = new LinkedHashMap<>();
     private final Map<String, List<MySqlType>> routines = new TreeMap<>();
 
     DeclaredTypes(Connection connection, Expression statement) throws SQLException {
         this.connection = connection;
         this.beginsWithTarget = statement.has(0, "INSERT", "REPLACE", "UPDATE") && !statement.has(1, "(");
+        this.scopes = new QueryScopes(statement);
         for (TableReference table : TableReference.in(statement)) {
             tables.put(table, MySqlType.ofColumns(connection, table.name()));
         }
     }
 
     /**
-     * Returns the column's type if the expression is a column. If several tables have a column of that name, their
-     * types must be of one family.
+     * Returns the column's type if the expression is a column. If several tables of the nearest query have a column of
+     * that name, their types must be of one family.
      */
     Optional<MySqlType> column(Expression name) {
         int last = name.size() - 1;
@@ -49,14 +52,37 @@ final class DeclaredTypes {
         // A qualifier that names no table belongs to a subquery or to the new row of an upsert, so all tables are
         // searched.
         boolean ofTable = tables.keySet().stream().anyMatch(table -> table.isCalled(qualifier));
-        List<MySqlType> candidates = tables.entrySet().stream()
-                .filter(table -> last == 0 || !ofTable || table.getKey().isCalled(qualifier))
-                .map(table -> table.getValue().get(name.tokens().get(last).name()))
-                .filter(Objects::nonNull)
+        String column = name.tokens().get(last).name();
+        List<TableReference> owners = tables.keySet().stream()
+                .filter(table -> last == 0 || !ofTable || table.isCalled(qualifier))
+                .filter(table -> tables.get(table).containsKey(column))
+                .toList();
+        ToIntFunction<TableReference> distance = last == 0 || ofTable ? distanceFrom(name) : table -> 0;
+        int nearest = owners.stream().mapToInt(distance).min().orElse(0);
+        List<MySqlType> candidates = owners.stream()
+                .filter(table -> distance.applyAsInt(table) == nearest)
+                .map(table -> tables.get(table).get(column))
                 .toList();
         return candidates.stream().map(MySqlType::family).distinct().count() == 1
                 ? Optional.of(candidates.get(0))
                 : Optional.empty();
+    }
+
+    /**
+     * Ranks the tables in the order in which the server looks for the expression's columns. A table that the expression
+     * can't see comes later, because a derived table may pass its columns on, and an INSERT's target comes last.
+     */
+    private ToIntFunction<TableReference> distanceFrom(Expression expression) {
+        List<Integer> visible = expression.isEmpty()
+                ? List.of()
+                : scopes.visibleFrom(expression.tokens().get(0).position());
+        return table -> {
+            int scope = scopes.of(table.position());
+            if (visible.contains(scope)) {
+                return visible.indexOf(scope);
+            }
+            return visible.size() + (scope == QueryScopes.STATEMENT ? 1 : 0);
+        };
     }
 
     /**
@@ -79,25 +105,21 @@ final class DeclaredTypes {
      */
     List<MySqlType> inserted(List<String> columns) throws SQLException {
         TableReference table = tables.keySet().iterator().next();
-        List<String> names = columns.isEmpty() ? visibleColumns(table.name()) : columns;
+        List<String> names = columns.isEmpty()
+                ? MySqlInsert.visible(new MySqlTableDescription(connection, table.name()).columns())
+                : columns;
         return names.stream()
                 .map(name -> tables.get(table).getOrDefault(name, MySqlType.UNKNOWN))
                 .toList();
     }
 
-    private List<String> visibleColumns(TableName table) throws SQLException {
-        return new MySqlTableDescription(connection, table)
-                .columns().stream()
-                        .filter(column -> !column.extra().contains("invisible"))
-                        .map(MySqlTableDescription.Column::name)
-                        .toList();
-    }
-
     /**
      * Returns each table of the statement as an entry of a FROM clause, with the alias that the expression uses for it.
+     * The tables that are nearest to the expression come first.
      */
     List<String> tablesFor(Expression expression) {
         return tables.keySet().stream()
+                .sorted(Comparator.comparingInt(distanceFrom(expression)))
                 .map(table -> table.name().sql() + " " + aliasIn(expression, table))
                 .toList();
     }

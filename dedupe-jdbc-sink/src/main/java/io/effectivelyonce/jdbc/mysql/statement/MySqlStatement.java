@@ -13,7 +13,9 @@ import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.statement.ArgumentCheck;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
+import io.effectivelyonce.jdbc.statement.StatementParameter;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.sql.Connection;
@@ -33,6 +35,11 @@ final class MySqlStatement {
     private final StatementConfig config;
     private final SqlTemplate sql;
     private final List<MySqlParameter> types;
+    private final List<ArgumentCheck> checks = new ArrayList<>();
+
+    /** This list has the value that stands for a null in each parameter. Most are null themselves. */
+    private final List<Object> nulls = new ArrayList<>();
+
     private final List<KeyType> sortTypes;
     private final boolean runsUnknownCode;
 
@@ -45,6 +52,7 @@ final class MySqlStatement {
         this.config = footprint.config();
         this.sql = new SqlTemplate(footprint.all());
         this.types = ParameterTypeResolver.of(connection, config.sql());
+        prepareParameters();
         this.sortTypes =
                 config.sortTypes(types.stream().map(MySqlParameter::type).toList());
         this.runsUnknownCode = footprint.batchRestrictions().findAny().isPresent();
@@ -60,6 +68,18 @@ final class MySqlStatement {
             }
         } catch (NotCombinableException e) {
             limits = List.of("Its executions can't be combined, because " + e.getMessage() + ".");
+        }
+    }
+
+    private void prepareParameters() throws SQLException {
+        ZeroIds zeroIds = ZeroIds.read(connection, config);
+        if (zeroIds.hasLiteral()) {
+            config.encoder().warnOnceOfEach(toString(), ZeroIds.OF_LITERAL);
+        }
+        for (StatementParameter parameter : StatementParameter.in(config)) {
+            MySqlParameter type = types.get(parameter.index());
+            checks.add(MySqlArgumentChecks.of(parameter, type).and(zeroIds.checkOf(parameter)));
+            nulls.add(type.isLongerThanDouble() && !parameter.place().isPlain() ? MySqlParameter.AsInteger.NULL : null);
         }
     }
 
@@ -132,10 +152,11 @@ final class MySqlStatement {
     static List<String> literals(List<Object> values) {
         List<String> literals = new ArrayList<>(values.size());
         for (Object value : values) {
-            literals.add(
-                    value instanceof MySqlParameter.Json json
-                            ? "json_extract(" + MySqlLiterals.of(json.text()) + ", '$')"
-                            : MySqlLiterals.of(value));
+            if (value instanceof MySqlParameter.Json json) {
+                literals.add("json_extract(" + MySqlLiterals.of(json.text()) + ", '$')");
+            } else {
+                literals.add(value instanceof MySqlParameter.AsInteger cast ? cast.sql() : MySqlLiterals.of(value));
+            }
         }
         return literals;
     }
@@ -146,11 +167,13 @@ final class MySqlStatement {
         for (int i = 0; i < types.size(); i++) {
             NamedParameter parameter = config.sql().parameters().get(i);
             SelectedValue argument = run.arguments().get(i);
-            values.add(types.get(i)
+            checks.get(i).check(argument);
+            Object value = types.get(i)
                     .bind(
                             parameter.isTimestamp() ? types.get(i).timestamp(argument) : argument,
                             config.encoder(),
-                            () -> this + ", parameter :" + parameter));
+                            () -> this + ", parameter :" + parameter);
+            values.add(value == null ? nulls.get(i) : value);
         }
         return values;
     }

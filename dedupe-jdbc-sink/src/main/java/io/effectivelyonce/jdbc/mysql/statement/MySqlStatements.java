@@ -8,6 +8,7 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.statement.RunOrder;
@@ -223,9 +224,14 @@ public final class MySqlStatements implements Statements {
     @Override
     public List<String> arguments(StatementRun run) {
         return statementOf(run).arguments(run).stream()
-                .map(value -> value instanceof byte[] bytes
-                        ? "0x" + HexFormat.of().formatHex(bytes)
-                        : Objects.toString(value, null))
+                .map(MySqlStatements::shown)
                 .toList();
+    }
+
+    private static String shown(Object value) {
+        if (value instanceof byte[] bytes) {
+            return "0x" + HexFormat.of().formatHex(bytes);
+        }
+        return value instanceof MySqlParameter.AsInteger cast ? cast.shown() : Objects.toString(value, null);
     }
 }

@@ -6,6 +6,7 @@ import static io.effectivelyonce.jdbc.mysql.statement.BuiltInFunctionTypes.TEXT;
 
 import io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.Call;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.LocalMidnight;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.Use;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.sql.Expression;
@@ -53,9 +54,13 @@ final class OperandTypes {
     MySqlParameter compared(List<Expression> operands) {
         Optional<MySqlType> column =
                 operands.stream().flatMap(each -> catalog.column(each).stream()).findFirst();
-        return column.or(() -> firstType(operands))
-                .map(type -> new MySqlParameter(ofComparison(type), column.isPresent() ? Use.DIRECT : Use.PASSED))
-                .orElse(MySqlParameter.UNKNOWN);
+        Optional<MySqlType> type = column.or(() -> firstType(operands));
+        if (type.isEmpty()) {
+            return MySqlParameter.UNKNOWN;
+        }
+        MySqlParameter compared =
+                new MySqlParameter(ofComparison(type.get()), column.isPresent() ? Use.DIRECT : Use.PASSED);
+        return type.get().family() == MySqlType.Family.DATE ? compared.with(LocalMidnight.IS_ITS_DAY) : compared;
     }
 
     /**
@@ -85,12 +90,19 @@ final class OperandTypes {
     MySqlParameter ordered(List<Expression> operands) throws SQLException {
         MySqlParameter equal = equal(operands);
         boolean mayBeText = equal.use() == Use.EQUALS && !equal.type().isNumber();
-        return mayBeText || isComputedText(operands) ? keepingNumbers() : equal;
+        return mayBeText || isComputedText(operands) ? keepingNumbers() : unlessBetween(equal, operands);
     }
 
     /** Returns the type for a parameter that is only a part of such an operand, as in {@code coalesce(:v, 0)}. */
     MySqlParameter insideOrdered(List<Expression> operands) throws SQLException {
-        return isComputedText(operands) ? keepingNumbers() : compared(operands);
+        return isComputedText(operands) ? keepingNumbers() : unlessBetween(compared(operands), operands);
+    }
+
+    /** With {@code <} or {@code >}, a midnight may be meant as a day or as an instant. BETWEEN has three operands. */
+    private static MySqlParameter unlessBetween(MySqlParameter compared, List<Expression> operands) {
+        return compared.midnight() == LocalMidnight.IS_ITS_DAY && operands.size() == 2
+                ? compared.with(LocalMidnight.IS_AMBIGUOUS)
+                : compared;
     }
 
     private MySqlParameter keepingNumbers() throws SQLException {

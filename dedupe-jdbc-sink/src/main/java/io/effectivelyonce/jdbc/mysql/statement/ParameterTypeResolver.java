@@ -107,29 +107,14 @@ final class ParameterTypeResolver {
     }
 
     private void insert(Expression all) throws SQLException {
-        int at = MySqlStatementValidator.afterTarget(all);
-        at = all.has(at, "PARTITION") ? all.after(at + 1) : at;
-        List<String> columns = List.of();
-        if (all.has(at, "(") && !MySqlSyntax.isQuery(all.from(at + 1))) {
-            columns = all.part(at + 1, all.after(at) - 1).split(",").stream()
-                    .filter(name -> !name.isEmpty())
-                    .map(name -> name.last().name())
-                    .toList();
-            at = all.after(at);
-        }
-        List<MySqlParameter> row = catalog.inserted(columns).stream()
+        MySqlInsert insert = MySqlInsert.of(all);
+        List<MySqlParameter> row = catalog.inserted(insert.columns()).stream()
                 .map(type -> new MySqlParameter(type, Use.DIRECT))
                 .toList();
-        Expression rest = all.from(at);
-        if (rest.has(0, "VALUES", "VALUE")) {
-            int end = rest.find("AS", "ON", "RETURNING");
-            for (Expression values : rest.part(1, end).split(",")) {
-                row(values, row);
-            }
-            clauses(rest.from(end), List.of());
-        } else {
-            clauses(rest, row);
+        for (Expression values : insert.rows()) {
+            row(values, row);
         }
+        clauses(insert.rest(), insert.rows().isEmpty() ? row : List.of());
     }
 
     /**
@@ -159,7 +144,10 @@ final class ParameterTypeResolver {
 
     private static boolean beginsClause(Expression all, int at) {
         boolean function = all.has(at, "LEFT", "RIGHT", "VALUES") && all.has(at + 1, "(");
-        return all.has(at, CLAUSES) && !function && !all.has(at - 1, ".");
+        // On MySQL a column may be called offset or returning without quotes.
+        boolean column =
+                all.has(at - 1, ".") || all.has(at + 1, "=") || (all.has(at, "OFFSET") && !all.has(at - 2, "LIMIT"));
+        return all.has(at, CLAUSES) && !function && !column;
     }
 
     private void clause(Expression clause, List<MySqlParameter> selected, Part query) throws SQLException {

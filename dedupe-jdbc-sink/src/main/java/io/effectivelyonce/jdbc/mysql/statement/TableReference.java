@@ -13,8 +13,9 @@ import java.util.stream.Stream;
  * can tell.
  *
  * @param alias the word after the name, which may be an alias
+ * @param position the position of the name in the statement's text
  */
-record TableReference(TableName name, String alias) {
+record TableReference(TableName name, String alias, int position) {
     /** Returns the table references in all clauses and subqueries of the statement, in order. */
     static List<TableReference> in(Expression all) {
         List<TableReference> tables = new ArrayList<>();
@@ -48,12 +49,13 @@ record TableReference(TableName name, String alias) {
                 .distinct()
                 .map(all.tokens()::get)
                 // Table names are case-sensitive, so a name without quotes is not folded to lower case.
-                .map(token -> Character.isJavaIdentifierStart(token.source().charAt(0)) ? token.source() : token.name())
+                .map(token -> Character.isJavaIdentifierPart(token.source().charAt(0)) ? token.source() : token.name())
                 .toList();
         int next = last + (all.has(last + 1, "AS") ? 2 : 1);
         return new TableReference(
                 new TableName(parts, IdentifierSyntax.MYSQL),
-                next < all.size() ? all.tokens().get(next).name() : "");
+                next < all.size() ? all.tokens().get(next).name() : "",
+                all.tokens().get(first).position());
     }
 
     boolean isCalled(String qualifier) {

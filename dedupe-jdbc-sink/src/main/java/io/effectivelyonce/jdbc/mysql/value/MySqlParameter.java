@@ -8,6 +8,7 @@ import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.data.Struct;
 
@@ -16,8 +17,9 @@ import org.apache.kafka.connect.data.Struct;
  *
  * @param type the type that the value is stored as, compared with or converted to
  * @param placeholder the literal in {@code NULLIF(:name, literal)}, as it is written; empty if there is none
+ * @param midnight what a midnight with an offset means for the parameter
  */
-public record MySqlParameter(MySqlType type, Use use, String placeholder) {
+public record MySqlParameter(MySqlType type, Use use, String placeholder, LocalMidnight midnight) {
     /** Nothing is known about the parameter's use, so the value is sent in the type that it has in the record. */
     public static final MySqlParameter UNKNOWN = new MySqlParameter(MySqlType.UNKNOWN, Use.DIRECT);
 
@@ -32,7 +34,7 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
      * No numeric or time column accepts this text, so the server refuses the record if it takes the branch that uses
      * the value.
      */
-    private static final String UNFIT = "a value that does not fit its column";
+    private static final String UNFIT_TEXT = "a value that does not fit its column";
 
     /** Says how the parameter's value reaches its column, comparison or function. */
     public enum Use {
@@ -77,8 +79,42 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         }
     }
 
+    /** Says what a text such as 2026-03-04T00:00:00+01:00 means. A date column stores its written day. */
+    public enum LocalMidnight {
+        /** The text is converted to UTC, like any other time. */
+        IS_AN_INSTANT,
+        /** The parameter is compared with a date, and must find the row that the same text has inserted. */
+        IS_ITS_DAY,
+        /** The parameter is compared with a date by {@code <} or {@code >}. It is converted, with a warning. */
+        IS_AMBIGUOUS
+    }
+
+    /**
+     * Stands for a null or an unfit value where the server must see an exact number. In arithmetic, a bare NULL or a
+     * text is a double. That would make a double of a whole IF, and so round its other branch.
+     */
+    public enum AsInteger {
+        NULL("NULL"),
+        UNFIT("'" + UNFIT_TEXT + "'");
+
+        private final String literal;
+
+        AsInteger(String literal) {
+            this.literal = literal;
+        }
+
+        public String sql() {
+            return "cast(" + literal + " as signed)";
+        }
+
+        /** Returns the value that a preview shows. */
+        public String shown() {
+            return this == NULL ? null : UNFIT_TEXT;
+        }
+    }
+
     public MySqlParameter(MySqlType type, Use use) {
-        this(type, use, "");
+        this(type, use, "", LocalMidnight.IS_AN_INSTANT);
     }
 
     /** Returns the description for an argument of a function that may return that argument as its result. */
@@ -90,15 +126,25 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
                     case BRANCH, TIME, EQUALS, AS_DOUBLE, TOWARDS_INTEGER -> use;
                     case JSON_VALUE, TOWARDS_JSON -> Use.TOWARDS_JSON;
                 },
-                placeholder);
+                placeholder,
+                midnight);
     }
 
     public MySqlParameter as(MySqlType other) {
-        return new MySqlParameter(other, use, placeholder);
+        return new MySqlParameter(other, use, placeholder, midnight);
     }
 
     public MySqlParameter except(String literal) {
-        return new MySqlParameter(type, use, literal);
+        return new MySqlParameter(type, use, literal, midnight);
+    }
+
+    public MySqlParameter with(LocalMidnight meaning) {
+        return new MySqlParameter(type, use, placeholder, meaning);
+    }
+
+    /** Returns whether the type has exact numbers that a double would round. */
+    public boolean isLongerThanDouble() {
+        return type.family() == MySqlType.Family.DECIMAL || type.name().equals("bigint");
     }
 
     public boolean isUnknown() {
@@ -131,11 +177,13 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
     }
 
     /**
-     * Converts a record's value to the object from which its SQL literal is written, or to {@link Json}.
+     * Converts a record's value to the object from which its SQL literal is written, or to {@link Json} or
+     * {@link AsInteger}.
      *
      * @throws RecordException if the server would change the value
      */
-    public Object bind(SelectedValue selected, NamedValueEncoder encoder, Supplier<String> name) {
+    public Object bind(SelectedValue given, NamedValueEncoder encoder, Supplier<String> name) {
+        SelectedValue selected = midnight == LocalMidnight.IS_AN_INSTANT ? given : besideDate(given, encoder, name);
         if (use == Use.DIRECT) {
             return MySqlValues.of(selected, type, encoder, name);
         }
@@ -158,10 +206,26 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
             return besidePlaceholder(MySqlValues.of(value, typeFor(value), encoder, name));
         } catch (RecordException e) {
             if (use == Use.BRANCH && (type.isNumber() || type.isTime())) {
-                return UNFIT;
+                return isLongerThanDouble() ? AsInteger.UNFIT : UNFIT_TEXT;
             }
             throw e;
         }
+    }
+
+    private SelectedValue besideDate(SelectedValue given, NamedValueEncoder encoder, Supplier<String> name) {
+        Optional<String> day =
+                MySqlTimeEncoder.dayOfLocalMidnight(MySqlValues.unwrapped(given).value());
+        if (day.isPresent() && midnight == LocalMidnight.IS_ITS_DAY) {
+            return SelectedValue.ofText(day.get());
+        }
+        if (day.isPresent()) {
+            encoder.warnOnceOfEach(
+                    name.get(),
+                    "a midnight with an offset is compared with a date as its time in UTC, which can be on the day"
+                            + " before. Write cast(:name as date) for its written day, or cast(:name as datetime(6)) only"
+                            + " if you want that time.");
+        }
+        return given;
     }
 
     /**

@@ -13,6 +13,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Date;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +26,8 @@ import org.apache.kafka.connect.data.Schema;
 final class MySqlTimeEncoder {
     private static final String ZONE = " ?(Z|[+-]\\d\\d(?::?\\d\\d)?)?";
     private static final Pattern MOMENT = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ]([\\d:.]{5,18}))?" + ZONE);
+    private static final Pattern LOCAL_MIDNIGHT =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ]00:00[0:.]*)? ?[+-](?![0:]+$)\\d\\d(?::?\\d\\d)?");
     private static final Pattern TIME =
             Pattern.compile("(-?)(\\d{1,3}):([0-5]\\d)(?::([0-5]\\d(?:\\.\\d{1,9})?))?" + ZONE);
     private static final Duration LONGEST = Duration.ofHours(839).minusSeconds(1);
@@ -59,6 +62,15 @@ final class MySqlTimeEncoder {
     /** Returns whether the text is a date with a time. */
     static boolean isTimestamp(String text) {
         return text.length() > "2026-03-04".length() && MOMENT.matcher(text).matches();
+    }
+
+    /** Returns the day of a text that is a midnight or a bare date, and has an offset other than that of UTC. */
+    static Optional<String> dayOfLocalMidnight(Object value) {
+        if (!(value instanceof String text) || text.length() <= "2026-03-04".length()) {
+            return Optional.empty();
+        }
+        Matcher parts = LOCAL_MIDNIGHT.matcher(text);
+        return parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();
     }
 
     static boolean isTimeOfDay(String text) {

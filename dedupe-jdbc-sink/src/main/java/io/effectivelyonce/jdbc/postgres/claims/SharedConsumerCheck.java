@@ -15,9 +15,10 @@ import java.util.TreeSet;
  * application names, which contain the consumer and the connector.
  */
 public final class SharedConsumerCheck {
+    /** The session's own name is read from the server, which shortens it and replaces the bytes outside of ASCII. */
     private static final String OTHERS = """
             SELECT DISTINCT application_name FROM pg_stat_activity
-            WHERE datname = current_database() AND application_name <> left(?, 63)
+            WHERE datname = current_database() AND application_name <> current_setting('application_name')
                 AND (application_name = ? OR starts_with(application_name, ? || ' by '))""";
 
     private final String name;
@@ -39,7 +40,7 @@ public final class SharedConsumerCheck {
      * transactions.
      */
     public Optional<String> warning(Connection connection) throws SQLException {
-        Set<String> others = new TreeSet<>(Sql.texts(connection, OTHERS, name, shared, shared));
+        Set<String> others = new TreeSet<>(Sql.texts(connection, OTHERS, shared, shared));
         boolean known = lastFound.containsAll(others);
         lastFound = others;
         return known

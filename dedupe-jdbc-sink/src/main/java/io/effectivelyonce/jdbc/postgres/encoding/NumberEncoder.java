@@ -38,6 +38,7 @@ final class NumberEncoder {
             case "numeric" -> number instanceof BigDecimal ? number.toString() : NumberText.asText(schema, number);
             case "float4", "float8" -> NumberText.exact(schema, number);
             case "int2", "int4", "int8", "oid" -> whole(schema, number);
+            case "money" -> NumberText.asText(schema, number).replace('.', type.decimalMark());
             default -> NumberText.asText(schema, number);
         };
     }
@@ -52,7 +53,7 @@ final class NumberEncoder {
                 && number.longValue() <= 9999_12_31;
     }
 
-    private static RecordException withoutUnit(PostgresType type) {
+    static RecordException withoutUnit(PostgresType type) {
         String remedy = type.name().equals("interval")
                 ? "send it as text, as in PT90S. A statement can also state the unit, as in :name * interval '1 microsecond'"
                 : "convert it with Kafka's transform TimestampConverter (field=NAME, target.type=Timestamp, and"

@@ -21,8 +21,9 @@ import org.apache.kafka.connect.data.Struct;
  *
  * @param name the type's name in the server's catalog; the name of an array type begins with an underscore
  * @param partOfKey whether the values are a part of a row's key
+ * @param decimalMark the character before the fraction in the type's input; only for money can it be a comma
  */
-public record PostgresType(String name, boolean partOfKey) implements ColumnType {
+public record PostgresType(String name, boolean partOfKey, char decimalMark) implements ColumnType {
     /** The widest type, numeric, has this many digits before its point. */
     public static final int MOST_WHOLE_DIGITS = 131_072;
 
@@ -59,7 +60,7 @@ public record PostgresType(String name, boolean partOfKey) implements ColumnType
             WHERE given.typtype <> 'd' AND coalesce(elements.typtype, '') <> 'd' ORDER BY place""";
 
     public PostgresType(String name) {
-        this(name, false);
+        this(name, false, '.');
     }
 
     /** Converts a type name of the driver, which is quoted and has a schema if the schema isn't on the search path. */
@@ -86,7 +87,24 @@ public record PostgresType(String name, boolean partOfKey) implements ColumnType
                 connection, driversNames.stream().map(PostgresType::quoted).toList());
         Sql.forEach(
                 connection, BASE_TYPES, row -> types.set(row.getInt(1) - 1, new PostgresType(row.getString(2))), names);
+        if (types.stream().anyMatch(PostgresType::isMoney) && hasCommaInMoney(connection)) {
+            types.replaceAll(type -> type.isMoney() ? new PostgresType(type.name(), false, ',') : type);
+        }
         return types;
+    }
+
+    private boolean isMoney() {
+        return name.equals("money") || name.equals("_money");
+    }
+
+    /**
+     * With an lc_monetary such as de_DE, the server skips a point as a separator of thousands, so 12.34 is 1234. A
+     * currency without cents shows only that separator.
+     */
+    private static boolean hasCommaInMoney(Connection connection) throws SQLException {
+        String sample =
+                Sql.text(connection, "SELECT 1000.5::numeric::money::text").orElseThrow();
+        return sample.contains("0,5") || sample.contains("1.00");
     }
 
     @Override
@@ -149,7 +167,7 @@ public record PostgresType(String name, boolean partOfKey) implements ColumnType
 
     @Override
     public PostgresType inKey() {
-        return new PostgresType(name, true);
+        return new PostgresType(name, true, decimalMark);
     }
 
     @Override
@@ -200,6 +218,6 @@ public record PostgresType(String name, boolean partOfKey) implements ColumnType
     }
 
     public PostgresType element() {
-        return new PostgresType(name.substring(1), partOfKey);
+        return new PostgresType(name.substring(1), partOfKey, decimalMark);
     }
 }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.Locale;
 
 /**
  * Encodes strings for the PostgreSQL types that would misread them. For all other types, a string is sent unchanged.
@@ -14,6 +15,7 @@ final class TextEncoder {
     private static final String FIRST_DAY = "1970-01-01T";
 
     private static final int LONGEST_NAME = 63;
+    private static final int DIGITS_OF_DATE = "20260304".length();
 
     private TextEncoder() {}
 
@@ -25,14 +27,30 @@ final class TextEncoder {
     static String of(String text, PostgresType type) {
         return switch (type.name()) {
             case "bytea" -> requireBytes(text);
-            case "date", "timestamptz" -> YearLastDates.withoutDots(text);
-            case "timestamp" -> withoutOffset(YearLastDates.withoutDots(text), type);
+            case "date", "timestamptz" -> YearLastDates.withoutDots(requireUnit(text, type));
+            case "timestamp" -> withoutOffset(YearLastDates.withoutDots(requireUnit(text, type)), type);
             case "time" -> withoutOffset(text, type);
             case "hstore" -> text.startsWith("{") ? HstoreEncoder.ofJson(text) : text;
             case "name" -> requireLength(text, LONGEST_NAME, type);
             case "char" -> text.matches("\\\\[0-7]{3}") ? text : requireLength(text, 1, type);
             default -> text;
         };
+    }
+
+    /**
+     * Refuses digits that are too many for a date, such as seconds since 1970. The server would read the last four as
+     * month and day, and the others as the year.
+     */
+    private static String requireUnit(String text, PostgresType type) {
+        String bare = text.strip();
+        int digits = 0;
+        while (digits < bare.length() && Character.isDigit(bare.charAt(digits))) {
+            digits++;
+        }
+        if (digits > DIGITS_OF_DATE && digits == bare.length()) {
+            throw NumberEncoder.withoutUnit(type);
+        }
+        return text;
     }
 
     /**
@@ -78,6 +96,10 @@ final class TextEncoder {
         if (zone == text.length() || isUtc(text, zone)) {
             return text;
         }
+        if (time == 0 && type.name().equals("timestamp")) {
+            throw new RecordException("the database expects timestamp, but the string doesn't begin with a date; send"
+                    + " ISO text, as in 2026-03-04T10:00:00+01:00, or make the column a time");
+        }
         try {
             String clock = text.substring(time, zone).strip();
             LocalDateTime local = time == 0
@@ -104,8 +126,8 @@ final class TextEncoder {
      * as BC or PM.
      */
     static boolean isUtc(String text, int from) {
-        return switch (text.substring(from)) {
-            case "Z", "z", "UTC", "GMT", "+00", "+00:00", "+0000", "BC", "AD", "AM", "PM", "+00 BC", "Z BC" -> true;
+        return switch (text.substring(from).toUpperCase(Locale.ROOT)) {
+            case "Z", "UTC", "GMT", "+00", "+00:00", "+0000", "BC", "AD", "AM", "PM", "+00 BC", "Z BC" -> true;
             default -> false;
         };
     }

@@ -4,7 +4,9 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
+import io.effectivelyonce.jdbc.statement.ArgumentCheck;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
+import io.effectivelyonce.jdbc.statement.StatementParameter;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -18,9 +20,23 @@ import java.util.stream.IntStream;
  * Converts the arguments of a statement's executions to the text that is sent to the server.
  *
  * @param types the types of the parameters, in order, as the server described them
+ * @param checks the check of each parameter's values
  * @param timesAreKeys whether times are encoded as {@linkplain PostgresType#inKey in a key}
  */
-record ArgumentEncoder(StatementConfig statement, List<PostgresType> types, boolean timesAreKeys) {
+record ArgumentEncoder(
+        StatementConfig statement, List<PostgresType> types, List<ArgumentCheck> checks, boolean timesAreKeys) {
+    static ArgumentEncoder of(
+            List<StatementParameter> parameters, StatementConfig statement, List<PostgresType> types) {
+        List<ArgumentCheck> checks = parameters.stream()
+                .map(parameter -> GuessedValueChecks.of(parameter, types.get(parameter.index())))
+                .toList();
+        return new ArgumentEncoder(statement, types, checks, false);
+    }
+
+    ArgumentEncoder withTimesAsKeys() {
+        return new ArgumentEncoder(statement, types, checks, true);
+    }
+
     /** Returns the indexes of the parameters that can get a text for a time without time zone. */
     Set<Integer> timeParameters() {
         return IntStream.range(0, types.size())
@@ -60,14 +76,12 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types, bool
 
     private String text(List<SelectedValue> arguments, int index) {
         NamedParameter parameter = statement.sql().parameters().get(index);
-        SelectedValue argument = arguments.get(index);
         PostgresType type = timesAreKeys ? types.get(index).inKey() : types.get(index);
-        return statement
-                .encoder()
-                .of(
-                        parameter.isTimestamp() ? ValueEncoder.timestamp(argument, type) : argument,
-                        type,
-                        () -> describe(parameter));
+        SelectedValue argument =
+                parameter.isTimestamp() ? ValueEncoder.timestamp(arguments.get(index), type) : arguments.get(index);
+        String text = statement.encoder().of(argument, type, () -> describe(parameter));
+        checks.get(index).check(argument);
+        return text;
     }
 
     private String describe(NamedParameter parameter) {

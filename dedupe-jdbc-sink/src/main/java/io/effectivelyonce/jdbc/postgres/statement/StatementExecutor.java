@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
+import io.effectivelyonce.jdbc.statement.StatementParameter;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.Connection;
 import java.sql.ParameterMetaData;
@@ -49,7 +50,12 @@ public final class StatementExecutor {
             prepared.unwrap(PGStatement.class).setPrepareThreshold(0);
         }
         this.types = types(prepared, statement);
-        this.encoder = new ArgumentEncoder(statement, PostgresType.named(connection, types), false);
+        List<StatementParameter> parameters = StatementParameter.in(statement);
+        for (StatementParameter parameter : parameters) {
+            GuessedTypes.warning(parameter.place(), types.get(parameter.index()))
+                    .ifPresent(parameter::warn);
+        }
+        this.encoder = ArgumentEncoder.of(parameters, statement, PostgresType.named(connection, types));
         this.sortTypes = statement.sortTypes(encoder.types());
         this.returnsRows = returnsRows(connection, sql);
         this.inLoop = LoopStatement.of(statement, types, returnsRows);
@@ -64,7 +70,7 @@ public final class StatementExecutor {
         returnsRows(connection, statement.sql().driverText());
     }
 
-    private static List<String> types(PreparedStatement prepared, StatementConfig statement) throws SQLException {
+    static List<String> types(PreparedStatement prepared, StatementConfig statement) throws SQLException {
         ParameterMetaData parameters = prepared.getParameterMetaData();
         List<String> types = new ArrayList<>();
         for (int i = 1; i <= statement.sql().parameters().size(); i++) {
@@ -107,7 +113,7 @@ public final class StatementExecutor {
     }
 
     void encodeTimesAsKeys() {
-        encoder = new ArgumentEncoder(statement, encoder.types(), true);
+        encoder = encoder.withTimesAsKeys();
     }
 
     /** Returns the names and types of the parameters, for error messages. */

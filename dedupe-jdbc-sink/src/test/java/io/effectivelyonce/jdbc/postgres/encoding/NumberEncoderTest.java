@@ -33,6 +33,13 @@ class NumberEncoderTest {
     }
 
     @Test
+    void writesMoneyWithCommaOfServer() {
+        PostgresType money = new PostgresType("_money", false, ',');
+        assertThat(ValueEncoder.of(null, List.of(new BigDecimal("12.34"), "1.000,50"), money))
+                .isEqualTo("{\"12,34\",\"1.000,50\"}");
+    }
+
+    @Test
     void aDoubleThatMayHaveLostDigitsIsLoggedOnceWithTheRemedy() {
         try (LogCapture log = new LogCapture()) {
             NumberEncoder.of(null, 19.99, NUMERIC);

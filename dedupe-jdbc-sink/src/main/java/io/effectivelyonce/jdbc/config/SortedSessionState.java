@@ -1,0 +1,42 @@
+package io.effectivelyonce.jdbc.config;
+
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
+import io.effectivelyonce.sql.Expression;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds a statement that reads what a sorted statement has left in the session. {@code order.by} also sorts the
+ * executions of neighbouring events, so the last execution before the reader may belong to another event.
+ */
+public final class SortedSessionState {
+    private static final Set<String> READERS =
+            Set.of("row_count", "found_rows", "last_insert_id", "currval", "lastval");
+
+    private SortedSessionState() {}
+
+    public static Optional<String> warning(JdbcSinkConfig config) {
+        boolean isPostgres = config.connection().kind() == DatabaseKind.POSTGRES;
+        // PostgreSQL commits such events one by one, unless the configuration forbids that.
+        boolean sharesTransaction = isPostgres
+                ? config.transactionPerEvent() == TransactionPerEvent.NEVER
+                : config.transactionPerEvent() != TransactionPerEvent.ALWAYS;
+        List<StatementConfig> statements = sharesTransaction ? config.statements() : List.of();
+        StatementConfig sorted = null;
+        for (StatementConfig statement : statements) {
+            Expression all = statement.sql().expression();
+            boolean hasVariable = !isPostgres && all.tokens().stream().anyMatch(token -> token.is("@"));
+            if (sorted != null && (hasVariable || !Collections.disjoint(all.calls(), READERS))) {
+                String option = StatementOptions.orderByOf(sorted.name());
+                return Optional.of("statement '" + statement + "' reads what an earlier statement has left in the"
+                        + " session, but " + option + " also sorts the executions of different events, so it can"
+                        + " read another event's value; remove " + option);
+            }
+            sorted = statement.sorts() ? statement : sorted;
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,56 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.sql.Expression;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Knows the SELECT to which each token of a statement belongs, because a column without a qualifier is looked up in the
+ * tables of its own query first. A scope is identified by the index of its SELECT, and tokens by their position.
+ */
+final class QueryScopes {
+    /** This is the scope of the tokens outside of any SELECT, such as the table that the statement changes. */
+    static final int STATEMENT = -1;
+
+    private final Map<Integer, Integer> scopes = new HashMap<>();
+
+    /** An INSERT's own SELECT has no entry here, because it can't see the table that gets its rows. */
+    private final Map<Integer, Integer> outerScopes = new HashMap<>();
+
+    QueryScopes(Expression all) {
+        Deque<Integer> open = new ArrayDeque<>();
+        int scope = STATEMENT;
+        for (int at = 0; at < all.size(); at++) {
+            if (all.has(at, "(")) {
+                open.push(scope);
+            } else if (all.has(at, ")") && !open.isEmpty()) {
+                scope = open.pop();
+            } else if (all.has(at, "DUPLICATE") && all.has(at + 1, "KEY")) {
+                scope = STATEMENT;
+            } else if (all.has(at, "SELECT")) {
+                scope = at;
+                if (!open.isEmpty()) {
+                    outerScopes.put(at, open.peek());
+                }
+            }
+            scopes.put(all.tokens().get(at).position(), scope);
+        }
+    }
+
+    int of(int position) {
+        return scopes.get(position);
+    }
+
+    /** Returns the scopes whose tables the token at this position can see, beginning with the innermost. */
+    List<Integer> visibleFrom(int position) {
+        List<Integer> visible = new ArrayList<>();
+        for (Integer scope = of(position); scope != null; scope = outerScopes.get(scope)) {
+            visible.add(scope);
+        }
+        return visible;
+    }
+}

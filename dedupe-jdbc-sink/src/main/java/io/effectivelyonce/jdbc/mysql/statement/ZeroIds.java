@@ -1,0 +1,86 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.statement.ArgumentCheck;
+import io.effectivelyonce.jdbc.statement.StatementParameter;
+import io.effectivelyonce.mysql.MySqlTableDescription;
+import io.effectivelyonce.mysql.MySqlTableDescription.Column;
+import io.effectivelyonce.sql.Expression;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds a 0 that an INSERT gives to an auto_increment column. Other clients get a new number for it, but the sink's
+ * sessions store it, because table mode must be able to copy a row with the id 0.
+ */
+public final class ZeroIds {
+    /** Follows the statement's name in the log. */
+    static final String OF_LITERAL = "it gives 0 to an auto_increment column. The sink stores that 0 instead of a new"
+            + " number, so all events meet in one row. Write null in its place.";
+
+    /** These are the expressions that the statement gives to the column, one for each row. */
+    private final List<Expression> values;
+
+    private ZeroIds(List<Expression> values) {
+        this.values = values;
+    }
+
+    static ZeroIds read(Connection connection, StatementConfig statement) throws SQLException {
+        Expression all = statement.sql().expression();
+        if (!all.has(0, "INSERT", "REPLACE")) {
+            return new ZeroIds(List.of());
+        }
+        TableReference table = TableReference.at(all, MySqlStatementValidator.afterVerb(all));
+        List<Column> columns = new MySqlTableDescription(connection, table.name()).columns();
+        Optional<Column> id = columns.stream().filter(Column::isAutoIncrement).findFirst();
+        return new ZeroIds(id.isEmpty() ? List.of() : valuesOf(id.get().name(), MySqlInsert.of(all), columns));
+    }
+
+    private static List<Expression> valuesOf(String id, MySqlInsert insert, List<Column> columns) {
+        Expression rest = insert.rest();
+        if (rest.has(0, "SET")) {
+            return rest.part(1, rest.find("ON")).split(",").stream()
+                    .filter(assignment -> assignment.tokens().get(0).name().equalsIgnoreCase(id))
+                    .map(assignment -> assignment.from(2))
+                    .toList();
+        }
+        List<String> names = insert.columns().isEmpty() ? MySqlInsert.visible(columns) : insert.columns();
+        int index = names.stream()
+                .map(MySqlStatementFootprint::folded)
+                .toList()
+                .indexOf(MySqlStatementFootprint.folded(id));
+        List<List<Expression>> rows = insert.rows().isEmpty()
+                ? List.of(MySqlSyntax.items(rest))
+                : insert.rows().stream().map(OperandTypes::columns).toList();
+        return rows.stream()
+                .filter(row -> index >= 0 && index < row.size())
+                .map(row -> row.get(index))
+                .toList();
+    }
+
+    /** Returns the warnings for a statement that need no record. */
+    public static List<String> warnings(Connection connection, StatementConfig statement) throws SQLException {
+        return read(connection, statement).hasLiteral()
+                ? List.of("statement '" + statement + "': " + OF_LITERAL)
+                : List.of();
+    }
+
+    boolean hasLiteral() {
+        return values.stream().anyMatch(value -> value.has(0, "0", "'0'") && (value.size() == 1 || value.has(1, "AS")));
+    }
+
+    /** Returns the check for a 0 from a record, such as the id of an entity that Java hasn't saved yet. */
+    ArgumentCheck checkOf(StatementParameter parameter) {
+        if (values.stream().noneMatch(value -> value.bareParameter().equals(Optional.of(parameter.index())))) {
+            return ArgumentCheck.NONE;
+        }
+        return argument -> {
+            if (argument.value() instanceof Number number && number.doubleValue() == 0) {
+                parameter.warn("a record gives 0 to an auto_increment column, and the sink stores that 0. For a new"
+                        + " number, write nullif(" + parameter.place().written() + ", 0).");
+            }
+        };
+    }
+}

@@ -1,0 +1,139 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.sql.ParameterPlace;
+import io.effectivelyonce.jdbc.statement.ArgumentCheck;
+import io.effectivelyonce.jdbc.statement.ConvertedHeaderCheck;
+import io.effectivelyonce.jdbc.statement.ListCheck;
+import io.effectivelyonce.jdbc.statement.StatementParameter;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.UnionStructs;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Chooses the checks for values that don't suit the type that PostgreSQL has guessed for their parameter. The values
+ * aren't converted instead, because existing rows may be found by what the server has made of them.
+ */
+final class GuessedValueChecks {
+    private static final Set<String> TEXTS = Set.of("text", "varchar", "bpchar", "citext");
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
+    private static final Pattern TIME_WITH_OFFSET =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d[T ])?\\d\\d:\\d\\d[:.\\d]* ?(Z|[+-]\\d\\d(:?\\d\\d)?)");
+    private static final Pattern AFTER_MIDNIGHT = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][0:.]*[1-9]");
+    private static final int LENGTH_OF_DATE = "2026-03-04".length();
+
+    private GuessedValueChecks() {}
+
+    static ArgumentCheck of(StatementParameter parameter, PostgresType type) {
+        ParameterPlace place = parameter.place();
+        boolean holdsLists = type.array() || type.name().startsWith("json");
+        ArgumentCheck check = ListCheck.of(
+                        parameter,
+                        holdsLists ? ListCheck.Holds.LISTS : ListCheck.Holds.SINGLE_VALUES,
+                        adviceForList(place))
+                .and(
+                        TEXTS.contains(type.name())
+                                ? ConvertedHeaderCheck.forText(parameter)
+                                : ConvertedHeaderCheck.forOtherType(parameter));
+        if (type.name().equals("text") && !place.isPlain()) {
+            return check.and(new GuessedText(parameter));
+        }
+        return type.name().equals("date") ? check.and(argument -> checkDate(parameter, type, argument)) : check;
+    }
+
+    private static String adviceForList(ParameterPlace place) {
+        String name = place.written();
+        return switch (place.list()) {
+            case "in" -> "write = any(" + name + ") in place of in (" + name + ")";
+            case "not in" -> "write <> all(" + name + ") in place of not in (" + name + ")";
+            case "array" -> "write " + name + "::text[], with your elements' type, in place of array[" + name + "]";
+            default -> "write " + name + "::text[], with your elements' type, and read that array with unnest";
+        };
+    }
+
+    /** The server takes the first ten characters of a time for its date, whatever its offset and the session's zone. */
+    private static void checkDate(StatementParameter parameter, PostgresType type, SelectedValue argument) {
+        String text = argument.value() instanceof String given ? given : timeAsText(argument, type);
+        if (text.length() > LENGTH_OF_DATE && AFTER_MIDNIGHT.matcher(text).lookingAt()) {
+            parameter.warn("PostgreSQL takes it for a date, and ignores the value's time and offset. Write "
+                    + parameter.place().written() + "::timestamptz to compare the whole time, or to get its day in"
+                    + " db.timezone.");
+        }
+    }
+
+    /** Returns the text of a timestamp that has a schema, and an empty text for any other value. */
+    private static String timeAsText(SelectedValue argument, PostgresType type) {
+        return argument.hasValue() && LogicalType.of(argument.schema()).isTimestamp()
+                ? ValueEncoder.of(argument, type)
+                : "";
+    }
+
+    /** Checks a parameter that is a text only because nothing gives it another type. */
+    private static final class GuessedText implements ArgumentCheck {
+        private final StatementParameter parameter;
+        private final Optional<String> laterCast;
+        private final boolean isAppended;
+        private final boolean isOrdered;
+
+        GuessedText(StatementParameter parameter) {
+            this.parameter = parameter;
+            this.laterCast = parameter.place().laterCast();
+            this.isAppended = parameter.place().isBeside("||");
+            this.isOrdered = parameter.place().isBeside("<", "<=", ">", ">=");
+        }
+
+        @Override
+        public void check(SelectedValue argument) {
+            SelectedValue found = UnionStructs.unwrap(argument);
+            if (hasOffset(found)) {
+                warnOfTime();
+            } else if (laterCast.isEmpty() && found.value() instanceof List) {
+                warn(
+                        "a list is bound as one text of JSON",
+                        "::jsonb for a document, or with a type such as ::text[] for an array");
+            } else if (laterCast.isEmpty() && isNumber(found.value())) {
+                warn(
+                        "a number is treated as a text, as if 90 were greater than 100",
+                        "::numeric (::int for a position)");
+            }
+        }
+
+        private static boolean hasOffset(SelectedValue found) {
+            if (found.value() instanceof String text) {
+                return text.indexOf(':') > 0 && TIME_WITH_OFFSET.matcher(text).matches();
+            }
+            return found.hasValue() && LogicalType.of(found.schema()).isTimestamp();
+        }
+
+        /** A whole number is appended with the same digits in any type. Headers have their numbers as texts. */
+        private boolean isNumber(Object value) {
+            if (value instanceof String text) {
+                return isOrdered && NUMBER.matcher(text).matches();
+            }
+            return value instanceof Number && !(isAppended && (value instanceof Long || value instanceof Integer));
+        }
+
+        private void warnOfTime() {
+            if (laterCast.isEmpty()) {
+                warn("a time is treated as a text, whatever its offset", "::timestamptz");
+            } else if (!laterCast.get().matches("timestamptz|text|varchar")) {
+                // The parameter itself can't be cast in nullif(:at, ''), because the empty text is no time.
+                parameter.warn("PostgreSQL takes it for a text, so the later cast ignores the time's offset. Cast that"
+                        + " expression to timestamptz instead, as in nullif("
+                        + parameter.place().written() + ", '')::timestamptz at time zone 'UTC' for a column without"
+                        + " time zone.");
+            }
+        }
+
+        private void warn(String harm, String cast) {
+            String name = parameter.place().written();
+            parameter.warn("PostgreSQL takes it for a text, so " + harm + ". Write " + name + cast + ", or " + name
+                    + "::text only if you want a text.");
+        }
+    }
+}

@@ -1,0 +1,269 @@
+package io.effectivelyonce.jdbc.sql;
+
+import io.effectivelyonce.sql.Expression;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The place of one parameter in a statement. Only the text is read, so the answers hold for both databases. A form that
+ * isn't recognised counts as not {@linkplain #isPlain plain}.
+ */
+public final class ParameterPlace {
+    private static final String[] OPERATOR_SIGNS = {
+        "=", "<", ">", "!", "+", "-", "*", "/", "%", "^", "|", "&", "#", "@", "~", "?", "::"
+    };
+
+    /** With these operators a parameter gets the type of a column on the other side. An assignment is among them. */
+    private static final Set<String> TYPED_BY_COLUMN = Set.of("=", "<>", "!=", "<", "<=", ">", ">=", "<=>", "||");
+
+    /** A parenthesis after one of these words begins no list of arguments. */
+    private static final String[] BEFORE_EXPRESSION = {
+        "SELECT",
+        "DISTINCT",
+        "FROM",
+        "WHERE",
+        "HAVING",
+        "ON",
+        "AND",
+        "OR",
+        "NOT",
+        "BETWEEN",
+        "CASE",
+        "WHEN",
+        "THEN",
+        "ELSE"
+    };
+
+    /** These functions return an argument, with at most a few characters replaced. */
+    private static final Set<String> PASS_ON = Set.of("coalesce", "ifnull", "nullif", "if", "trim", "btrim", "replace");
+
+    /** The tokens from the index {@code from} to before the index {@code to}. */
+    private record Span(int from, int to) {}
+
+    private final Expression all;
+    private final int at;
+
+    /** This is the parameter with the needless parentheses around it. */
+    private final Span bare;
+
+    /** @param index the parameter's index among the parameters of the statement */
+    public ParameterPlace(ParsedSql sql, int index) {
+        this.all = sql.expression();
+        int token = 0;
+        while (all.tokens().get(token).parameter() != index) {
+            token++;
+        }
+        this.at = token;
+        this.bare = withParentheses(new Span(at, at + 1));
+    }
+
+    /** Returns the parameter as the statement has it, with its colon. */
+    public String written() {
+        return all.tokens().get(at).source();
+    }
+
+    public boolean hasCast() {
+        return castOf(bare).isPresent();
+    }
+
+    /**
+     * Returns whether the statement says what the parameter's type is: the parameter has a cast, is the value of a
+     * column, or is directly compared with or appended to a column.
+     */
+    public boolean isPlain() {
+        Span value = passedOn();
+        return hasCast() || isInserted(value) || followsColumn(value) || precedesColumn(value) || isListedAfterColumn();
+    }
+
+    /** Returns the type to which the parameter's value is cast later, as in {@code nullif(:at, '')::timestamp}. */
+    public Optional<String> laterCast() {
+        return castOf(passedOn());
+    }
+
+    /** Returns whether the parameter is anywhere in the left or the right operand of a division. */
+    public boolean isInDivision() {
+        for (Span span = bare; span != null; span = around(span)) {
+            if (signsBefore(span).matches("/-?") || isDivided(span)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean precedesTimeZone() {
+        return (all.has(bare.to(), "AT") && all.has(bare.to() + 1, "TIME"))
+                || (functionOf(bare).equals("timezone") && all.has(bare.to(), ")"));
+    }
+
+    /** Returns whether one of these operators stands directly before or after the parameter. */
+    public boolean isBeside(String... operators) {
+        Set<String> wanted = Set.of(operators);
+        return wanted.contains(signsBefore(bare)) || wanted.contains(signsAfter(bare));
+    }
+
+    /**
+     * Returns the word before the list of which the parameter, with or without its cast, is one element: the name of a
+     * function, {@code array}, {@code in} or {@code not in}. The word is empty if there is no such list.
+     */
+    public String list() {
+        return functionOf(withCast());
+    }
+
+    /** Returns whether the parameter is the only element of its {@link #list}. */
+    public boolean isAloneInList() {
+        return all.has(withCast().from() - 1, "(", "[") && all.has(withCast().to(), ")", "]");
+    }
+
+    private Span withCast() {
+        if (!hasCast()) {
+            return bare;
+        }
+        if (!all.has(bare.to(), "::")) {
+            return around(bare);
+        }
+        // The name of a type can have several words, and parentheses or brackets.
+        int end = bare.to() + 1;
+        while (all.has(end, "(", "[") || isName(end)) {
+            end = all.after(end);
+        }
+        return new Span(bare.from(), end);
+    }
+
+    /** Returns the first word of the type, or {@code timestamptz} for any type with a time zone. */
+    private Optional<String> castOf(Span span) {
+        boolean isInCast = all.has(span.from() - 1, "(") && all.has(span.from() - 2, "CAST", "CONVERT");
+        if (!all.has(span.to(), "::") && !(isInCast && all.has(span.to(), "AS", ",", "USING"))) {
+            return Optional.empty();
+        }
+        int type = span.to() + 1;
+        boolean hasZone = all.has(type, "timetz") || all.has(all.has(type + 1, "(") ? type + 4 : type + 1, "WITH");
+        return Optional.of(hasZone ? "timestamptz" : all.tokens().get(type).name());
+    }
+
+    /** Returns the largest expression whose result can be the parameter's value, such as {@code coalesce(:a, b)}. */
+    private Span passedOn() {
+        Span span = bare;
+        while (PASS_ON.contains(functionOf(span))
+                || (all.has(span.from() - 1, "THEN", "ELSE")
+                        && all.has(span.to(), "WHEN", "ELSE", "END")
+                        && around(span) != null)) {
+            span = withParentheses(around(span));
+        }
+        return span;
+    }
+
+    /** Returns whether the expression is a whole element of an INSERT's VALUES or of its own SELECT list. */
+    private boolean isInserted(Span span) {
+        int open = opener(span.from());
+        if (contentOf(open).contains("INSERT", "REPLACE")) {
+            return all.has(span.from() - 1, "SELECT", "DISTINCT", ",")
+                    && (span.to() == all.size() || all.has(span.to(), ",", ")", "AS", "FROM", "WHERE", "ON", "UNION"));
+        }
+        return isElement(span)
+                && all.has(open - 1, "VALUES", "VALUE", ",")
+                && contentOf(opener(open)).contains("INSERT", "REPLACE");
+    }
+
+    private boolean followsColumn(Span span) {
+        String signs = signsBefore(span);
+        boolean isTyped = TYPED_BY_COLUMN.contains(signs) || all.has(span.from() - 1, "LIKE", "ILIKE");
+        return isTyped
+                && isColumn(span.from() - Math.max(1, signs.length()) - 1)
+                && signsAfter(span).isEmpty();
+    }
+
+    private boolean precedesColumn(Span span) {
+        String signs = signsAfter(span);
+        int column = span.to() + signs.length();
+        column += all.has(column + 1, ".") ? 2 : 0;
+        return TYPED_BY_COLUMN.contains(signs)
+                && isColumn(column)
+                && !all.has(column + 1, OPERATOR_SIGNS)
+                && signsBefore(span).isEmpty();
+    }
+
+    private boolean isListedAfterColumn() {
+        String list = functionOf(bare);
+        return (list.equals("in") && isColumn(opener(bare.from()) - 2))
+                || (list.equals("not in") && isColumn(opener(bare.from()) - 3));
+    }
+
+    private boolean isColumn(int index) {
+        return isName(index) && !all.has(index, "CASE", "END") && !all.has(index - 1, "::") && !all.has(index + 1, "(");
+    }
+
+    /** Skips the factors that follow the expression, because {@code :a * b / c} divides their product. */
+    private boolean isDivided(Span span) {
+        int next = span.to();
+        while (all.has(next, "*", "%", "::", ".", "(")) {
+            next = all.after(all.has(next, "(") ? next : next + (all.has(next + 1, "-") ? 2 : 1));
+        }
+        return all.has(next, "/");
+    }
+
+    /** Each character of an operator is a token, so the operator is the whole run of signs. */
+    private String signsBefore(Span span) {
+        StringBuilder signs = new StringBuilder();
+        for (int i = span.from() - 1; all.has(i, OPERATOR_SIGNS); i--) {
+            signs.insert(0, all.tokens().get(i).source());
+        }
+        return signs.toString();
+    }
+
+    private String signsAfter(Span span) {
+        StringBuilder signs = new StringBuilder();
+        for (int i = span.to(); all.has(i, OPERATOR_SIGNS); i++) {
+            signs.append(all.tokens().get(i).source());
+        }
+        return signs.toString();
+    }
+
+    private String functionOf(Span span) {
+        int open = opener(span.from());
+        if (!isElement(span) || !followsFunction(open)) {
+            return "";
+        }
+        return all.has(open - 1, "IN") && all.has(open - 2, "NOT")
+                ? "not in"
+                : all.tokens().get(open - 1).name();
+    }
+
+    private boolean isElement(Span span) {
+        return all.has(span.from() - 1, "(", "[", ",") && all.has(span.to(), ")", "]", ",");
+    }
+
+    private Span withParentheses(Span inner) {
+        Span span = inner;
+        while (all.has(span.from() - 1, "(") && all.has(span.to(), ")") && !followsFunction(span.from() - 1)) {
+            span = new Span(span.from() - 1, span.to() + 1);
+        }
+        return span;
+    }
+
+    /** Returns the call, parentheses or CASE around the expression, or null if there is none. */
+    private Span around(Span span) {
+        int open = opener(span.from());
+        return open < 0 ? null : new Span(followsFunction(open) ? open - 1 : open, all.after(open));
+    }
+
+    private boolean followsFunction(int open) {
+        return all.has(open, "(", "[") && isName(open - 1) && !all.has(open - 1, BEFORE_EXPRESSION);
+    }
+
+    /** Returns the index of the innermost parenthesis, bracket or CASE around a token, or -1 if there is none. */
+    private int opener(int index) {
+        int open = index - 1;
+        while (open >= 0 && !(all.has(open, "(", "[", "CASE") && all.after(open) > index)) {
+            open--;
+        }
+        return open;
+    }
+
+    private Expression contentOf(int opener) {
+        return opener < 0 ? all : all.part(opener + 1, all.after(opener) - 1);
+    }
+
+    private boolean isName(int index) {
+        return index >= 0 && index < all.size() && all.tokens().get(index).isName();
+    }
+}

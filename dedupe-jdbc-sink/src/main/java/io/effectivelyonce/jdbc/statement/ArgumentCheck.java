@@ -1,0 +1,29 @@
+package io.effectivelyonce.jdbc.statement;
+
+import io.effectivelyonce.sink.selector.SelectedValue;
+
+/**
+ * Looks for a value that means something else in its parameter's place than it does in a Java application. The checks
+ * are chosen when a session begins, so that a usual parameter costs a record nothing.
+ */
+@FunctionalInterface
+public interface ArgumentCheck {
+    ArgumentCheck NONE = argument -> {};
+
+    /**
+     * Warns of the value if necessary, and never changes it.
+     *
+     * @throws io.effectivelyonce.sink.RecordException if the value can't have been meant
+     */
+    void check(SelectedValue argument);
+
+    default ArgumentCheck and(ArgumentCheck other) {
+        if (this == NONE || other == NONE) {
+            return this == NONE ? other : this;
+        }
+        return argument -> {
+            check(argument);
+            other.check(argument);
+        };
+    }
+}

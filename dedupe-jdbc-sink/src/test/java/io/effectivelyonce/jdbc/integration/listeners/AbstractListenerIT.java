@@ -1,0 +1,211 @@
+package io.effectivelyonce.jdbc.integration.listeners;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.JdbcInspector;
+import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.localstack.DatabaseExtension;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.testing.DeadLetter;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.storage.SimpleHeaderConverter;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/** A statement gives the result that it has in a listener, or the sink says what to change. */
+abstract class AbstractListenerIT {
+    private static final String COLUMNS = """
+            sku varchar(40), name varchar(40), note text, status varchar(20), active boolean, qty int, big bigint,
+            price decimal(12, 2), balance decimal(38, 18), day date,""";
+
+    private static final String ROWS = """
+            DELETE FROM products; DELETE FROM log; DELETE FROM ledger; DELETE FROM totals;
+            INSERT INTO ledger (id, amount) VALUES (7, 0);
+            INSERT INTO products (id, sku, name, note, status, active, qty, big, price, balance, day, local_at, paid_at, doc) VALUES
+              (1, 'lamp', 'Lava', 'new', 'OPEN', true, 10, 9007199254740993, 100, 1000.10, '2026-03-04', '2026-03-04 10:00:00',
+                '2026-03-04 09:00:00', '{"n": 1}'),
+              (2, 'desk', 'Desk', '', 'OPEN', true, 5, NULL, 9.5, 1234.123456789012345678, '2026-03-05', NULL, NULL, '["a", "b"]'),
+              (3, 'chair', 'Chair', '', 'OPEN', false, 1, 1, 250, 0, '2026-03-06', NULL, NULL, NULL)""";
+
+    /** The zone of the listener's JVM, which PostgreSQL's driver gives to its session. */
+    private static final String ZONE = "Europe/Berlin";
+
+    protected final DatabaseExtension db;
+    protected final ServerUnderTest server;
+
+    /** What the sink has made of two events. */
+    protected record Result(List<String> tables, List<String> rejections, List<String> warnings) {
+        List<String> messages() {
+            return Stream.concat(rejections.stream(), warnings.stream()).toList();
+        }
+    }
+
+    AbstractListenerIT(ServerUnderTest server) {
+        this.server = server;
+        this.db = server.db();
+    }
+
+    @BeforeEach
+    void createTables() {
+        String columns = COLUMNS
+                + server.pick(
+                        "local_at timestamp, paid_at timestamptz, doc jsonb, content bytea",
+                        "local_at datetime, paid_at datetime, doc json, content blob");
+        db.run("CREATE TABLE products (id int PRIMARY KEY, " + columns + "); CREATE TABLE log (" + columns + ")");
+        db.run(server.pick(
+                "CREATE TABLE ledger (id bigint, amount int); CREATE TABLE totals (id int, sku text, n int)", """
+                CREATE TABLE ledger (id bigint, amount int, status enum('booked'));
+                CREATE TABLE totals (id int AUTO_INCREMENT PRIMARY KEY, sku varchar(40) UNIQUE, n int);
+                CREATE TABLE accounts (id varchar(40), status enum('open', 'closed'));
+                INSERT INTO accounts VALUES ('1234567890123456789', 'open'), ('1234567890123456788', 'closed')"""));
+    }
+
+    @Test
+    void givesResultOfListenerOrAdvice() throws IOException, SQLException {
+        List<Idiom> idioms = Idiom.of(server.pick("postgres", "mysql"));
+        List<Idiom> right = new ArrayList<>();
+        SoftAssertions softly = new SoftAssertions();
+        try (Connection listener = connectListener()) {
+            for (Idiom idiom : idioms) {
+                List<String> expected = ofListener(listener, idiom);
+                Result pasted = ofSink(statement(idiom.sql()), event(0, idiom.value()), event(1, idiom.value()));
+                if (pasted.tables().equals(expected) && pasted.rejections().isEmpty()) {
+                    right.add(idiom);
+                }
+                Result last = pasted;
+                if (idiom.advice().isPresent()) {
+                    softly.check(() -> checkAdvice(idiom, pasted));
+                    last = ofSink(statement(idiom.advisedSql()), event(0, idiom.value()), event(1, idiom.value()));
+                }
+                softly.assertThat(last.messages()).as(idiom.sql()).isEmpty();
+                softly.assertThat(last.tables()).as(idiom.sql()).isEqualTo(expected);
+            }
+        }
+        softly.assertAll();
+        assertThat(idioms).hasSizeGreaterThanOrEqualTo(60);
+        assertThat(right)
+                .filteredOn(idiom -> idiom.advice().isPresent())
+                .as("right results with a warning")
+                .hasSizeLessThanOrEqualTo(right.size() / 10);
+    }
+
+    private void checkAdvice(Idiom idiom, Result result) {
+        String shown = idiom.advice().orElseThrow().shown();
+        assertThat(result.messages()).as(idiom.sql()).anyMatch(message -> message.contains(shown));
+        assertThat(result.warnings()).as(idiom.sql()).doesNotHaveDuplicates();
+        try (SinkInspector<?> inspector = inspector(statement(idiom.sql()));
+                LogCapture log = new LogCapture()) {
+            inspector.preview(event(0, idiom.value()));
+            assertThat(warningsIn(log.text())).as("preview of " + idiom.sql()).isEqualTo(result.warnings());
+        } catch (RecordException e) {
+            assertThat(result.rejections()).as(idiom.sql()).anyMatch(reason -> reason.contains(e.getMessage()));
+        }
+    }
+
+    @Test
+    void warnsOfHeadersThatTheDefaultConverterChanges() {
+        JdbcSinkProperties setup = statement(
+                "insert into log (price, sku, day, qty, name) values (:header.amount, :header.zip, :header.day, :header.n, :header.id)");
+        Result result = ofSink(setup, withHeaders(0), withHeaders(1));
+        assertThat(result.rejections()).isEmpty();
+        assertThat(result.warnings())
+                .allMatch(warning ->
+                        warning.contains("header.converter=org.apache.kafka.connect.storage.StringConverter"))
+                .map(warning -> warning.replaceAll(".*parameter :([\\w.]+):.*", "$1"))
+                .containsExactlyInAnyOrder("header.amount", "header.zip", "header.day");
+    }
+
+    @Test
+    void storesEmptyObjectFromHeader() {
+        JdbcSinkProperties setup =
+                statement("insert into log (doc) values (:header.tags)").set("json.decode.logical.types", "true");
+        assertThat(ofSink(setup, withHeaders(0)).messages()).allMatch(message -> message.contains("header.converter"));
+        assertThat(db.rows("SELECT doc FROM log")).containsExactly("{}");
+    }
+
+    private static SinkRecord withHeaders(int offset) {
+        ConnectHeaders headers = new ConnectHeaders();
+        headers.addString("id", UUID.randomUUID().toString());
+        for (String header : List.of("amount=1234567.89", "zip=01067", "day=2026-03-04", "n=7", "tags={}")) {
+            String[] parts = header.split("=", 2);
+            SchemaAndValue converted = new SimpleHeaderConverter()
+                    .toConnectHeader("orders", parts[0], parts[1].getBytes(StandardCharsets.UTF_8));
+            headers.add(parts[0], converted);
+        }
+        return SinkRecords.record(offset, headers, "unused");
+    }
+
+    private Connection connectListener() throws SQLException {
+        String url = server.pick(
+                db.url(), new ServerUnderTest(db, "mysql").url(db.server().port()) + "&connectionTimeZone=UTC");
+        return DriverManager.getConnection(url, db.server().user(), db.server().password());
+    }
+
+    private List<String> ofListener(Connection connection, Idiom idiom) {
+        db.run(ROWS);
+        NamedParameterJdbcTemplate template =
+                new NamedParameterJdbcTemplate(new SingleConnectionDataSource(connection, true));
+        template.getJdbcTemplate().execute(server.pick("SET TIME ZONE '" + ZONE + "'", "SET time_zone = '+00:00'"));
+        template.update(idiom.sql(), idiom.parameters());
+        template.update(idiom.sql(), idiom.parameters());
+        return tables();
+    }
+
+    protected JdbcSinkProperties statement(String sql) {
+        return server.statement(sql).set("offsets.mode", "none").set("db.timezone", server.pick(ZONE, "UTC"));
+    }
+
+    protected static SinkInspector<?> inspector(JdbcSinkProperties setup) {
+        return new JdbcInspector.Provider().inspect(setup.config());
+    }
+
+    protected static SinkRecord event(int offset, Object value) {
+        return SinkRecords.event(offset, UUID.randomUUID(), "Changed", value);
+    }
+
+    protected Result ofSink(JdbcSinkProperties setup, SinkRecord... records) {
+        db.run(ROWS);
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = setup.start()) {
+            task.write(records);
+            return new Result(
+                    tables(),
+                    task.deadLetters().stream().map(DeadLetter::reason).toList(),
+                    warningsIn(log.text()));
+        }
+    }
+
+    /** Returns the warnings about the statement, without the logger's prefix. */
+    protected static List<String> warningsIn(String log) {
+        return log.lines()
+                .filter(line -> line.contains("WARN") && line.contains(" - statement 'one'"))
+                .map(line -> line.substring(line.indexOf(" - statement 'one'") + " - ".length()))
+                .toList();
+    }
+
+    /** The numbers that auto_increment gives differ from run to run, so only an id of 0 is told apart. */
+    private List<String> tables() {
+        return Stream.of("* FROM products", "* FROM log", "* FROM ledger", "id = 0, sku, n FROM totals")
+                .flatMap(query -> db.rows("SELECT " + query).stream().sorted())
+                .toList();
+    }
+}

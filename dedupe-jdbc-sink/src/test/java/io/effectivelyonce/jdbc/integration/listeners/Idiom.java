@@ -1,0 +1,95 @@
+package io.effectivelyonce.jdbc.integration.listeners;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.effectivelyonce.jdbc.encoding.JsonEncoder;
+import io.effectivelyonce.sink.json.ExactJsonConverter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * One statement of listener-idioms.txt for one database. That file describes the parts.
+ *
+ * @param types the Java types of the listener's parameters, as in {@code price=double day=LocalDate}
+ */
+record Idiom(String sql, String event, String types, Optional<Advice> advice) {
+    /** @param shown the text that the sink's message must contain */
+    record Advice(String before, String after, String shown) {
+        static Advice parse(String line) {
+            String[] parts = line.split(" => ", -1);
+            return new Advice(parts[0], parts[1], parts[parts.length - 1]);
+        }
+    }
+
+    /** @param database {@code postgres} or {@code mysql} */
+    static List<Idiom> of(String database) throws IOException {
+        List<Idiom> idioms = new ArrayList<>();
+        try (InputStream file = Idiom.class.getResourceAsStream("/listener-idioms.txt")) {
+            for (String block : new String(file.readAllBytes(), UTF_8).split("\\R\\R", -1)) {
+                Map<String, String> parts = block.lines()
+                        .filter(line -> !line.startsWith("#"))
+                        .map(line -> line.split(": ", 2))
+                        .collect(Collectors.toMap(part -> part[0], part -> part[1]));
+                String sql = parts.getOrDefault(database, parts.get("sql"));
+                if (sql != null) {
+                    Optional<Advice> advice =
+                            Optional.ofNullable(parts.get(database + " advice")).map(Advice::parse);
+                    idioms.add(new Idiom(sql, parts.get("event"), parts.getOrDefault("types", ""), advice));
+                }
+            }
+        }
+        return idioms;
+    }
+
+    /** Returns the event as the sink gets it. */
+    Map<?, ?> value() {
+        ExactJsonConverter converter = new ExactJsonConverter();
+        converter.configure(Map.of("schemas.enable", "false"), false);
+        return (Map<?, ?>)
+                converter.toConnectData("orders", event.getBytes(UTF_8)).value();
+    }
+
+    /** Returns the event's fields with the types that a listener has for them. */
+    Map<String, Object> parameters() {
+        Map<String, Object> parameters = new HashMap<>();
+        value().forEach((name, value) -> parameters.put(
+                (String) name,
+                value instanceof Long whole && whole == whole.intValue() ? (Object) whole.intValue() : value));
+        for (String declaration : types.isEmpty() ? new String[0] : types.split(" ", -1)) {
+            String[] parts = declaration.split("=", 2);
+            parameters.put(parts[0], as(parts[1], parameters.get(parts[0])));
+        }
+        return parameters;
+    }
+
+    private static Object as(String type, Object value) {
+        String text = value.toString();
+        return switch (type) {
+            case "double" -> Double.valueOf(text);
+            case "BigDecimal" -> new BigDecimal(text);
+            case "LocalDate" -> LocalDate.parse(text.substring(0, "2026-03-04".length()));
+            case "LocalDateTime" -> LocalDateTime.parse(text);
+            case "OffsetDateTime" -> OffsetDateTime.parse(text);
+            case "textInUtc" -> OffsetDateTime.parse(text).toInstant().toString();
+            case "bytes" -> Base64.getDecoder().decode(text);
+            case "json" -> JsonEncoder.of(null, value);
+            default -> throw new IllegalArgumentException(type);
+        };
+    }
+
+    String advisedSql() {
+        Advice edit = advice.orElseThrow();
+        return sql.replace(edit.before(), edit.after());
+    }
+}
