@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.inspect.DataStreams;
 import java.net.URLEncoder;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -49,11 +51,12 @@ final class IndexHealth {
 
     /** An alias or a data stream also has older indices, whose blocks stop no write. */
     private static Optional<JsonNode> writeIndex(String name, JsonNode indices) {
-        Comparator<JsonNode> order = Comparator.comparing(
-                        (JsonNode index) -> isSet(index.path("aliases").path(name), "is_write_index"))
-                .thenComparingLong(
-                        index -> index.at("/settings/index.creation_date").asLong());
-        return indices.valueStream().max(order);
+        Comparator<String> order = Comparator.comparing((String index) ->
+                        isSet(indices.path(index).path("aliases").path(name), "is_write_index"))
+                .thenComparingLong(index -> DataStreams.generation(name, index))
+                .thenComparingLong(index ->
+                        indices.path(index).at("/settings/index.creation_date").asLong());
+        return indices.propertyStream().map(Map.Entry::getKey).max(order).map(indices::path);
     }
 
     /** Only an index that somebody has made read-only gets the advice to reject its records, as the others recover. */

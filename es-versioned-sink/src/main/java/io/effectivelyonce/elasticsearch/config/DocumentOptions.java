@@ -26,7 +26,7 @@ public final class DocumentOptions {
     public static final String ON_NULL = "behavior.on.null.values";
     static final String DELETE_WHEN_FROM = "delete.when.from";
     public static final String DELETE_WHEN_IN = "delete.when.in";
-    static final String DELETE_MODE = "delete.mode";
+    static final String DELETE_MODE = IndexOptions.DELETE_MODE;
     static final String SOFT_DELETE_FIELD = "soft.delete.field";
 
     public static final String VERSION_FROM = "version.from";
@@ -83,7 +83,7 @@ public final class DocumentOptions {
                                 + " inside a part is escaped with '\\', so that different parts never give the same id). If"
                                 + " the key is an object, as Debezium's is, its fields are joined in the same way, sorted by"
                                 + " name. Each part must be text, bytes, a number that isn't floating point, a boolean or a time (as"
-                                + " the number that the source sends), and the id must have 1 to 512 bytes in UTF-8; otherwise"
+                                + " the number that the source sends, but Connect's Date in milliseconds), and the id must have 1 to 512 bytes in UTF-8; otherwise"
                                 + " the record is invalid. Decimals are written without trailing zeros, 16 bytes as a UUID,"
                                 + " and other bytes as hexadecimal digits.")
                 .flag(
@@ -123,7 +123,8 @@ public final class DocumentOptions {
                         PIPELINE,
                         Importance.LOW,
                         "The ingest pipeline for documents. Empty: the index's own pipeline, if it has one. It must not change _index,"
-                                + " _id, _version and _routing. Deletes don't go through it, nor do soft deletes.");
+                                + " _id, _version and _routing. Deletes go through no pipeline. Soft deletes skip"
+                                + " the pipeline that this option names, but go through the index's own one.");
     }
 
     private static void deletes(OptionGroup group) {

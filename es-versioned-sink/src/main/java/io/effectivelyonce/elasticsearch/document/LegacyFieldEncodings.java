@@ -20,7 +20,7 @@ import org.apache.kafka.connect.data.Time;
 /**
  * Encodes values of logical types for existing index fields whose mapping refuses the normal encoding. Such fields were
  * created by the first release or by other sinks, which write the types of Debezium as the raw numbers, strings, bytes
- * and structs that they consist of.
+ * and structs that they consist of. A flag gets the form of its field too.
  */
 final class LegacyFieldEncodings {
     private static final Set<String> TEXT = Set.of("text", "keyword", "match_only_text", "wildcard");
@@ -34,6 +34,15 @@ final class LegacyFieldEncodings {
      */
     static Optional<UnaryOperator<Object>> of(Schema schema, MappedField field) {
         UnaryOperator<Object> plain = value -> new SchemaAndValue(null, value);
+        // Debezium sends a flag of MySQL as a number after a snapshot, and as a boolean after DDL that says BOOLEAN.
+        if (schema.type() == Schema.Type.BOOLEAN && Coercion.isNumber(field)) {
+            return Optional.of(flag -> plain.apply((Boolean) flag ? 1 : 0));
+        }
+        if (field.type().equals("boolean")
+                && schema.type() != Schema.Type.BOOLEAN
+                && LogicalType.of(schema) == LogicalType.NONE) {
+            return Optional.of(value -> isZeroOrOne(value) ? plain.apply(((Number) value).intValue() == 1) : value);
+        }
         return switch (LogicalType.of(schema)) {
             case JSON ->
                 when(TEXT.contains(field.type()), value -> hasObject((String) value) ? plain.apply(value) : value);
@@ -62,6 +71,10 @@ final class LegacyFieldEncodings {
                         || field.isEpochDate()
                         || (Time.LOGICAL_NAME.equals(schema.name())
                                 && field.type().equals("date")));
+    }
+
+    private static boolean isZeroOrOne(Object value) {
+        return value instanceof Number number && (number.doubleValue() == 0 || number.doubleValue() == 1);
     }
 
     private static Optional<UnaryOperator<Object>> when(boolean applies, UnaryOperator<Object> rule) {

@@ -15,9 +15,18 @@ record CreateIndexRequest(Map<String, Object> settings, Map<String, Object> mapp
      */
     String body(String versionSource, Optional<Duration> gcDeletes) {
         Map<String, Object> allSettings = new LinkedHashMap<>(settings);
-        gcDeletes.ifPresent(duration -> allSettings.put("index.gc_deletes", duration.toMillis() + "ms"));
+        if (gcDeletes.isPresent() && !setsGcDeletes()) {
+            allSettings.put("index.gc_deletes", gcDeletes.get().toMillis() + "ms");
+        }
         Map<String, Object> fullMapping = new LinkedHashMap<>(mapping);
         fullMapping.put("_meta", VersionSourceMarker.put(IndexState.metaOf(mapping), versionSource));
         return JsonObjects.text(Map.of("settings", allSettings, "mappings", fullMapping));
+    }
+
+    /** The server takes a setting in three spellings. */
+    private boolean setsGcDeletes() {
+        return settings.containsKey("index.gc_deletes")
+                || settings.containsKey("gc_deletes")
+                || (settings.get("index") instanceof Map<?, ?> nested && nested.containsKey("gc_deletes"));
     }
 }

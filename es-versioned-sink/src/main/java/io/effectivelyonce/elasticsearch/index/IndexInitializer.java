@@ -36,6 +36,9 @@ final class IndexInitializer {
     /** Indices that keep the versions of deleted documents for too short a time. A task logs that once. */
     private final Set<String> shortGcDeletes = ConcurrentHashMap.newKeySet();
 
+    /** Indices whose own pipeline gets soft deletes. A task logs that once. */
+    private final Set<String> withPipeline = ConcurrentHashMap.newKeySet();
+
     /** @param credentialsKey the option to check if the credentials are refused or lack a privilege */
     IndexInitializer(ClusterClient server, IndexRequirements rules, String credentialsKey) {
         this.server = server;
@@ -95,6 +98,7 @@ final class IndexInitializer {
             if (unmarked.isEmpty() || rules.target().writesOnce()) {
                 state.indices().forEach(one -> markedBefore.add(one.name()));
                 warnIfShortGcDeletes(state);
+                warnIfPipelineGetsDeletes(state);
                 return new Ready(state, marked);
             }
             NodeResponse marking = mark(unmarked.get());
@@ -239,6 +243,23 @@ final class IndexInitializer {
                         gcDeletes.toSeconds(),
                         index.name(),
                         rules.gcDeletes().get().toSeconds());
+            }
+        }
+    }
+
+    /**
+     * The sink doesn't switch the pipeline off, because that may add something to deletes on purpose, such as a time.
+     */
+    private void warnIfPipelineGetsDeletes(IndexState state) {
+        for (IndexState.Concrete index : state.indices()) {
+            if (rules.deleteMode() == IndexRequirements.Deletes.SOFT
+                    && index.hasPipeline()
+                    && withPipeline.add(index.name())) {
+                LOG.warn(
+                        "The settings of index {} name an ingest pipeline, which also gets the documents of soft deletes."
+                                + " They have only one field. If the pipeline fails on such a document or drops it, the"
+                                + " deleted document stays. Let its processors skip these documents.",
+                        index.name());
             }
         }
     }

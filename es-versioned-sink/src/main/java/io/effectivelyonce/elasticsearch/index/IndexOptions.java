@@ -19,6 +19,9 @@ public final class IndexOptions {
     /** Defined there as well. */
     public static final String PIPELINE = "pipeline";
 
+    /** Defined there as well. */
+    public static final String DELETE_MODE = "delete.mode";
+
     /** The end of a message that refuses a data stream or an alias that rolls over. */
     public static final String WRITE_ONCE_REMEDY = ". For events that never change set write.method=create; a record"
             + " that is redelivered after a rollover is then written twice";
@@ -68,7 +71,8 @@ public final class IndexOptions {
                                 + " milliseconds. A stale write after that restores the document; a restart, close or move of"
                                 + " a shard may drop the versions earlier. The server needs some memory for each document"
                                 + " deleted within that time. If the connector deletes from an existing index that keeps them"
-                                + " for a shorter time, it logs a warning. -1 leaves the server's default (60 s).")
+                                + " for a shorter time, it logs a warning. -1 leaves the server's default (60 s). A value in"
+                                + " index.settings overrides this option.")
                 .flag(
                         SCHEMA_IGNORE,
                         Importance.LOW,
@@ -105,12 +109,19 @@ public final class IndexOptions {
                 versionSource,
                 versionKey,
                 values.is(ON_OTHER_SOURCE, "accept"),
-                deletes,
+                deletions(values, deletes),
                 values.getTimeLimit(GC_DELETES),
                 values.getBoolean(CREATE) ? Optional.of(creation) : Optional.empty(),
                 derivedFields(values, likeSchema && creation.mapping().isEmpty()),
                 target,
                 !values.text(PIPELINE).isEmpty());
+    }
+
+    private static IndexRequirements.Deletes deletions(OptionValues values, boolean removesDocuments) {
+        if (values.is(DELETE_MODE, "soft")) {
+            return IndexRequirements.Deletes.SOFT;
+        }
+        return removesDocuments ? IndexRequirements.Deletes.HARD : IndexRequirements.Deletes.NONE;
     }
 
     private static DerivedFields derivedFields(OptionValues values, boolean all) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * @param versionSource the selector that versions come from, in its canonical form
  * @param versionKey the option with that selector
  * @param acceptsOtherSource whether to accept an index with another version source, and to record the new one
- * @param deletes whether documents are deleted, so that it matters how long the server keeps their versions
+ * @param deleteMode how documents are deleted
  * @param gcDeletes how long to keep the versions of deleted documents; empty for the server's default
  * @param creation how missing indices are created; empty if that is left to the server
  * @param derivedFields which missing fields an index gets from the schemas of records
@@ -20,12 +20,26 @@ public record IndexRequirements(
         String versionSource,
         String versionKey,
         boolean acceptsOtherSource,
-        boolean deletes,
+        Deletes deleteMode,
         Optional<Duration> gcDeletes,
         Optional<CreateIndexRequest> creation,
         DerivedFields derivedFields,
         WriteTarget target,
         boolean usesPipeline) {
+
+    /** How the connector deletes documents. */
+    public enum Deletes {
+        NONE,
+        /** Documents are removed, so it matters how long the server keeps their versions. */
+        HARD,
+        /** Documents are replaced with a mark, which goes through the index's own pipelines. */
+        SOFT
+    }
+
+    /** Whether documents are removed. */
+    public boolean deletes() {
+        return deleteMode == Deletes.HARD;
+    }
 
     /** A pipeline may change the types of values, so behind one only an index without fields gets those of a schema. */
     DerivedFields derivedFields(IndexState.Concrete index) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.index;
 
+import io.effectivelyonce.sink.inspect.DataStreams;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,8 +23,8 @@ record IndexState(String name, List<Concrete> indices) {
      * An index.
      *
      * @param name the name of the index itself, not of an alias
-     * @param rank the highest is that of the index that takes the writes: the write index of an alias, or else the
-     *     newest
+     * @param rank outside a data stream, the highest is that of the index that takes the writes: the write index of an
+     *     alias, or else the newest
      * @param ofDataStream whether it belongs to a data stream
      * @param ofTimeSeries whether it generates the ids of its documents itself
      * @param rollsOver whether a lifecycle policy rolls the alias over to new indices
@@ -115,7 +116,9 @@ record IndexState(String name, List<Concrete> indices) {
 
     /** The index that takes the writes. */
     Optional<Concrete> writeIndex() {
-        return indices.stream().max(Comparator.comparingLong(Concrete::rank));
+        return indices.stream()
+                .max(Comparator.comparingLong((Concrete index) -> DataStreams.generation(name, index.name()))
+                        .thenComparingLong(Concrete::rank));
     }
 
     /** Whether the name is that of an alias or a data stream, so that another index can take the next write. */

@@ -18,12 +18,14 @@ public final class RefusedField {
         }
     }
 
+    private static final String TRANSFORM = "a transform (ReplaceField with replace.null.with.default=false)";
+
     private static final List<Reason> REASONS = List.of(
             // the field has the same name as its type
             new Reason(
                     "failed\\sto\\sparse\\sfield\\s\\[(_\\w+)]\\sof\\stype\\s\\[\\1]",
                     in -> "the field name '" + in.group(1)
-                            + "' is reserved by the server; rename or drop the field with a transform (ReplaceField)"),
+                            + "' is reserved by the server; rename or drop the field with " + TRANSFORM),
             new Reason(
                     "failed\\sto\\sparse\\sfield\\s\\[([^\\]]*)]\\sof\\stype\\s\\[(long|integer|short|byte|double|float)]",
                     in -> "field '" + in.group(1) + "' has the type " + in.group(2)
@@ -48,7 +50,7 @@ public final class RefusedField {
             new Reason(
                     "dynamic\\sintroduction\\sof\\s\\[([^\\]]*)]\\swithin",
                     in -> "field '" + in.group(1)
-                            + "' is not in the mapping, which is strict; add it there, or drop it with a transform"),
+                            + "' is not in the mapping, which is strict; add it there, or drop it with " + TRANSFORM),
             new Reason(
                     "immense\\sterm\\sin\\sfield=\"([^\"]*)\"",
                     in -> "the value of field '" + in.group(1)
@@ -79,8 +81,8 @@ public final class RefusedField {
                             + "' occurs twice in an object; change the producer to write it once"),
             new Reason(
                     "(?i)(field\\sname|object\\sfield)\\s(cannot\\s(be\\san\\sempty|contain\\sonly)|starting\\sor\\sending\\swith)",
-                    in -> "a field has no name, or one that begins or ends with a dot; rename or drop it with a"
-                            + " transform (ReplaceField)"));
+                    in -> "a field has no name, or one that begins or ends with a dot; rename or drop it with "
+                            + TRANSFORM));
 
     /** A message begins with the reason. The rest may quote a long value, in which a search takes quadratic time. */
     private static final int SEARCHED_LENGTH = 4_096;

@@ -370,7 +370,7 @@ class IndexRegistryTest {
                 "header.version",
                 "version.from",
                 false,
-                true,
+                IndexRequirements.Deletes.HARD,
                 Optional.of(Duration.ofHours(1)),
                 creates ? Optional.of(new CreateIndexRequest(Map.of(), Map.of())) : Optional.empty(),
                 DerivedFields.ALL,

@@ -228,6 +228,43 @@ class FieldTypesIT {
         assertThat(List.of(source(0), source(2))).containsOnly("{\"ref\":{\"no\":7}}");
     }
 
+    @Test
+    void writesFlagsInFormOfField() {
+        write(
+                Map.of(),
+                row("number", Schema.INT16_SCHEMA, (short) 2),
+                row("flag", Schema.BOOLEAN_SCHEMA, false),
+                row("number", Schema.BOOLEAN_SCHEMA, true),
+                row("flag", Schema.INT16_SCHEMA, (short) 1),
+                row("flag", Schema.INT32_SCHEMA, 0));
+
+        assertThat(List.of(source(2), source(3), source(4)))
+                .containsExactly("{\"number\":1}", "{\"flag\":true}", "{\"flag\":false}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"{\"index.gc_deletes\":\"7d\"}", "{\"gc_deletes\":\"7d\"}", "{\"index\":{\"gc_deletes\":\"7d\"}}"
+            })
+    void keepsConfiguredGcDeletes(String settings) {
+        write(Map.of("index.settings", settings), row("name", Schema.STRING_SCHEMA, "a"));
+
+        assertThat(server.ask("GET", "/" + index, "").findValuesAsText("gc_deletes"))
+                .containsExactly("7d");
+    }
+
+    @Test
+    void warnsOfSoftDeletesBehindPipeline() {
+        Map<String, String> soft = Map.of("delete.mode", "soft");
+        Struct row = row("name", Schema.STRING_SCHEMA, "a");
+        assertThat(write(soft, row)).doesNotContain("ingest pipeline");
+        server.ask("PUT", "/_ingest/pipeline/" + index, "{\"processors\":[]}");
+        server.ask("PUT", "/" + index + "/_settings", "{\"default_pipeline\":\"" + index + "\"}");
+
+        assertThat(write(Map.of(), row)).doesNotContain("ingest pipeline");
+        assertThat(write(soft, row)).containsOnlyOnce("ingest pipeline");
+    }
+
     private static Struct ref(Struct union) {
         return row("ref", union.schema(), union);
     }
