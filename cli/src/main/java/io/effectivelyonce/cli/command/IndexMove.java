@@ -29,6 +29,8 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     private static final String MARK = "effectively_once_copy_of";
     private static final String WRITES = "effectively_once_copied_writes";
     private static final String CHANGES = "effectively_once_changes";
+    private static final String THROUGH_FILTER = "effectively_once_copied_through_filter";
+    private static final String FINAL_PIPELINE = "final_pipeline";
 
     private static final List<String> OWN_SETTINGS =
             List.of("uuid", "creation_date", "provided_name", "version", "blocks", "resize", "history");
@@ -53,6 +55,34 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         }
     }
 
+    /** Returns whether the old name is an alias whose filter or routing hides documents from the copy. */
+    boolean hidesDocuments() {
+        JsonNode alias = old().getValue().path("aliases").path(from);
+        return alias.has("filter") || alias.has("search_routing");
+    }
+
+    /** Refuses to go on if the copy may lack hidden documents, because deleting the old index would lose them. */
+    void requireNothingHidden() {
+        if (hidesDocuments() || meta().has(THROUGH_FILTER)) {
+            throw CommandException.refused("nothing was changed: the copy lacks the documents that the filter or routing"
+                    + " of an alias hides, and --remove-old would delete them with " + old().getKey()
+                    + "; leave out --remove-old");
+        }
+    }
+
+    /**
+     * Refuses a copy that failed or was interrupted. Only copies that have the entry for the changes also get the one
+     * for the writes when they are complete.
+     */
+    void requireFinished() {
+        JsonNode meta = meta();
+        if (meta.has(CHANGES) && !meta.has(WRITES)) {
+            throw CommandException.refused("nothing was changed: the sink already names " + to + ", but the copy was"
+                    + " never finished. Let the sink write " + from + " again, replay what it has read since it got the"
+                    + " new name, delete " + to + ", and run this command again");
+        }
+    }
+
     /** Returns whether the new index exists, and refuses an existing index that is not a copy of the old one. */
     boolean hasBegun() {
         JsonNode origin = old().getValue().at("/settings/index/uuid");
@@ -74,7 +104,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
                 .withObject("/mappings/_meta")
                 .put(MARK, origin.asText())
                 .put(CHANGES, changes.map(JsonNode::toString).orElse(""))
-                .remove(WRITES);
+                .remove(List.of(WRITES, THROUGH_FILTER));
         request("PUT", path(to), definition);
     }
 
@@ -116,6 +146,8 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     long copy(Report report) {
         long expected = refreshedCount(from);
         String writes = writesToOld();
+        Optional<String> finalPipeline = inheritedFinalPipeline();
+        finalPipeline.ifPresent(name -> setFinalPipeline("_none"));
         String error;
         try {
             error = reindex(expected, report);
@@ -125,6 +157,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
             }
             error = ScrollCopy.copy(cluster, path(from), path(to), done -> report.progress("Copying", done, expected));
         }
+        finalPipeline.ifPresent(this::setFinalPipeline);
         if (!writes.equals(writesToOld())) {
             throw new CommandException("something else has written " + from + " during the copy; stop that, and delete "
                     + to + " before you try again");
@@ -134,8 +167,26 @@ record IndexMove(SearchCluster cluster, String from, String to) {
             throw new CommandException(to + " has " + copied + " of " + expected + " documents"
                     + (error.isEmpty() ? "" : " (" + error + ")") + "; delete " + to + " before you try again");
         }
-        request("PUT", path(to) + "/_mapping", Map.of("_meta", newMeta().put(WRITES, writes)));
+        ObjectNode finished = newMeta().put(WRITES, writes);
+        if (hidesDocuments()) {
+            finished.put(THROUGH_FILTER, from);
+        }
+        request("PUT", path(to) + "/_mapping", Map.of("_meta", finished));
         return copied;
+    }
+
+    /**
+     * Returns the final pipeline that the documents have already passed, and that no request can switch off. One that
+     * the changes name is meant to transform the copied documents.
+     */
+    private Optional<String> inheritedFinalPipeline() {
+        JsonNode pipeline = old().getValue().at("/settings/index").path(FINAL_PIPELINE);
+        boolean isChosen = newMeta().path(CHANGES).asText().contains(FINAL_PIPELINE + "\":");
+        return pipeline.isTextual() && !isChosen ? Optional.of(pipeline.asText()) : Optional.empty();
+    }
+
+    private void setFinalPipeline(String name) {
+        request("PUT", path(to) + "/_settings", Map.of("index", Map.of(FINAL_PIPELINE, name)));
     }
 
     private static boolean lacksReindex(SearchCluster.RefusedException refusal) {
@@ -156,7 +207,12 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     }
 
     private ObjectNode newMeta() {
-        return (ObjectNode) request("GET", path(to), null).path(to).at("/mappings/_meta");
+        return (ObjectNode) meta();
+    }
+
+    /** Returns the new index's {@code _meta}, which is a missing node if the index doesn't exist yet. */
+    private JsonNode meta() {
+        return request("GET", path(to), null).path(to).at("/mappings/_meta");
     }
 
     /**

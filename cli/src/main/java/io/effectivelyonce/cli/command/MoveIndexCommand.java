@@ -83,10 +83,20 @@ final class MoveIndexCommand extends AbstractCommand {
                     "nothing was changed, because " + String.join(" and ", others) + " may also write " + from
                             + "; give each connector an index of its own, and read them through an alias");
         }
+        if (moved) {
+            copy.requireFinished();
+        }
+        if (removeOld) {
+            copy.requireNothingHidden();
+        }
         if (moved && removeOld) {
             copy.requireUnchanged();
         }
         report.field("documents", copy.count(from));
+        if (copy.hidesDocuments()) {
+            report.note("The alias " + from + " has a filter or routing, and the documents that it hides are not copied."
+                    + " To copy them too, first set " + INDEX + " to the index's own name.");
+        }
         if (!execute.confirms(plan(moved, begun), report)) {
             return ExitCodes.OK;
         }
