@@ -51,6 +51,8 @@ check_replay() {
     def option($key): .[$key] // "" | ascii_downcase | gsub(" "; "");
     if option("behavior.on.too.old") == "apply" then "behavior.on.too.old is apply"
     elif option("dedupe.mode") == "none" and option("version.from") == "" then "dedupe.mode is none"
+    elif option("write.method") == "create"
+      then "write.method is create, so a record from before a rollover is indexed again; use effectively-once replay"
     elif option("connector.class") | test("idempotenthttp|smtpsink") | not then empty
     elif [option("delivery.table", "idempotency.key.header", "idempotency.key.body.field", "webhook.secrets")] | add == ""
       then "it has neither delivery.table nor idempotency keys"
@@ -68,14 +70,20 @@ create_stopped() {
 
 # begin_at SINK TIME: lets a stopped sink begin with the first record since TIME, or at the "end"
 begin_at() {
-  local topics millis ends firsts=
-  topics=$(connect GET "/connectors/$1/config" | jq -er '."topics.regex" // (.topics | gsub(" *, *"; "|"))') &&
-    ends=$(kafka-get-offsets.sh --bootstrap-server "$KAFKA" --topic "$topics") || return
-  if [ "${2:?}" != end ]; then
-    millis=$(date -d "$2" +%s%3N) &&
-      firsts=$(kafka-get-offsets.sh --bootstrap-server "$KAFKA" --topic "$topics" --time "$millis") || return
+  local topics output millis= failed= offset='^[^: ]+:[0-9]+:[0-9]+$'
+  topics=$(connect GET "/connectors/$1/config" | jq -er '."topics.regex" // (.topics | gsub(" *, *"; "|"))') || return
+  if [ "${2:?}" != end ]; then millis=$(date -d "$2" +%s%3N) || return; fi
+  output=$(exec 2>&1
+    kafka-get-offsets.sh --bootstrap-server "$KAFKA" --topic "$topics" &&
+      if [ -n "$millis" ]; then kafka-get-offsets.sh --bootstrap-server "$KAFKA" --topic "$topics" --time "$millis"; fi
+  ) || failed=true
+  grep -Ev "$offset" <<<"$output" >&2 || true
+  # Kafka's script leaves out a partition whose leader doesn't answer, and still exits with 0.
+  if [ -n "$failed" ] || grep -q 'Skip getting offsets' <<<"$output"; then
+    echo "No offset of $1 was changed, because Kafka didn't give those of every partition" >&2
+    return 1
   fi
-  connect PATCH "/connectors/$1/offsets" "$(printf '%s\n' $ends $firsts | jq -Rn '
+  connect PATCH "/connectors/$1/offsets" "$(grep -E "$offset" <<<"$output" | jq -Rn '
     [inputs | split(":") | .[1:] |= map(tonumber)] | group_by(.[:2]) | {offsets: map(min |
       {partition: {kafka_topic: .[0], kafka_partition: .[1]}, offset: {kafka_offset: .[2]}})}')"
 }

@@ -1,0 +1,66 @@
+package io.effectivelyonce.site;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests the refusals of the shell functions. A single broker can't have a partition without a leader, so Kafka's script
+ * and the worker are replaced here; the pages' own tests run the functions on servers.
+ */
+class ShellFunctionsIT {
+    private static final Path FUNCTIONS =
+            Path.of(System.getProperty("project.root"), "cli/src/main/sh/effectively-once-functions.sh");
+
+    /** Kafka's script leaves out partition 1 if it is called with as many arguments as FAILING says. */
+    private static final String SERVERS = """
+            set -euo pipefail
+            source "$0"
+            KAFKA=broker
+            connect() { if [ "$1" = GET ]; then echo "$CONFIG"; else jq -c '[.offsets[].offset[]]' <<<"$3"; fi; }
+            kafka-get-offsets.sh() {
+              echo 'WARN a message of the client' >&2
+              echo "orders:0:$((20 - $#))"
+              if [ $# = "$FAILING" ]; then echo 'Skip getting offsets for topic-partition orders:1' >&2
+              else echo "orders:1:$((30 - $#))"; fi
+            }
+            """;
+
+    @Test
+    void beginsAtTimeOrEnd() throws Exception {
+        assertThat(run("FAILING=0 begin_at sink 2026-12-01", "{'topics': 'orders'}"))
+                .endsWith("[14,24]\nexit 0");
+        assertThat(run("FAILING=0 begin_at sink end", "{'topics': 'orders'}")).endsWith("[16,26]\nexit 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 6})
+    void movesNothingIfAPartitionIsLeftOut(int arguments) throws Exception {
+        assertThat(run("FAILING=" + arguments + " begin_at sink 2026-12-01", "{'topics': 'orders'}"))
+                .contains("orders:1", "No offset of sink was changed")
+                .doesNotContain("[")
+                .endsWith("exit 1");
+    }
+
+    @Test
+    void refusesReplayOfDocumentsThatAreCreated() throws Exception {
+        String sink = "{'connector.class': 'VersionedElasticsearchSinkConnector', 'write.method': '%s'}";
+
+        assertThat(run("check_replay sink", sink.formatted("create")))
+                .contains("effectively-once replay")
+                .endsWith("exit 1");
+        assertThat(run("check_replay sink", sink.formatted("insert"))).isEqualTo("exit 0");
+    }
+
+    private static String run(String command, String config) throws Exception {
+        ProcessBuilder bash =
+                new ProcessBuilder("bash", "-c", SERVERS + command, FUNCTIONS.toString()).redirectErrorStream(true);
+        bash.environment().put("CONFIG", config.replace('\'', '"'));
+        Process shell = bash.start();
+        return new String(shell.getInputStream().readAllBytes(), UTF_8) + "exit " + shell.waitFor();
+    }
+}
