@@ -25,6 +25,7 @@ final class OffsetCopy {
 
     private final Sink sink;
     private final ConsumerGroup group;
+    private final Direction direction;
     private final SinkOffsets ofSink;
     private final Map<TopicPartition, Long> ofGroup;
     private final Map<TopicPartition, Long> source;
@@ -36,6 +37,7 @@ final class OffsetCopy {
     OffsetCopy(Sink sink, ConsumerGroup group, Direction direction) {
         this.sink = sink;
         this.group = group;
+        this.direction = direction;
         this.ofSink = sink.offsets();
         this.ofGroup = group.offsets();
         this.source = direction == Direction.FROM_GROUP ? ofGroup : ofSink.committed();
@@ -99,9 +101,16 @@ final class OffsetCopy {
         return partitions.stream().map(OffsetRange::partition).noneMatch(ofGroup::containsKey);
     }
 
+    /**
+     * A group gets no offset below the partition's first one, because a consumer with Kafka's default reset would skip
+     * all records then. A sink keeps such an offset, by which it reports the removed records.
+     */
     private long newOffset(OffsetRange range) {
         long highest = Math.max(sourceOffset(range).orElse(-1L), target.getOrDefault(range.partition(), -1L));
-        return highest < 0 ? ofSink.start(range) : highest;
+        if (highest < 0) {
+            return ofSink.start(range);
+        }
+        return direction == Direction.TO_GROUP ? Math.max(highest, range.from()) : highest;
     }
 
     /** An offset beyond the end doesn't count, because a consumer that got it could read the whole partition again. */

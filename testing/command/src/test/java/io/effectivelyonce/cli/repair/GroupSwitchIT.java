@@ -81,6 +81,21 @@ class GroupSwitchIT extends AbstractOffsetsIT {
     }
 
     @Test
+    void givesGroupNoOffsetThatKafkaHasRemoved() throws Exception {
+        jdbcSink();
+        pay(1);
+        deploy();
+        awaitOffset(1);
+        connect().stop(name);
+        pay(2, 3);
+        removeBefore(name, 2);
+
+        run(TO + " --force").exits(0);
+
+        assertThat(listenersOffsets()).containsEntry(name + "-0", 2L);
+    }
+
+    @Test
     void appliesFilteredRecordsAfterCorrection() throws Exception {
         switchWithFilter("k3");
         connect().delete(name);
