@@ -47,7 +47,7 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
 
     @Override
     protected Parts<JdbcEvent> startParts(Map<String, String> props, ErrorTolerance tolerance, TaskMetrics metrics) {
-        JdbcSinkConfig config = JdbcSinkConfig.of(props);
+        JdbcSinkConfig config = JdbcSinkConfig.of(props, purpose());
         Dialect dialect = Dialects.of(config);
         WriteMode mode = WriteMode.of(config, dialect, new MetadataFields(props));
         RecordConverter<JdbcEvent> converter = SharedVersionWarning.around(

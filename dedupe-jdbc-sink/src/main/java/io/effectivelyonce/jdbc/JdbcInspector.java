@@ -7,7 +7,6 @@ import io.effectivelyonce.jdbc.claims.StoredClaims;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
-import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.mode.WriteMode;
@@ -15,6 +14,7 @@ import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.inspect.DedupeTable;
@@ -84,18 +84,10 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         this.config = config;
         this.mode = WriteMode.of(config, Dialects.of(config), metadata());
         this.database = new OnDemandConnection(config.connection());
-        JdbcSinkConfig claiming = JdbcSinkConfig.of(withoutOffsets(props));
+        JdbcSinkConfig claiming = JdbcSinkConfig.of(props, TaskPurpose.REPAIR);
         Dialect dialect = Dialects.of(claiming);
         this.claims = dialect.claimsTable()
-                .map(table -> new StoredClaims(
-                        claiming, database, table, Dialects.of(config).offsetsTable(), dialect::claimsOnly));
-    }
-
-    /** Turns off storing offsets in the database, because only the connector's running tasks may move those offsets. */
-    private static Map<String, String> withoutOffsets(Map<String, String> props) {
-        Map<String, String> changed = new HashMap<>(props);
-        changed.put(OffsetOptions.MODE, "none");
-        return changed;
+                .map(table -> new StoredClaims(claiming, database, table, dialect.offsetsTable(), dialect::claimsOnly));
     }
 
     @Override
@@ -111,7 +103,6 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         LocalDate cutoff = claims.get().cutoff();
         Optional<PartitionStarts> starts = Dialects.of(config)
                 .offsetsTable()
-                .filter(offsets -> database.run("looking for the offsets table", offsets::exists))
                 .map(offsets -> database.run(
                         "reading where the claims begin", connection -> PartitionStarts.stored(connection, offsets)));
         return events.stream().map(read -> unclaimed(read, cutoff, starts)).toList();
@@ -165,11 +156,11 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     }
 
     @Override
-    protected DetachedTask newTask(Map<String, String> props) {
-        Map<String, String> changed = withoutOffsets(props);
+    protected DetachedTask newTask(Map<String, String> props, TaskPurpose purpose) {
+        Map<String, String> changed = new HashMap<>(props);
         // This task gets one record at a time, so no later record could bring the row for which a record would wait.
         changed.put(BatchOptions.REFERENCE_WAIT, "0");
-        return new DetachedTask(new DedupeJdbcSinkTask(), changed);
+        return new DetachedTask(new DedupeJdbcSinkTask(), changed, purpose);
     }
 
     @Override
@@ -179,6 +170,14 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         return dialect.claimsTable().stream().anyMatch(table -> !database.run(activity, table::exists))
                 || dialect.offsetsTable().stream()
                         .anyMatch(table -> !database.run(activity, connection -> table.hasRows(connection, written)));
+    }
+
+    @Override
+    public Map<TopicPartition, Long> storedOffsets(List<TopicPartition> partitions) {
+        return Dialects.of(config)
+                .offsetsTable()
+                .map(table -> database.run("reading " + table, connection -> table.offsets(connection, partitions)))
+                .orElse(Map.of());
     }
 
     @Override

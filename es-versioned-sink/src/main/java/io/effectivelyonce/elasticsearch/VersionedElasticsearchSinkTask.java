@@ -32,7 +32,7 @@ public final class VersionedElasticsearchSinkTask extends AbstractSinkTask<BulkO
     @Override
     protected Parts<BulkOperation> startParts(
             Map<String, String> props, ErrorTolerance tolerance, TaskMetrics metrics) {
-        ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(props);
+        ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(props, purpose());
         connection = config.connection();
         HttpTransport transport =
                 new HttpTransport(config.nodes(), connection, config.connectTimeout(), config.readTimeout());

@@ -13,6 +13,7 @@ import io.effectivelyonce.http.config.RequestOptions;
 import io.effectivelyonce.http.config.TableOptions;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.RequestConverter;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
@@ -160,8 +161,8 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
     }
 
     @Override
-    protected DetachedTask newTask(Map<String, String> props) {
-        return new DetachedTask(new IdempotentHttpSinkTask(), props);
+    protected DetachedTask newTask(Map<String, String> props, TaskPurpose purpose) {
+        return new DetachedTask(new IdempotentHttpSinkTask(), props, purpose);
     }
 
     @Override

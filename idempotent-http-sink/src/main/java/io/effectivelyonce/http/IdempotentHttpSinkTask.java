@@ -56,7 +56,7 @@ public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryReque
     @Override
     protected Parts<DeliveryRequest> startParts(
             Map<String, String> props, ErrorTolerance tolerance, TaskMetrics metrics) {
-        HttpSinkConfig config = new HttpSinkConfig(props);
+        HttpSinkConfig config = new HttpSinkConfig(props, purpose());
         RecordConverter<DeliveryRequest> converter = new RequestConverter(config);
         database =
                 config.deliveryTable().map(table -> new RefreshableConnectionConfig(table.connection(config.name())));

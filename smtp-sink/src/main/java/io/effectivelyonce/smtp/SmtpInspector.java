@@ -3,6 +3,7 @@ package io.effectivelyonce.smtp;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.table.Claim;
 import io.effectivelyonce.delivery.table.DeliveryTableInspector;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
@@ -121,8 +122,8 @@ public final class SmtpInspector extends SinkInspector<Mail> {
     }
 
     @Override
-    protected DetachedTask newTask(Map<String, String> props) {
-        return new DetachedTask(new SmtpSinkTask(), props);
+    protected DetachedTask newTask(Map<String, String> props, TaskPurpose purpose) {
+        return new DetachedTask(new SmtpSinkTask(), props, purpose);
     }
 
     @Override

@@ -33,7 +33,7 @@ public final class SmtpSinkTask extends AbstractSinkTask<Mail> {
 
     @Override
     protected Parts<Mail> startParts(Map<String, String> props, ErrorTolerance tolerance, TaskMetrics metrics) {
-        SmtpSinkConfig config = new SmtpSinkConfig(props);
+        SmtpSinkConfig config = new SmtpSinkConfig(props, purpose());
         MailConverter converter = new MailConverter(config);
         database = new RefreshableConnectionConfig(databaseOf(config));
         server = new MailServer(config);

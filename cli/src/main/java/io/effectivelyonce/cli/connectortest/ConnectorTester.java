@@ -9,6 +9,7 @@ import io.effectivelyonce.cli.sink.RecordInspector;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.UnrecognisedRetry;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.task.DetachedTask.Result;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
         List<InspectedRecord> before =
                 sink.records().lookUp(records.stream().map(TestRecord::record).toList());
         List<RecordResult> results = new ArrayList<>();
-        try (DetachedTask task = sink.inspector().startTask(false)) {
+        try (DetachedTask task = sink.inspector().startTask(TaskPurpose.TEST)) {
             deliverAll(task, records, before, results);
             if (withRetries) {
                 retryAll(task, results);

@@ -29,16 +29,14 @@ final class EventClaims {
 
     private final Function<SinkRecord, String> consumers;
     private final boolean redrive;
-
-    private final boolean idsAreOffsets;
+    private final boolean detectsReusedOffsets;
     private final Map<TooOldBehavior, TooOldRecordHandler> tooOld = new EnumMap<>(TooOldBehavior.class);
     private final DeliveryMetrics metrics;
 
     EventClaims(DeliveryConfig config, DeliveryMetrics metrics) {
         this.consumers = config.consumers();
         this.redrive = config.redrives();
-
-        this.idsAreOffsets = config.eventId().isOfCoordinates();
+        this.detectsReusedOffsets = config.eventId().isOfCoordinates() && config.expectsOrder();
         this.metrics = metrics;
     }
 
@@ -60,7 +58,7 @@ final class EventClaims {
         if (answer instanceof ClaimResponse.TooOld found) {
             return tooOld(delivery, found);
         }
-        if (answer instanceof ClaimResponse.Sent sent && idsAreOffsets && !redrive) {
+        if (answer instanceof ClaimResponse.Sent sent && detectsReusedOffsets) {
             return claim.recordTime().flatMap(time -> reusedOffset(delivery.pending(), time, sent));
         }
         if (answer instanceof ClaimResponse.Rejected) {

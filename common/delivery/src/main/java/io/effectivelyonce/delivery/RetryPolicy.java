@@ -57,7 +57,7 @@ final class RetryPolicy {
         this.maxAttempts = config.maxAttempts();
         this.resendsUnknown = config.onUnknown() == OnUnknown.RESEND;
         this.recorded = config.deliveryTable().isPresent();
-        this.refusalsOfRoute = config.redrives() ? REFUSALS_OF_ADDRESS : REFUSALS_OF_ROUTE;
+        this.refusalsOfRoute = config.expectsOrder() ? REFUSALS_OF_ROUTE : REFUSALS_OF_ADDRESS;
     }
 
     Backoff newBackoff() {

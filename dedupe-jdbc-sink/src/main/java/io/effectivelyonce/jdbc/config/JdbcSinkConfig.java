@@ -10,6 +10,7 @@ import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.event.EventIdType;
@@ -31,7 +32,8 @@ import org.apache.kafka.common.config.ConfigException;
  * @param connection how to reach the database
  * @param timeZone the time zone of the session
  * @param claims how events are claimed; empty with {@code dedupe.mode=none}
- * @param offsets how offsets are stored in the database; empty with {@code offsets.mode=none}
+ * @param connectorOffsets how the connector's tasks store offsets in the database; empty with {@code offsets.mode=none}
+ * @param purpose who runs the task
  * @param tooOld what happens to an event that is older than the oldest claims that are kept
  * @param redrives whether the topics are dead letter queues
  * @param eventId where records carry their event id
@@ -54,7 +56,8 @@ public record JdbcSinkConfig(
         ConnectionConfig connection,
         String timeZone,
         Optional<ClaimsConfig> claims,
-        Optional<OffsetsConfig> offsets,
+        Optional<OffsetsConfig> connectorOffsets,
+        TaskPurpose purpose,
         TooOldBehavior tooOld,
         boolean redrives,
         EventIdExtractor eventId,
@@ -79,10 +82,18 @@ public record JdbcSinkConfig(
      * @throws ConfigException that names the invalid options and their problems
      */
     public static JdbcSinkConfig of(Map<String, String> configured) {
-        return of(JdbcSinkOptions.INSTANCE.parse(configured));
+        return of(configured, TaskPurpose.CONNECTOR);
+    }
+
+    public static JdbcSinkConfig of(Map<String, String> configured, TaskPurpose purpose) {
+        return of(JdbcSinkOptions.INSTANCE.parse(configured), purpose);
     }
 
     static JdbcSinkConfig of(OptionValues options) {
+        return of(options, TaskPurpose.CONNECTOR);
+    }
+
+    private static JdbcSinkConfig of(OptionValues options, TaskPurpose purpose) {
         Map<String, String> config = options.configured();
         EventIdExtractor eventId = EventIdOptions.extractor(options);
         String consumer = options.optional(DedupeOptions.CONSUMER).orElse(config.getOrDefault("name", ""));
@@ -93,7 +104,8 @@ public record JdbcSinkConfig(
                         applicationName(consumer, config.getOrDefault("name", consumer))),
                 options.text(ConnectionOptions.TIME_ZONE),
                 claims(options, consumer, eventId.type()),
-                offsets(options, consumer),
+                purpose == TaskPurpose.TEST ? Optional.empty() : offsets(options, consumer),
+                purpose,
                 options.getChoice(TooOldBehavior.OPTION, TooOldBehavior.class),
                 options.getBoolean(RedriveOptions.REDRIVE),
                 eventId,
@@ -113,9 +125,17 @@ public record JdbcSinkConfig(
                 options.getInt(ValueOptions.ERROR_LENGTH));
     }
 
+    /**
+     * Returns how this task stores offsets in the database, or empty if it doesn't. The CLI's task only reads the
+     * connector's offsets table.
+     */
+    public Optional<OffsetsConfig> offsets() {
+        return purpose.isDetached() ? Optional.empty() : connectorOffsets;
+    }
+
     /** Returns whether the records come in the order of their topics, so that further records may follow. */
     public boolean expectsOrder() {
-        return !redrives;
+        return !redrives && !purpose.isDetached();
     }
 
     /** Returns whether table mode writes a row only for a higher version. */

@@ -20,16 +20,19 @@ public interface Dialect {
     /** Returns the claims table, or empty if events are not claimed. */
     Optional<ClaimsTable> claimsTable();
 
-    /** Returns the offsets table, or empty if offsets are not stored in the database. */
+    /** Returns the connector's offsets table, or empty if offsets are not stored in the database. */
     Optional<OffsetsTable> offsetsTable();
+
+    /** Returns whether this task writes to the offsets table. The CLI's task only reads it, and never creates it. */
+    boolean storesOffsets();
 
     /** Checks the claims table and the offsets table, and creates them if that is allowed. */
     default void prepareOwnTables(Connection connection, boolean connectedBefore) throws DatabaseException {
         if (claimsTable().isPresent()) {
             claimsTable().get().prepare(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
         }
-        if (offsetsTable().isPresent()) {
-            offsetsTable().get().prepare(connection, connectedBefore, OwnTable.Traces.NONE);
+        if (storesOffsets()) {
+            offsetsTable().orElseThrow().prepare(connection, connectedBefore, OwnTable.Traces.NONE);
         }
     }
 

@@ -26,6 +26,12 @@ public interface WriteSession extends AutoCloseable {
      */
     PartitionStarts.Rows starts();
 
+    /**
+     * Reads where the connector's claims begin, for a task that stores no offsets itself. This method must be called
+     * between transactions.
+     */
+    PartitionStarts storedStarts() throws SQLException;
+
     void commit() throws DatabaseException;
 
     /**

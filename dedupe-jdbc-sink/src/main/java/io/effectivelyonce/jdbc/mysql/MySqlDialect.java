@@ -53,7 +53,12 @@ public final class MySqlDialect implements Dialect {
 
     @Override
     public Optional<OffsetsTable> offsetsTable() {
-        return config.offsets().map(MySqlOffsetsTable::new);
+        return config.connectorOffsets().map(MySqlOffsetsTable::new);
+    }
+
+    @Override
+    public boolean storesOffsets() {
+        return config.offsets().isPresent();
     }
 
     @Override

@@ -40,7 +40,7 @@ final class MySqlSession extends JdbcSession {
 
     MySqlSession(JdbcSinkConfig config, Connection connection, ConnectionFactory others, ChangeWriter changes)
             throws SQLException {
-        super(DatabaseKind.MYSQL, connection, config.offsets().map(MySqlOffsetsTable::new));
+        super(DatabaseKind.MYSQL, connection, config.connectorOffsets().map(MySqlOffsetsTable::new));
         this.transactions = new MySqlTransactionControl(
                 connection,
                 config.statements().stream().anyMatch(each -> each.sql().verb().equals("CALL")));

@@ -108,14 +108,25 @@ public abstract class OffsetsTable extends OwnTable {
 
     /** Returns whether the table exists, and has the consumer's row for each of these partitions. */
     public boolean hasRows(Connection connection, Collection<TopicPartition> partitions) throws SQLException {
-        String any = "SELECT 1 FROM " + name.sql() + " AS held WHERE consumer = ? AND topic = ? AND held.partition = ?";
-        boolean found = exists(connection);
-        for (TopicPartition partition : partitions) {
-            found = found
-                    && Sql.text(connection, any, config.consumer(), partition.topic(), partition.partition())
-                            .isPresent();
+        return exists(connection) && offsets(connection, partitions).keySet().containsAll(partitions);
+    }
+
+    /** Returns the consumer's offsets in these partitions. The result is empty if the table doesn't exist. */
+    public Map<TopicPartition, Long> offsets(Connection connection, Collection<TopicPartition> partitions)
+            throws SQLException {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        if (exists(connection)) {
+            for (TopicPartition partition : partitions) {
+                Sql.text(connection, selectOffset(), config.consumer(), partition.topic(), partition.partition())
+                        .ifPresent(offset -> offsets.put(partition, Long.valueOf(offset)));
+            }
         }
-        return found;
+        return offsets;
+    }
+
+    private String selectOffset() {
+        return "SELECT next_offset FROM " + name.sql() + " AS held"
+                + " WHERE consumer = ? AND topic = ? AND held.partition = ?";
     }
 
     /** Returns whether the table contains an offset of this consumer. */

@@ -72,10 +72,15 @@ public final class PartitionStarts {
         this.storesFirstRecords = storesFirstRecords;
     }
 
-    /** Returns an instance that has read where the claims begin in each partition, and that writes nothing. */
+    /**
+     * Returns an instance that has read where the claims begin in each partition, and that writes nothing. The table
+     * doesn't have to exist, because a task creates it with its first transaction.
+     */
     public static PartitionStarts stored(Connection connection, OffsetsTable table) throws SQLException {
         PartitionStarts starts = new PartitionStarts(false);
-        starts.claimsBegin = table.starts(connection).read(CLAIMS_BEGIN);
+        if (table.exists(connection)) {
+            starts.claimsBegin = table.starts(connection).read(CLAIMS_BEGIN);
+        }
         return starts;
     }
 

@@ -44,7 +44,12 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public Optional<OffsetsTable> offsetsTable() {
-        return config.offsets().map(PostgresOffsetsTable::new);
+        return config.connectorOffsets().map(PostgresOffsetsTable::new);
+    }
+
+    @Override
+    public boolean storesOffsets() {
+        return config.offsets().isPresent();
     }
 
     @Override

@@ -29,16 +29,36 @@ final class OffsetSteps {
     private final boolean claimsEvents;
     private final boolean redrives;
     private final InstantSource clock;
-    private final PartitionStarts starts;
+    private final boolean onlyReadsStarts;
     private final RecreatedTopicCheck recreatedTopics;
+    private PartitionStarts starts;
+    private boolean hasReadStarts;
 
     OffsetSteps(WriterContext task, RecreatedTopicCheck recreatedTopics) {
         this.kind = task.config().connection().kind();
         this.claimsEvents = task.config().claims().isPresent();
         this.redrives = task.config().redrives();
         this.clock = task.scheduler();
+        this.onlyReadsStarts = claimsEvents
+                && task.config().purpose().isDetached()
+                && task.config().connectorOffsets().isPresent();
         this.starts = new PartitionStarts(recreatedTopics.isNeeded());
         this.recreatedTopics = recreatedTopics;
+    }
+
+    /**
+     * Reads where the claims begin if this is the CLI's task. A worker's task learns that from {@link #refreshStarts},
+     * in the transaction that stores its offsets.
+     */
+    void readStartsIfDetached(WriteSession session) throws DatabaseException {
+        if (onlyReadsStarts && !hasReadStarts) {
+            try {
+                starts = session.storedStarts();
+                hasReadStarts = true;
+            } catch (SQLException e) {
+                throw SqlStateClassifier.beforeAnyRecord(kind, "reading where the claims begin", e);
+            }
+        }
     }
 
     /**

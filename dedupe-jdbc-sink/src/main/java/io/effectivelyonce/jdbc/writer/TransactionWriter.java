@@ -119,6 +119,7 @@ final class TransactionWriter {
             Optional<OffsetUpdates> offsets,
             Attempt attempt)
             throws DatabaseException {
+        offsetSteps.readStartsIfDetached(session);
         Map<EventId, Long> beforeClaims = offsetSteps.beforeClaims(records);
         ClaimResult claims =
                 newEvents.beginTransaction(session.start(), records, offsets, beforeClaims.keySet(), attempt);

@@ -9,6 +9,7 @@ import io.effectivelyonce.elasticsearch.index.WriteTarget;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
@@ -34,9 +35,15 @@ public final class ElasticsearchSinkConfig {
     private final OptionValues values;
     private final String name;
     private final ConnectionConfig connection;
+    private final TaskPurpose purpose;
 
     /** @throws ConfigException naming the option, if a value is invalid or missing */
     public ElasticsearchSinkConfig(Map<String, String> props) {
+        this(props, TaskPurpose.CONNECTOR);
+    }
+
+    public ElasticsearchSinkConfig(Map<String, String> props, TaskPurpose purpose) {
+        this.purpose = purpose;
         this.values = ElasticsearchSinkOptions.INSTANCE.parse(props);
         this.name = props.getOrDefault("name", "elasticsearch");
         this.connection = ConnectionConfig.of(values);
@@ -158,14 +165,14 @@ public final class ElasticsearchSinkConfig {
     }
 
     /**
-     * Whether ids or versions consist of the offsets that this connector reads, which a recreated topic would use
+     * Whether ids or versions consist of the offsets that the task reads in order, which a recreated topic would use
      * again.
      */
     public boolean dependsOnOffsets() {
         boolean ofOffsets = ignoresKey()
                 || hasOffsetsAsVersions()
                 || idFrom().stream().anyMatch(selector -> selector.root() == SelectorRoot.OFFSET);
-        return ofOffsets && !redrives();
+        return ofOffsets && !redrives() && !purpose.isDetached();
     }
 
     /** Whether the connector's topics are dead letter queues. */

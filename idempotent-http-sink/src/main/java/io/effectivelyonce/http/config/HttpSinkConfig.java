@@ -15,6 +15,7 @@ import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import io.effectivelyonce.httpcommon.HttpSettings;
 import io.effectivelyonce.httpcommon.StatusCodes;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.selector.RecordTemplate;
@@ -33,11 +34,19 @@ public final class HttpSinkConfig extends DeliveryConfig {
 
     /** @throws ConfigException naming the option, if a value is invalid or missing */
     public HttpSinkConfig(Map<String, String> configured) {
-        this(HttpSinkOptions.INSTANCE.parse(configured));
+        this(configured, TaskPurpose.CONNECTOR);
+    }
+
+    public HttpSinkConfig(Map<String, String> configured, TaskPurpose purpose) {
+        this(HttpSinkOptions.INSTANCE.parse(configured), purpose);
     }
 
     HttpSinkConfig(OptionValues values) {
-        super(values, "http");
+        this(values, TaskPurpose.CONNECTOR);
+    }
+
+    private HttpSinkConfig(OptionValues values, TaskPurpose purpose) {
+        super(values, "http", purpose);
         this.values = values;
         this.props = values.configured();
     }

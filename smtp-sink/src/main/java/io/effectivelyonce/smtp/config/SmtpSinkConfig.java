@@ -11,6 +11,7 @@ import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.delivery.template.MustacheTemplate;
 import io.effectivelyonce.httpcommon.HttpSettings;
 import io.effectivelyonce.httpcommon.StatusCodes;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +34,15 @@ public final class SmtpSinkConfig extends DeliveryConfig {
 
     /** @throws ConfigException naming the option, if a value is invalid or missing */
     public SmtpSinkConfig(Map<String, String> configured) {
-        this(SmtpSinkOptions.INSTANCE.parse(configured));
+        this(configured, TaskPurpose.CONNECTOR);
     }
 
-    private SmtpSinkConfig(OptionValues values) {
-        super(values, "smtp");
+    public SmtpSinkConfig(Map<String, String> configured, TaskPurpose purpose) {
+        this(SmtpSinkOptions.INSTANCE.parse(configured), purpose);
+    }
+
+    private SmtpSinkConfig(OptionValues values, TaskPurpose purpose) {
+        super(values, "smtp", purpose);
         this.values = values;
     }
 

@@ -5,6 +5,7 @@ import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
@@ -31,9 +32,15 @@ public abstract class DeliveryConfig {
 
     private final OptionValues values;
     private final String name;
+    private final TaskPurpose purpose;
 
     protected DeliveryConfig(OptionValues values, String defaultName) {
+        this(values, defaultName, TaskPurpose.CONNECTOR);
+    }
+
+    protected DeliveryConfig(OptionValues values, String defaultName, TaskPurpose purpose) {
         this.values = values;
+        this.purpose = purpose;
         this.name = values.configured().getOrDefault("name", defaultName);
     }
 
@@ -112,7 +119,14 @@ public abstract class DeliveryConfig {
                 values.text(DeliveryOptions.USER),
                 values.text(DeliveryOptions.PASSWORD),
                 responseFields(),
-                redrives() || values.getBoolean(DeliveryOptions.RESEND_REJECTED)));
+                resendsRejected()));
+    }
+
+    private boolean resendsRejected() {
+        return switch (purpose) {
+            case REPAIR, TEST -> true;
+            case CONNECTOR, SKIP -> redrives() || values.getBoolean(DeliveryOptions.RESEND_REJECTED);
+        };
     }
 
     public boolean namesConsumer() {
@@ -121,6 +135,11 @@ public abstract class DeliveryConfig {
 
     public boolean redrives() {
         return values.getBoolean(RedriveOptions.REDRIVE);
+    }
+
+    /** Whether the records come in the order of their topics, and not from a dead letter queue or from the CLI. */
+    public boolean expectsOrder() {
+        return !redrives() && !purpose.isDetached();
     }
 
     public OnUnknown onUnknown() {

@@ -107,6 +107,11 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return false;
     }
 
+    /** Returns the offsets that the target itself stores for these partitions, if the sink keeps any there. */
+    public Map<TopicPartition, Long> storedOffsets(List<TopicPartition> partitions) {
+        return Map.of();
+    }
+
     public Optional<DedupeTable> table() {
         return Optional.empty();
     }
@@ -238,8 +243,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     }
 
     /**
-     * Starts a task that writes as the connector does. If it applies too old records, the caller must find those with
-     * {@link #lookUp}.
+     * Starts a task for a repair. If it applies too old records, the caller must find those with {@link #lookUp}.
      */
     public final DetachedTask startTask(boolean appliesTooOld) {
         Map<String, String> changed = new HashMap<>(props);
@@ -247,6 +251,11 @@ public abstract class SinkInspector<E> implements AutoCloseable {
             changed.put(TooOldBehavior.OPTION, "apply");
         }
         return newTask(changed, TaskPurpose.REPAIR);
+    }
+
+    /** Starts a task that writes as the connector does. */
+    public final DetachedTask startTask(TaskPurpose purpose) {
+        return newTask(props, purpose);
     }
 
     /** Adds the converted record to the list, or returns the evidence that the record is filtered or invalid. */

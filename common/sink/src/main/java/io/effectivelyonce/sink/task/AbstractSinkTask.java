@@ -10,6 +10,7 @@ import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.SinkWriter;
 import io.effectivelyonce.sink.StartedSinkTask;
 import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.filter.EventFilter;
 import io.effectivelyonce.sink.redrive.DeadLetterConverter;
 import java.util.Collection;
@@ -34,6 +35,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     private final SinkOptions options;
     private final Set<TopicPartition> opened = new HashSet<>();
+    private TaskPurpose purpose;
     private StartedSinkTask<E> started;
     private ReadMonitor monitor;
     private FetchedRecordSize fetchedSize;
@@ -51,6 +53,11 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
      */
     protected abstract void refreshIfRefused(Supplier<Map<String, String>> props);
 
+    /** Returns for what this task was started. */
+    protected final TaskPurpose purpose() {
+        return purpose;
+    }
+
     @Override
     public final String version() {
         return PluginVersion.of(getClass());
@@ -61,19 +68,19 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         PluginVersion.logStart(getClass());
         OptionValues values = options.parse(configured);
         options.logWarnings(values);
-        Map<String, String> props = values.configured();
-        startWith(props, TaskMetrics.of(context), new OutcomeMetrics(), RedriveOptions.isEnabled(props));
+        startWith(values.configured(), TaskPurpose.CONNECTOR, TaskMetrics.of(context), new OutcomeMetrics());
     }
 
     final StartedSinkTask<E> startWith(
-            Map<String, String> props, TaskMetrics metrics, OutcomeMetrics outcomes, boolean readsDeadLetters) {
+            Map<String, String> props, TaskPurpose purpose, TaskMetrics metrics, OutcomeMetrics outcomes) {
+        this.purpose = purpose;
         ErrorTolerance tolerance = ErrorTolerance.of(props, context);
         outcomes.registerIn(metrics);
         LostRecordDetector lost = new LostRecordDetector(context, new ConsumerLead(props), metrics);
         fetchedSize = new FetchedRecordSize(props);
         Parts<E> parts = startParts(props, tolerance, metrics);
         RecordConverter<E> converter = EventFilter.around(props, parts.converter());
-        if (readsDeadLetters) {
+        if (RedriveOptions.isEnabled(props)) {
             converter = new DeadLetterConverter<>(props, converter);
         }
         started = new StartedSinkTask<>(context, converter, parts.writer(), tolerance, parts.limits(), outcomes);

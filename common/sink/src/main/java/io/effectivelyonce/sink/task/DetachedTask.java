@@ -6,7 +6,6 @@ import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.OutcomeMetrics;
 import io.effectivelyonce.sink.StartedSinkTask;
-import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.config.TaskPurpose;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -39,15 +38,14 @@ public final class DetachedTask implements AutoCloseable {
 
     public DetachedTask(AbstractSinkTask<?> task, Map<String, String> configured, TaskPurpose purpose) {
         Map<String, String> props = new HashMap<>(configured);
+        // The caller gets each rejection as a result, so none may stop the task or go to a dead letter queue.
         props.keySet().removeIf(key -> key.startsWith("errors."));
         props.put("errors.tolerance", "all");
         props.put("errors.log.enable", "true");
-        // Single records arrive out of order here, which the sink must not mistake for a recreated topic.
-        props.put(RedriveOptions.REDRIVE, "true");
         this.task = task;
         this.context = new DetachedContext(props);
         task.initialize(context);
-        this.started = task.startWith(props, metrics, outcomes, RedriveOptions.isEnabled(configured));
+        this.started = task.startWith(props, purpose, metrics, outcomes);
     }
 
     /**
