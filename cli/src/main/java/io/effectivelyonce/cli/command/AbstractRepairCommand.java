@@ -2,11 +2,14 @@ package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.repair.LiveRepairSteps;
 import io.effectivelyonce.cli.repair.Repairs;
 import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Sink;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,6 +59,24 @@ abstract class AbstractRepairCommand extends AbstractCommand {
             this.steps = opened;
             return repair();
         }
+    }
+
+    /**
+     * Restarts failed tasks, which a resume alone doesn't. A paused connector keeps its failed tasks, because no plan has
+     * checked what they would read.
+     */
+    void restartFailedTasks() {
+        if (sink.connector().isStandingStill() && !sink.connector().failures().isEmpty()) {
+            sink.connect().restartFailed(sink.name());
+        }
+    }
+
+    /**
+     * Adds the record's key to its row of a plan if the operator has chosen by key, so that a key which fits several
+     * events shows. Otherwise a key is as private as a value.
+     */
+    ReportRow withKey(ReportRow row, RecordEvidence record, EventSearch search) {
+        return search.keys().isEmpty() ? row : row.below("key", sink.records().printedKey(record.raw()));
     }
 
     Decision.Author author() {

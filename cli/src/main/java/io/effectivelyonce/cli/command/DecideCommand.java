@@ -38,6 +38,7 @@ final class DecideCommand extends AbstractRepairCommand {
         if (!done && !decision.equals("not-done")) {
             throw CommandException.usage("the decision must be sent or not-done");
         }
+        steps.recogniseRehearsal();
         ids = ids.stream().map(sink.inspector()::storedId).collect(Collectors.toCollection(LinkedHashSet::new));
         RequestsInDoubt requests = ListUnknownCommand.requests(sink);
         List<RequestsInDoubt.Request> all = requests.list();

@@ -23,6 +23,7 @@ final class DismissCommand extends AbstractRepairCommand {
 
     @Override
     int repair() {
+        steps.recogniseRehearsal();
         SinkEvidence evidence = selection.readToChange(sink, report);
         List<RecordEvidence> chosen = Stream.concat(selection.of(evidence).stream(), withoutDeadLetter(evidence))
                 .toList();
@@ -66,7 +67,7 @@ final class DismissCommand extends AbstractRepairCommand {
         String again = sink.inspector().table().isPresent()
                 ? "tries it again, because it has no event id by which the sink could recognise it"
                 : "tries it again, because this sink stores no event ids";
-        return record.row()
+        return withKey(record.row(), record, selection.search)
                 .cell("afterwards", "a replay " + (recorded ? "skips it" : again))
                 .field("replay", recorded ? "passes it" : again);
     }

@@ -67,7 +67,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
     @Override
     int repair() {
         search.requireChoice();
-
+        steps.recogniseRehearsal();
         if (!repeated.isEmpty() && !canRemoveClaims()) {
             throw CommandException.usage(sink.name() + " has no claims to remove; leave out --repeat");
         }
@@ -118,7 +118,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
 
     private ReportRow row(RecordEvidence record) {
         RepairAdvice advice = new RepairAdvice(record);
-        return record.row()
+        return withKey(record.row(), record, search)
                 .cell("outcome", record.state())
                 .field("state", record.state())
                 .cell("at", record.isClaimed() ? record.target().at() : Optional.empty())

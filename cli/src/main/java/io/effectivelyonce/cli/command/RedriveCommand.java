@@ -12,6 +12,7 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.Preview;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ final class RedriveCommand extends AbstractWriteCommand {
 
     @Override
     int repair() {
-
+        steps.recogniseRehearsal();
         Optional<byte[]> value = valueFile.map(ConfigFiles::bytes);
         SinkEvidence evidence = selection.readToChange(sink, report);
         List<RecordEvidence> chosen = selection.of(evidence);
@@ -51,7 +52,7 @@ final class RedriveCommand extends AbstractWriteCommand {
         List<RecordEvidence> due =
                 value.map(bytes -> corrected(evidence, open, bytes)).orElse(open);
         evidence.prepareWriting(due);
-        List<ReportRow> rows = due.stream().map(RedriveCommand::row).toList();
+        List<ReportRow> rows = due.stream().map(this::row).toList();
         report.json(
                 "found", ReplayPlan.states(due).stream().map(ReportRow::json).toList());
         report.summary("events", rows, row -> row.has("risk"));
@@ -89,8 +90,8 @@ final class RedriveCommand extends AbstractWriteCommand {
         }
     }
 
-    private static ReportRow row(RecordEvidence record) {
-        return record.row()
+    private ReportRow row(RecordEvidence record) {
+        return withKey(record.row(), record, selection.search)
                 .below("risk", new RepairAdvice(record).riskOfRedriving())
                 .below("invalid", record.invalid().orElse(""))
                 .below("correction", record.correction().map(value -> "it is written with a corrected value"));
@@ -104,7 +105,20 @@ final class RedriveCommand extends AbstractWriteCommand {
             throw CommandException.usage(
                     "--value-file corrects one event, and " + open.size() + " dead letters are chosen; use --record");
         }
-        return open.stream().map(each -> corrected(evidence, each, value)).toList();
+        List<RecordEvidence> corrected =
+                open.stream().map(each -> corrected(evidence, each, value)).toList();
+        corrected.forEach(this::refuseIfBodyIsStored);
+        return corrected;
+    }
+
+    /** --force doesn't lift this refusal, because the sink would send the stored body for certain. */
+    private void refuseIfBodyIsStored(RecordEvidence record) {
+        if (record.hasAttemptWithoutResult() && sink.deliveryKind() == DeliveryKind.REQUEST) {
+            throw CommandException.refused("nothing was changed: the request of " + record.position()
+                    + " is in doubt, so the sink would send its stored body, and not the corrected one. Ask the service."
+                    + " Only if it hasn't carried out the request, first run: effectively-once unknown decide "
+                    + connector + " not-done --id " + record.id().orElseThrow() + " --execute");
+        }
     }
 
     /** Returns whether two records are equal, and the sink would give only one of their corrections an effect. */

@@ -60,11 +60,16 @@ final class Replay {
         if (!reading.plan().isSafe() && !force) {
             throw CommandException.refused("nothing was changed; " + adviceIfUnsafe(moved));
         }
+        if (!command.note.isEmpty() && reading.outdated().isEmpty()) {
+            report.warn("--note is not kept, because a replay stores a decision only for a record that has a dead letter"
+                    + " or an earlier decision");
+        }
         if (!command.execute.confirms(describe(moved, sink.connector().is("PAUSED")), report)) {
             return;
         }
         if (moved.isEmpty()) {
             command.steps.store(reading.outdated());
+            command.restartFailedTasks();
         } else {
             sink.connect().requireAccessToOffsets(sink.connector());
             sink.connect().stopFor(sink.connector(), () -> move(moved, reading.outdated()), () -> true);

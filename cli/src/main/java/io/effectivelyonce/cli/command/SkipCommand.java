@@ -2,7 +2,6 @@ package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
-import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.RepairAdvice;
 import io.effectivelyonce.cli.evidence.ReplayEffect;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
@@ -11,6 +10,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.repair.EarlierRecord;
 import io.effectivelyonce.cli.sink.OffsetMover;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
@@ -18,9 +18,9 @@ import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.sink.Outcome;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
@@ -34,12 +34,6 @@ import picocli.CommandLine.Option;
             "  effectively-once skip payments --record payments:0:41 --execute"
         })
 final class SkipCommand extends AbstractRepairCommand {
-    /**
-     * Connect doesn't name the record on which a converter failed, so this many offsets after the committed one are
-     * searched.
-     */
-    private static final int SEARCHED = 100_000;
-
     private static final int WRITTEN_AT_ONCE = 500;
 
     @Option(
@@ -57,6 +51,9 @@ final class SkipCommand extends AbstractRepairCommand {
     /** Once the CLI has written an earlier record, a task that starts at the old offset would write it again. */
     private boolean hasWritten;
 
+    /** The offsets that Kafka had when the command began. */
+    private SinkOffsets committed;
+
     @Override
     boolean stopsConnector() {
         return true;
@@ -69,37 +66,15 @@ final class SkipCommand extends AbstractRepairCommand {
                     + " have the same ids, so a skip would lose a new event; follow " + MessageParts.COLLIDING_TOPICS);
         }
         SinkEvidence evidence = new SinkEvidence(sink);
-        SinkOffsets offsets = evidence.offsets();
+        committed = evidence.offsets();
         List<OffsetRange> all = sink.ranges();
-        List<RecordPosition> failedRecords = failedRecords(offsets, all);
-        RecordPosition position = given.or(() -> failedRecords.stream().findFirst())
-                .orElseThrow(() -> new CommandException(
-                        "no task of " + connector + " has stopped at a record; see status, or give --record"));
-        if (!sink.topics().contains(position.partition().topic())) {
-            throw new CommandException(connector + " doesn't read " + position + "; its topics are " + sink.topics());
-        }
-        RecordEvidence record =
-                evidence.assess(List.of(sink.reader().at(position))).get(0);
-        report.field("record", position);
-        report.field("id", record.id());
-        boolean passed = offsets.of(position) == ReadProgress.PASSED;
-        if (!passed) {
-            requireAmong(failedRecords, position);
-        }
-        OffsetRange own = all.stream()
-                .filter(range -> range.partition().equals(position.partition()))
-                .findAny()
-                .orElseThrow();
-        if (!passed && offsets.usesOffsetReset(own)) {
-            offsets = withoutOffset(offsets, own, position, failedRecords.contains(position));
-        }
-        if (!passed && failedRecords.isEmpty() && !force) {
-            refuseIfOffsetMayBeReused(record);
-        }
+        List<RecordPosition> failedRecords = FailedRecords.of(sink, committed, all);
+        RecordEvidence record = choose(evidence, failedRecords);
+        RecordPosition position = record.position();
+        boolean passed = committed.of(position) == ReadProgress.PASSED;
+        SinkOffsets offsets = passed ? committed : offsetsBefore(record, failedRecords, all);
         boolean keepsRunning = passed && !sink.connector().isStandingStill();
-        List<OffsetRange> read = keepsRunning ? List.of() : around(position, offsets, all);
-        ReplayPlan plan = evidence.withOffsets(offsets).planReading(read, each -> {});
-        plan.print(report);
+        ReplayPlan plan = plan(evidence.withOffsets(offsets), position, keepsRunning ? List.of() : all);
         boolean unsafe = !plan.isSafe() && !force;
         if (given.isEmpty()) {
             report.note("Nothing was changed. To skip it"
@@ -119,15 +94,108 @@ final class SkipCommand extends AbstractRepairCommand {
                         + ", write the uncommitted records before it from this machine, and resume after it";
         if (execute.confirms(action, report)) {
             new RemovedRecords(sink).keep().ifPresent(report::note);
-            if (!passed) {
-                steps.startTask(false);
+            if (passed) {
+                restartFailedTasks();
+            } else {
+                steps.startTaskForSkip();
                 sink.connect().requireAccessToOffsets(sink.connector());
-                sink.connect().stopFor(sink.connector(), () -> pass(record, own), () -> !hasWritten);
+                sink.connect().stopFor(sink.connector(), () -> pass(record, all), () -> !hasWritten);
             }
             report.note((sink.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + position
                     + ". A replay would meet the record again.");
         }
         return ExitCodes.OK;
+    }
+
+    private RecordEvidence choose(SinkEvidence evidence, List<RecordPosition> failedRecords) {
+        RecordPosition position = given.or(() -> failedRecords.stream().findFirst())
+                .orElseThrow(() -> new CommandException(
+                        "no task of " + connector + " has stopped at a record; see status, or give --record"));
+        if (!sink.topics().contains(position.partition().topic())) {
+            throw new CommandException(connector + " doesn't read " + position + "; its topics are " + sink.topics());
+        }
+        RecordEvidence record =
+                evidence.assess(List.of(sink.reader().at(position))).get(0);
+        report.field("record", position);
+        report.field("id", record.id());
+        return record;
+    }
+
+    /** Checks that a record which the sink hasn't passed may be skipped, and returns where the sink's tasks stand. */
+    private SinkOffsets offsetsBefore(
+            RecordEvidence record, List<RecordPosition> failedRecords, List<OffsetRange> all) {
+        RecordPosition position = record.position();
+        if (!isObstacleToSkip(record, failedRecords)) {
+            requireAmong(failedRecords, position);
+        }
+        SinkOffsets offsets = withStoredOffsets(committed, all);
+        OffsetRange own = rangeOf(position, all);
+        if (offsets.usesOffsetReset(own)) {
+            offsets = withoutOffset(offsets, own, position, failedRecords.contains(position));
+        }
+        if (failedRecords.isEmpty() && !force) {
+            refuseIfOffsetMayBeReused(record);
+        }
+        return offsets;
+    }
+
+    /** A converter can fail on a later record of a batch before the task has seen the record that it would refuse. */
+    private boolean isObstacleToSkip(RecordEvidence record, List<RecordPosition> failedRecords) {
+        return failedRecords.stream().anyMatch(failed -> isBefore(record.position(), failed))
+                && EarlierRecord.of(record, sink.settings()).isRefusedByWorker();
+    }
+
+    private static boolean isBefore(RecordPosition one, RecordPosition other) {
+        return one.partition().equals(other.partition()) && one.offset() < other.offset();
+    }
+
+    /** The skip replaces the offset in the database, after which no task would notice that a restore has lowered it. */
+    private SinkOffsets withStoredOffsets(SinkOffsets inKafka, List<OffsetRange> all) {
+        return inKafka.notAfter(
+                sink.inspector()
+                        .storedOffsets(all.stream().map(OffsetRange::partition).toList()),
+                all);
+    }
+
+    private static OffsetRange rangeOf(RecordPosition position, List<OffsetRange> all) {
+        return all.stream()
+                .filter(range -> range.partition().equals(position.partition()))
+                .findAny()
+                .orElseThrow();
+    }
+
+    /** Prints what the records around the skipped one would do, and refuses if an earlier one is an obstacle. */
+    private ReplayPlan plan(SinkEvidence evidence, RecordPosition position, List<OffsetRange> all) {
+        AtomicReference<RecordEvidence> obstacle = new AtomicReference<>();
+        ReplayPlan plan = evidence.planReading(around(position, evidence.offsets(), all), each -> {
+            RecordPosition limit =
+                    obstacle.get() == null ? position : obstacle.get().position();
+            if (isBefore(each.position(), limit) && stepFor(each).isObstacle()) {
+                obstacle.set(each);
+            }
+        });
+        if (obstacle.get() != null) {
+            throw refusal(obstacle.get(), stepFor(obstacle.get()).obstacle());
+        }
+        plan.print(report);
+        return plan;
+    }
+
+    /**
+     * The database's offset stays behind Kafka's at the unreadable records that the worker has dropped. It would drop
+     * them again, and the plan asks for --force in case they are unreadable only on this machine.
+     */
+    private EarlierRecord stepFor(RecordEvidence record) {
+        EarlierRecord step = EarlierRecord.of(record, sink.settings());
+        boolean wasDropped = step == EarlierRecord.UNREADABLE
+                && ReplayEffect.of(record) == ReplayEffect.UNREADABLE
+                && committed.of(record.position()) == ReadProgress.PASSED;
+        return wasDropped ? EarlierRecord.PASS : step;
+    }
+
+    private CommandException refusal(RecordEvidence earlier, String obstacle) {
+        return CommandException.refused("the earlier record " + earlier.position() + " can't be written either: "
+                + obstacle + ": effectively-once skip " + connector + " --record " + earlier.position());
     }
 
     /**
@@ -192,13 +260,15 @@ final class SkipCommand extends AbstractRepairCommand {
      * Writes the uncommitted records before the skipped one, which the new offset would pass too, and then moves the
      * offset.
      */
-    private void pass(RecordEvidence record, OffsetRange own) {
+    private void pass(RecordEvidence record, List<OffsetRange> all) {
         RecordPosition position = record.position();
-        SinkEvidence evidence = new SinkEvidence(sink);
-        SinkOffsets offsets = evidence.offsets();
-        if (offsets.of(position) == ReadProgress.PASSED) {
+        SinkEvidence stopped = new SinkEvidence(sink);
+        if (stopped.offsets().of(position) == ReadProgress.PASSED) {
             return;
         }
+        SinkOffsets offsets = withStoredOffsets(stopped.offsets(), all);
+        SinkEvidence evidence = stopped.withOffsets(offsets);
+        OffsetRange own = rangeOf(position, all);
         long first = offsets.skipsRecords(own) ? position.offset() : offsets.start(own);
         for (long from = first; from < position.offset(); from += WRITTEN_AT_ONCE) {
             List<ConsumerRecord<byte[], byte[]>> earlier = new ArrayList<>();
@@ -211,43 +281,15 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     private void write(RecordEvidence record) {
-        if (record.rejection().isPresent() || record.state().isDone() || record.state() == RecordState.DISMISSED) {
-            return;
+        EarlierRecord step = stepFor(record);
+        if (step.isObstacle()) {
+            throw refusal(record, step.obstacle());
         }
-        boolean mayBePassed = switch (ReplayEffect.of(record)) {
-            case FILTERED -> true;
-            case INVALID, STOP -> false;
-            default -> {
-                hasWritten = true;
-                yield steps.write(record.corrected(), Optional.empty()).outcome() != Outcome.REJECTED;
+        if (step == EarlierRecord.WRITE) {
+            hasWritten = true;
+            if (steps.write(record.corrected(), Optional.empty()).outcome() == Outcome.REJECTED) {
+                throw refusal(record, "it was rejected; skip that first");
             }
-        };
-        if (!mayBePassed) {
-            throw CommandException.refused(
-                    "the earlier record " + record.position() + " can't be written either; skip that first");
         }
-    }
-
-    private List<RecordPosition> failedRecords(SinkOffsets offsets, List<OffsetRange> all) {
-        List<RecordPosition> found =
-                new ArrayList<>(sink.connector().stoppedAt().keySet());
-        if (!found.isEmpty() || !sink.connector().failedBeforeTheSink()) {
-            return found;
-        }
-        for (OffsetRange range : all) {
-            // A task that began at the end of the partition has not read the older unreadable records, so the newest
-            // comes first.
-            boolean last = offsets.skipsRecords(range);
-            long from = last ? range.until() - SEARCHED : offsets.start(range);
-            List<RecordPosition> unreadable = new ArrayList<>();
-            sink.reader().forEach(List.of(range.notBefore(from).before(from + SEARCHED)), raw -> {
-                if ((last || unreadable.isEmpty()) && !sink.records().isReadable(raw)) {
-                    unreadable.add(RecordPosition.of(raw));
-                }
-            });
-            Collections.reverse(unreadable);
-            found.addAll(unreadable);
-        }
-        return found;
     }
 }

@@ -193,6 +193,13 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return failedWith(BEFORE_THE_SINK);
     }
 
+    /** Returns the root cause of each failure of a converter or a transform. */
+    public List<String> causesBeforeTheSink() {
+        return traces().filter(trace -> trace.contains(BEFORE_THE_SINK))
+                .flatMap(trace -> StackTraces.rootCause(trace).stream())
+                .toList();
+    }
+
     public boolean failedWith(String partOfTrace) {
         return traces().anyMatch(trace -> trace.contains(partOfTrace));
     }

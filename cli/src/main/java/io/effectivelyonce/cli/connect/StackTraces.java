@@ -1,7 +1,9 @@
 package io.effectivelyonce.cli.connect;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the stack traces that Connect keeps of a failed task and of a dead letter. */
 public final class StackTraces {
@@ -9,10 +11,22 @@ public final class StackTraces {
     private static final Pattern CAUSE =
             Pattern.compile("(?m)^\t.*\\RCaused by: [\\w.$]*[.$](\\w+(?:Exception|Error))\\b");
 
+    /** A chain of causes can be a cycle. */
+    private static final int MOST_CAUSES = 100;
+
     private StackTraces() {}
 
     /** Returns the simple name of the root cause's class, which unlike its message can't quote a record. */
     public static Optional<String> rootCause(String trace) {
         return CAUSE.matcher(trace).results().map(cause -> cause.group(1)).reduce((outer, inner) -> inner);
+    }
+
+    /** Returns what {@link #rootCause(String)} would find in the trace of a task that this failure has ended. */
+    public static String rootCause(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MOST_CAUSES)
+                .map(cause -> cause.getClass().getSimpleName())
+                .filter(name -> name.endsWith("Exception") || name.endsWith("Error"))
+                .reduce(failure.getClass().getSimpleName(), (outer, inner) -> inner);
     }
 }

@@ -7,6 +7,7 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.task.DetachedTask;
@@ -47,18 +48,51 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     }
 
     /**
+     * Stores no decisions if the sink comes from a file that is known to name another target than the running connector
+     * of the same name, because they would close that connector's dead letters. This must be called before the plan.
+     */
+    public void recogniseRehearsal() {
+        if (sink.connector().isFromFile() && sink.check("the deployed target", this::isRehearsal, false)) {
+            stores = false;
+            report.note("The file names another target than the running " + sink.name()
+                    + ". This counts as a rehearsal, so no decision is kept, and its dead letters stay open.");
+        }
+    }
+
+    /** A table of event ids closes dead letters by itself, so only its address decides for a sink that has one. */
+    private boolean isRehearsal() {
+        Sink deployed = sink.cluster().deployedSink(sink.name());
+        if (sink.inspector().table().isEmpty()) {
+            return !sink.hasSameTarget(deployed);
+        }
+        if (!sink.claimsAddress().equals(deployed.claimsAddress())) {
+            return true;
+        }
+        if (!sink.hasSameTarget(deployed)) {
+            report.warn("the file names another target than the running " + sink.name() + ", but the same table of"
+                    + " event ids, so the events will count as done for " + sink.name() + " too");
+        }
+        return false;
+    }
+
+    /**
      * Starts the task that writes records. This must be called before any change, because it refuses versions that
      * differ from the workers'.
      */
     public void startTask(boolean appliesTooOld) {
+        requireWorkersCode();
+        task = sink.inspector().startTask(appliesTooOld);
+    }
+
+    /** Starts a task that refuses every record that the worker's task would refuse. */
+    public void startTaskForSkip() {
+        requireWorkersCode();
+        task = sink.inspector().startTask(TaskPurpose.SKIP);
+    }
+
+    private void requireWorkersCode() {
         sink.requireWorkersVersion();
         sink.requireWorkersPlugins();
-        if (sink.writesToDatabaseCopy()) {
-            stores = false;
-            report.note("The file names another database than the running " + sink.name()
-                    + ". This counts as a rehearsal, so no decision is kept.");
-        }
-        task = sink.inspector().startTask(appliesTooOld);
     }
 
     @Override

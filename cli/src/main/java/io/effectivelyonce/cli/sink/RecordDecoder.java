@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.sink;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.connect.StackTraces;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
@@ -149,13 +150,16 @@ final class RecordDecoder {
                 converted);
     }
 
-    /** Runs a converter or a transform. The message of its exception is left out, because it may quote the record. */
+    /**
+     * Runs a converter or a transform. The message of its exception is left out, because it may quote the record. The
+     * error's {@linkplain RecordException#reason reason} is the root cause, as a worker's stack trace would show it.
+     */
     private static <T> T stage(String name, Supplier<T> work) {
         try {
             return work.get();
         } catch (RuntimeException e) {
             throw new RecordException(name + " fails with " + e.getClass().getSimpleName()
-                    + detailOf(e).map(detail -> ": " + detail).orElseGet(() -> rootCauseOf(e)));
+                    + detailOf(e).map(detail -> ": " + detail).orElseGet(() -> rootCauseOf(e))).withReason(StackTraces.rootCause(e));
         }
     }
 

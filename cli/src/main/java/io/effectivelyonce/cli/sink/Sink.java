@@ -29,7 +29,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -41,6 +40,9 @@ import org.apache.kafka.connect.sink.SinkConnector;
  * needed.
  */
 public final class Sink implements AutoCloseable {
+    private static final List<String> TARGET_OPTIONS =
+            List.of("http.api.url", "smtp.host", "smtp.port", "index.name.format", "topic.index.map");
+
     private final Connector connector;
     private final InspectorProvider provider;
     private final Cluster cluster;
@@ -219,20 +221,19 @@ public final class Sink implements AutoCloseable {
      * Returns the configured database and table in which the sink records events, for comparing them with another
      * sink's.
      */
-    public List<String> claimsAddress() {
-        return Stream.of("connection.url", "delivery.connection.url", "dedupe.table.name", "delivery.table")
-                .map(key -> option(key).replaceFirst("\\?.*", ""))
-                .toList();
+    public TableAddress claimsAddress() {
+        return settings.has("delivery.connection.url")
+                ? TableAddress.of(this, "delivery.connection.", "delivery.table")
+                : TableAddress.of(this, "connection.", "dedupe.table.name");
     }
 
-    /**
-     * Returns whether the sink comes from a file that is known to name another database than the running connector of
-     * the same name does.
-     */
-    public boolean writesToDatabaseCopy() {
-        Supplier<Boolean> differs = () -> inspector().table().isPresent()
-                && !cluster.deployedSink(name()).claimsAddress().equals(claimsAddress());
-        return connector.isFromFile() && check("the deployed database", differs, false);
+    /** Returns whether the options of both sinks name the same tables, indices, service or mail server. */
+    public boolean hasSameTarget(Sink other) {
+        return differences(other, TARGET_OPTIONS).isEmpty() && tablesAddress().equals(other.tablesAddress());
+    }
+
+    private TableAddress tablesAddress() {
+        return TableAddress.of(this, "connection.", "table.name.format");
     }
 
     public String group() {

@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.sink;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
@@ -68,6 +69,21 @@ public record SinkOffsets(Map<TopicPartition, Long> committed, String reset, boo
             return committed.get(all.partition());
         }
         return reset.equals("latest") ? all.until() : all.from();
+    }
+
+    /**
+     * Returns the offsets at which the sink's tasks will really continue. They go back to an offset that the target has
+     * stored if that is lower, as it is after a restore of the database.
+     */
+    public SinkOffsets notAfter(Map<TopicPartition, Long> stored, List<OffsetRange> all) {
+        Map<TopicPartition, Long> lowered = new HashMap<>(committed);
+        for (OffsetRange range : all) {
+            long rewound = Math.max(range.from(), stored.getOrDefault(range.partition(), Long.MAX_VALUE));
+            if (rewound < start(range)) {
+                lowered.put(range.partition(), rewound);
+            }
+        }
+        return new SinkOffsets(lowered, reset, running);
     }
 
     /** Returns the offsets as they would be if the sink had committed this position. */

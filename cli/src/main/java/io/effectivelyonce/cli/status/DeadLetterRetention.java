@@ -31,7 +31,7 @@ public final class DeadLetterRetention {
                     + " their records with effectively-once verify " + sink.name()
                     + " --since beginning; when those and"
                     + " the other dead letters are settled, delete the queue and create it with retention.ms=-1"
-                    + " and message.timestamp.type=CreateTime";
+                    + " and message.timestamp.type=CreateTime" + SharedQueue.precaution(sink);
             return notice(text, true);
         }
         Optional<TopicRetention> retention = sink.admin().retention(queue);

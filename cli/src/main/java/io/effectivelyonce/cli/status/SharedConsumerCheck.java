@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.sink.TableAddress;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import java.util.Collections;
 import java.util.List;
@@ -38,11 +39,22 @@ public final class SharedConsumerCheck {
     }
 
     private static boolean sharesClaims(Sink sink, Connector connector) {
-        return sink.cluster().asSink(connector).stream()
-                .anyMatch(other -> !Collections.disjoint(other.topics(), sink.topics())
-                        && other.claimsAddress().equals(sink.claimsAddress())
-                        && consumer(sink).isPresent()
-                        && consumer(sink).equals(consumer(other)));
+        Optional<Sink> other = sink.cluster().asSink(connector);
+        if (other.isEmpty() || Collections.disjoint(other.get().topics(), sink.topics())) {
+            return false;
+        }
+        TableAddress own = sink.claimsAddress();
+        TableAddress others = other.get().claimsAddress();
+        boolean isSame = own.equals(others);
+        if (!(isSame || own.mayBe(others)) || consumer(sink).isEmpty() || !consumer(sink).equals(consumer(other.get()))) {
+            return false;
+        }
+        if (!isSame) {
+            sink.cluster().report().warn(sink.name() + " and " + connector + " read the same topic under the same"
+                    + " consumer name, and differ in currentSchema. If both find the same table of event ids, an event"
+                    + " has its effect in only one of the two; write each table's schema into its name");
+        }
+        return isSame;
     }
 
     private static Optional<String> consumer(Sink sink) {

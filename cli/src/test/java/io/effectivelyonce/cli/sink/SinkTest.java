@@ -42,7 +42,7 @@ class SinkTest {
                 .isNotEqualTo(claimsAddress("other"));
     }
 
-    private static List<String> claimsAddress(String table) {
+    private static TableAddress claimsAddress(String table) {
         Map<String, String> config =
                 Map.of("name", "orders", "connector.class", "DedupeJdbcSink", "dedupe.table.name", table);
         try (Cluster cluster = new Cluster(new ClusterOptions(), Run.silentReport())) {

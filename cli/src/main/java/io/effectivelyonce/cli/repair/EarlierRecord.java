@@ -1,0 +1,65 @@
+package io.effectivelyonce.cli.repair;
+
+import io.effectivelyonce.cli.connect.Settings;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
+import io.effectivelyonce.cli.evidence.RecordState;
+import io.effectivelyonce.cli.evidence.ReplayEffect;
+import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+
+/**
+ * What {@code skip} does with an uncommitted record before the skipped one. The new offset passes that record too, so
+ * the record must first get the outcome that the worker's task would give it.
+ */
+public enum EarlierRecord {
+    /** The record has its outcome already, or the sink would pass it without an effect. */
+    PASS(""),
+    WRITE(""),
+    UNREADABLE("this machine can't read it; if the worker can, give the CLI the worker's converters and their servers."
+            + " Otherwise stop the connector, and skip that first"),
+    INVALID("the sink would refuse it; skip that first"),
+    TOO_OLD("it is too old, and the sink would refuse it; decide about such records with " + TooOldBehavior.OPTION
+            + ", or skip that first"),
+    REJECTED_BEFORE("it was rejected before, and delivery.resend.rejected is false; skip that first");
+
+    private final String obstacle;
+
+    EarlierRecord(String obstacle) {
+        this.obstacle = obstacle;
+    }
+
+    public static EarlierRecord of(RecordEvidence record, Settings sink) {
+        if (record.rejection().isPresent() || record.state().isDone() || record.state() == RecordState.DISMISSED) {
+            return PASS;
+        }
+        if (record.inspected().unreadable().isPresent()) {
+            return UNREADABLE;
+        }
+        return switch (ReplayEffect.of(record)) {
+            case FILTERED -> PASS;
+            case TOO_OLD -> sink.value(TooOldBehavior.OPTION).equalsIgnoreCase("skip") ? PASS : TOO_OLD;
+            case INVALID, STOP, UNREADABLE -> record.invalid().isPresent() ? INVALID : TOO_OLD;
+            default -> record.target().rejected() && !resendsRejected(sink) ? REJECTED_BEFORE : WRITE;
+        };
+    }
+
+    private static boolean resendsRejected(Settings sink) {
+        return Boolean.parseBoolean(sink.value("delivery.resend.rejected"))
+                || Boolean.parseBoolean(sink.value(RedriveOptions.REDRIVE));
+    }
+
+    /** Returns whether {@code skip} must refuse, because it can neither write nor pass the record. */
+    public boolean isObstacle() {
+        return !obstacle.isEmpty();
+    }
+
+    /** Returns whether the worker's task would refuse the record for certain, and not only this machine. */
+    public boolean isRefusedByWorker() {
+        return isObstacle() && this != UNREADABLE;
+    }
+
+    /** Returns why the record is an obstacle, with the remedy. */
+    public String obstacle() {
+        return obstacle;
+    }
+}

@@ -1,0 +1,176 @@
+package io.effectivelyonce.cli.repair;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.cli.AbstractOffsetsIT;
+import io.effectivelyonce.cli.Service;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Test;
+
+/** The CLI's task knows what the connector's task knows, and only a write to the real target settles a dead letter. */
+class RepairTaskIT extends AbstractOffsetsIT {
+
+    @Test
+    void createsNoClaimsTableInPlaceOfALostOne() throws Exception {
+        jdbcSink();
+        set("dedupe.table.name=claims_NAME");
+        rejectPayment();
+        sql("drop table claims_NAME");
+
+        run("dead-letters redrive NAME --all --force --execute").exits(3).prints("claims_" + name);
+
+        assertThat(stack.database.rows("select to_regclass('claims_" + name + "') is null"))
+                .containsExactly("t");
+        assertThat(amounts()).containsExactly("1");
+    }
+
+    @Test
+    void createsNoTableOfDeletedRowsInPlaceOfALostOne() throws Exception {
+        sql("create table NAME (id text primary key, amount int constraint small check (amount < 100), version bigint)");
+        useDatabase("connection.");
+        set(
+                "connector.class=DedupeJdbcSink",
+                "dedupe.mode=none",
+                "table.name.format=NAME",
+                "insert.mode=upsert",
+                "pk.mode=record_key",
+                "pk.fields=id",
+                "delete.enabled=true",
+                "version.from=offset",
+                "version.column=version",
+                "guard.table.name=deleted_NAME");
+        rejectPayment();
+        sql("drop table deleted_NAME");
+
+        run("dead-letters redrive NAME --all --force --execute").exits(3).prints("deleted_" + name);
+
+        assertThat(stack.database.rows("select to_regclass('deleted_" + name + "') is null"))
+                .containsExactly("t");
+    }
+
+    @Test
+    void claimsUnderTheSinksOwnName() throws Exception {
+        try (Service service = new Service(422)) {
+            httpSink(service);
+            config.remove("delivery.consumer");
+            set("response.rules=reject:422");
+            useQueue();
+            ProducerRecord<String, String> alert = new ProducerRecord<>(name, "k", "{}");
+            alert.headers().add("id", name.getBytes(UTF_8));
+            alert.headers().add("__connect.errors.connector.name", "payments".getBytes(UTF_8));
+            stack.producer.send(alert).get();
+            deploy();
+            awaitOffset(1);
+            service.status = 200;
+
+            run("dead-letters redrive NAME --all --execute").exits(0);
+
+            assertThat(stack.database.rows(
+                            "select consumer || ' ' || status from deliveries where event_id = '" + name + "'"))
+                    .containsExactly(name + " sent");
+        }
+    }
+
+    @Test
+    void refusesCorrectionOfRequestInDoubt() throws Exception {
+        try (Service service = new Service(500)) {
+            httpSink(service);
+            set("idempotency.key.header=Idempotency-Key", "record.max.attempts=2");
+            useQueue();
+            pay(1);
+            deploy();
+            awaitOffset(1);
+            service.status = 200;
+            String redrive =
+                    "dead-letters redrive NAME --key k1 --force --execute --value-file " + stack.file("{\"amount\":2}");
+
+            String refusal = run(redrive).exits(1).prints("stored body").err();
+            run(refusal.substring(refusal.indexOf("unknown decide")).strip()).exits(0);
+            run(redrive).exits(0).prints("key: k1");
+
+            assertThat(service.received).last().isEqualTo("{\"amount\":2}");
+        }
+    }
+
+    @Test
+    void keepsDeadLetterOpenAfterRehearsalInAnotherSchema() throws Exception {
+        jdbcSink();
+        set("dedupe.mode=none");
+        rejectPayment();
+        sql("create schema copy_NAME; create table copy_NAME.NAME (amount int)");
+        set("connection.currentSchema=copy_NAME");
+
+        run("dead-letters redrive " + configFile() + " --all --force").exits(0).prints("rehearsal");
+        run("dead-letters redrive " + configFile() + " --all --force --execute").exits(0);
+        run("dead-letters dismiss " + configFile() + " --all --execute").exits(0);
+
+        assertThat(stack.database.rows("select amount from copy_" + name + "." + name))
+                .containsExactly("700");
+        run("dead-letters list NAME").exits(1).prints("open: 1");
+
+        config.remove("connection.currentSchema");
+        run("dead-letters redrive " + configFile() + " --all --force --execute")
+                .exits(0)
+                .hides("rehearsal", "key:");
+        run("dead-letters list NAME").exits(0);
+    }
+
+    @Test
+    void keepsDeadLetterOpenAfterRehearsalOnAStub() throws Exception {
+        try (Service service = new Service(422);
+                Service stub = new Service(200)) {
+            set(
+                    "connector.class=IdempotentHttpSinkConnector",
+                    "http.api.url=" + service.url(),
+                    "event.id.from=header.id",
+                    "event.id.type=text",
+                    "idempotency.key.header=Idempotency-Key",
+                    "response.rules=reject:422",
+                    "connection.validate=false");
+            useQueue();
+            pay(1);
+            deploy();
+            awaitOffset(1);
+            set("http.api.url=" + stub.url());
+
+            run("dead-letters redrive " + configFile() + " --all --execute").exits(0);
+
+            assertThat(stub.received).hasSize(1);
+            run("dead-letters list NAME").exits(1).prints("open: 1");
+        }
+    }
+
+    /** The second sink has the first one's consumer name and queue, and its tables are in another schema. */
+    @Test
+    void tellsSchemasApartAndNamesTheOtherSinkOfAQueue() throws Exception {
+        jdbcSink();
+        set("dedupe.consumer=NAME");
+        rejectPayment();
+        String second = name + "-second";
+        sql("create schema second_NAME; create table second_NAME.NAME (amount int)");
+        Map<String, String> other = new HashMap<>(config);
+        other.putAll(Map.of("name", second, "connection.currentSchema", "second_" + name));
+        connect().put(second, other);
+        try {
+            removeBefore("dead." + name, 1);
+
+            run("status NAME")
+                    .prints("also has the dead letters of " + second, "differ in currentSchema")
+                    .hides("give the newer one");
+        } finally {
+            connect().delete(second);
+        }
+    }
+
+    /** Leaves one applied payment, and a dead letter whose cause is repaired. */
+    private void rejectPayment() throws Exception {
+        useQueue();
+        pay(1, 700);
+        deploy();
+        awaitOffset(2);
+        sql("alter table NAME drop constraint small");
+    }
+}

@@ -1,0 +1,118 @@
+package io.effectivelyonce.cli.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.cli.AbstractCommandIT;
+import io.effectivelyonce.cli.Service;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** {@code skip} gives each record before the skipped one the outcome that the worker's task would give it. */
+class SkipIT extends AbstractCommandIT {
+
+    @Test
+    void passesRecordsBeforeTheClaims() throws Exception {
+        jdbcSink();
+        set("behavior.on.too.old=reject");
+        pay(1, 2);
+        send("broken", "no JSON");
+        pay(3);
+        deployAt(3);
+        awaitOffset(4);
+        run("replay NAME --from beginning --force --execute").exits(0);
+        awaitFailure();
+        run("skip NAME --record NAME:0:2 --force --execute").exits(1).prints(name + ":0:0", "it is too old");
+
+        connect().stop(name);
+        set("behavior.on.too.old=skip");
+        deploy();
+        run("skip NAME --record NAME:0:2 --execute").exits(0).prints("verdict: safe", "they are too old");
+
+        awaitOffset(4);
+        assertThat(amounts()).containsExactly("3");
+    }
+
+    @Test
+    void writesWhatARestoreHasLost() throws Exception {
+        jdbcSink();
+        set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=restored_NAME");
+        pay(1, 2, 3);
+        deploy();
+        awaitOffset(3);
+        send("broken", "no JSON");
+        awaitFailure();
+        sql("delete from NAME where amount > 1");
+        sql("delete from restored_NAME where event_id <> 'NAME-k1'");
+        sql("update processed_offsets set next_offset = 1 where consumer = 'NAME' and topic = 'NAME'");
+
+        run("skip NAME --record NAME:0:3 --execute").exits(0).prints("be written for the first time");
+
+        assertThat(amounts()).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void sendsNoRequestThatWasRejectedBefore() throws Exception {
+        try (Service service = new Service(422)) {
+            httpSink(service);
+            set("delivery.resend.rejected=false", "response.rules=reject:422");
+            pay(1);
+            deploy();
+            awaitFailure();
+            run("skip NAME --record NAME:0:0 --execute").exits(0);
+            service.status = 200;
+            connect().stop(name);
+            send("broken", "no JSON");
+            run("replay NAME --from beginning --force --execute").exits(0);
+            awaitFailure();
+
+            String refusal = run("skip NAME --record NAME:0:1 --force --execute")
+                    .exits(1)
+                    .prints("it was rejected before")
+                    .err();
+            run(refusal.substring(refusal.lastIndexOf("skip ")).strip() + " --force --execute")
+                    .exits(0);
+            awaitFailure();
+            run("skip NAME --record NAME:0:1 --execute").exits(0);
+
+            awaitOffset(2);
+            assertThat(service.received).hasSize(1);
+        }
+    }
+
+    @Test
+    void refusesRecordThatOnlyThisMachineCannotRead() throws Exception {
+        jdbcSink();
+        pay(1);
+        send("broken", "no JSON");
+        deploy();
+        awaitFailure();
+        String otherConverter = stack.file(Files.readString(Path.of(stack.plainWorkerConfig()))
+                + "\nvalue.converter=org.apache.kafka.connect.converters.IntegerConverter\n");
+
+        stack.run("skip " + name, otherConverter)
+                .exits(1)
+                .prints("can't read " + name + ":0:0 because of SerializationException, but the task has failed with");
+        run("skip NAME").exits(0).prints("--record " + name + ":0:1");
+    }
+
+    @Test
+    void restartsFailedTaskWithoutMovingAnOffset() throws Exception {
+        jdbcSink();
+        pay(1);
+        deploy();
+        awaitOffset(1);
+        pay(700);
+        awaitFailure();
+        sql("alter table NAME drop constraint small");
+        run("replay NAME --from 0s --execute").exits(0).prints("Resumed");
+        awaitOffset(2);
+
+        sql("alter table NAME add constraint small check (amount < 800)");
+        pay(900);
+        awaitFailure();
+        sql("alter table NAME drop constraint small");
+        run("skip NAME --record NAME:0:0 --execute").exits(0).prints("Resumed");
+        awaitOffset(3);
+    }
+}
