@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.dialect.DatabaseWarnings;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.mode.WriteMode;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
@@ -178,6 +179,13 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
                 .offsetsTable()
                 .map(table -> database.run("reading " + table, connection -> table.offsets(connection, partitions)))
                 .orElse(Map.of());
+    }
+
+    @Override
+    public List<String> warnings() {
+        return database.run(
+                "looking at the statements and the retention",
+                connection -> DatabaseWarnings.of(config, Dialects.of(config), connection));
     }
 
     @Override

@@ -62,8 +62,8 @@ abstract class AbstractRepairCommand extends AbstractCommand {
     }
 
     /**
-     * Restarts failed tasks, which a resume alone doesn't. A paused connector keeps its failed tasks, because no plan has
-     * checked what they would read.
+     * Restarts failed tasks, which a resume alone doesn't. A paused connector keeps its failed tasks, because no plan
+     * has checked what they would read.
      */
     void restartFailedTasks() {
         if (sink.connector().isStandingStill() && !sink.connector().failures().isEmpty()) {

@@ -64,9 +64,10 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     /** Refuses to go on if the copy may lack hidden documents, because deleting the old index would lose them. */
     void requireNothingHidden() {
         if (hidesDocuments() || meta().has(THROUGH_FILTER)) {
-            throw CommandException.refused("nothing was changed: the copy lacks the documents that the filter or routing"
-                    + " of an alias hides, and --remove-old would delete them with " + old().getKey()
-                    + "; leave out --remove-old");
+            throw CommandException.refused(
+                    "nothing was changed: the copy lacks the documents that the filter or routing"
+                            + " of an alias hides, and --remove-old would delete them with " + old().getKey()
+                            + "; leave out --remove-old");
         }
     }
 

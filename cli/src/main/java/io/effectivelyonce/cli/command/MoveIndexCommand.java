@@ -94,8 +94,9 @@ final class MoveIndexCommand extends AbstractCommand {
         }
         report.field("documents", copy.count(from));
         if (copy.hidesDocuments()) {
-            report.note("The alias " + from + " has a filter or routing, and the documents that it hides are not copied."
-                    + " To copy them too, first set " + INDEX + " to the index's own name.");
+            report.note(
+                    "The alias " + from + " has a filter or routing, and the documents that it hides are not copied."
+                            + " To copy them too, first set " + INDEX + " to the index's own name.");
         }
         if (!execute.confirms(plan(moved, begun), report)) {
             return ExitCodes.OK;

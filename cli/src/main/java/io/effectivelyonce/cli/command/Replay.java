@@ -61,8 +61,9 @@ final class Replay {
             throw CommandException.refused("nothing was changed; " + adviceIfUnsafe(moved));
         }
         if (!command.note.isEmpty() && reading.outdated().isEmpty()) {
-            report.warn("--note is not kept, because a replay stores a decision only for a record that has a dead letter"
-                    + " or an earlier decision");
+            report.warn(
+                    "--note is not kept, because a replay stores a decision only for a record that has a dead letter"
+                            + " or an earlier decision");
         }
         if (!command.execute.confirms(describe(moved, sink.connector().is("PAUSED")), report)) {
             return;

@@ -159,7 +159,8 @@ final class RecordDecoder {
             return work.get();
         } catch (RuntimeException e) {
             throw new RecordException(name + " fails with " + e.getClass().getSimpleName()
-                    + detailOf(e).map(detail -> ": " + detail).orElseGet(() -> rootCauseOf(e))).withReason(StackTraces.rootCause(e));
+                            + detailOf(e).map(detail -> ": " + detail).orElseGet(() -> rootCauseOf(e)))
+                    .withReason(StackTraces.rootCause(e));
         }
     }
 

@@ -46,13 +46,17 @@ public final class SharedConsumerCheck {
         TableAddress own = sink.claimsAddress();
         TableAddress others = other.get().claimsAddress();
         boolean isSame = own.equals(others);
-        if (!(isSame || own.mayBe(others)) || consumer(sink).isEmpty() || !consumer(sink).equals(consumer(other.get()))) {
+        if (!(isSame || own.mayBe(others))
+                || consumer(sink).isEmpty()
+                || !consumer(sink).equals(consumer(other.get()))) {
             return false;
         }
         if (!isSame) {
-            sink.cluster().report().warn(sink.name() + " and " + connector + " read the same topic under the same"
-                    + " consumer name, and differ in currentSchema. If both find the same table of event ids, an event"
-                    + " has its effect in only one of the two; write each table's schema into its name");
+            sink.cluster()
+                    .report()
+                    .warn(sink.name() + " and " + connector + " read the same topic under the same"
+                            + " consumer name, and differ in currentSchema. If both find the same table of event ids, an event"
+                            + " has its effect in only one of the two; write each table's schema into its name");
         }
         return isSame;
     }

@@ -16,7 +16,8 @@ final class SharedQueue {
         String queue = sink.settings().comparable(QUEUE);
         List<String> others = sink.cluster().deployed().stream()
                 .filter(other -> !other.name().equals(sink.name()))
-                .filter(other -> new Settings(other, sink.worker()).comparable(QUEUE).equals(queue))
+                .filter(other ->
+                        new Settings(other, sink.worker()).comparable(QUEUE).equals(queue))
                 .map(Connector::name)
                 .sorted()
                 .toList();

@@ -104,7 +104,8 @@ final class PostgresSession extends JdbcSession {
         ReplicaRoleScope replicaRole = settings.containsKey("session_replication_role")
                 ? ReplicaRoleScope.establish(connection)
                 : ReplicaRoleScope.NOTHING_IN_LOOP;
-        this.loop = config.offsets().map(stored -> new PostgresCommitLoop(connection, config, starter, statements, replicaRole));
+        this.loop = config.offsets()
+                .map(stored -> new PostgresCommitLoop(connection, config, starter, statements, replicaRole));
         ConnectionFactory.waitFor(connection, starter.settings().statementLimit(), others.current());
         connection.setAutoCommit(false);
     }

@@ -112,6 +112,11 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return Map.of();
     }
 
+    /** Returns the warnings about the configuration that a task logs at its start. This may ask the server. */
+    public List<String> warnings() {
+        return List.of();
+    }
+
     public Optional<DedupeTable> table() {
         return Optional.empty();
     }
@@ -242,9 +247,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
                 .toList();
     }
 
-    /**
-     * Starts a task for a repair. If it applies too old records, the caller must find those with {@link #lookUp}.
-     */
+    /** Starts a task for a repair. If it applies too old records, the caller must find those with {@link #lookUp}. */
     public final DetachedTask startTask(boolean appliesTooOld) {
         Map<String, String> changed = new HashMap<>(props);
         if (appliesTooOld) {

@@ -29,7 +29,8 @@ class RepairTaskIT extends AbstractOffsetsIT {
 
     @Test
     void createsNoTableOfDeletedRowsInPlaceOfALostOne() throws Exception {
-        sql("create table NAME (id text primary key, amount int constraint small check (amount < 100), version bigint)");
+        sql(
+                "create table NAME (id text primary key, amount int constraint small check (amount < 100), version bigint)");
         useDatabase("connection.");
         set(
                 "connector.class=DedupeJdbcSink",
