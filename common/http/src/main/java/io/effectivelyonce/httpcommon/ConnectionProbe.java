@@ -1,10 +1,12 @@
 package io.effectivelyonce.httpcommon;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -28,6 +30,9 @@ public final class ConnectionProbe {
 
     /** The maximum length of a proxy's response to CONNECT. */
     private static final int MAX_RESPONSE_LENGTH = 16 * 1024;
+
+    /** Stands for a proxy that closes the connection, or whose response is not HTTP. */
+    private static final int NO_STATUS = 0;
 
     /**
      * Why there is no connection.
@@ -66,6 +71,12 @@ public final class ConnectionProbe {
             }
             if (tls && proxy.isPresent()) {
                 int status = tunnel(socket, address.getHost() + ":" + port);
+                if (status == NO_STATUS) {
+                    return Optional.of(new Problem(
+                            where,
+                            "names a server that doesn't respond as an HTTP proxy; check the proxy's port, which must"
+                                    + " not be one for SOCKS"));
+                }
                 if (status != 200) {
                     return Optional.of(new Problem(
                             where,
@@ -97,22 +108,30 @@ public final class ConnectionProbe {
         socket.setSoTimeout(millis);
     }
 
+    /** Asks the proxy for a tunnel, and returns the status of its response. */
     private int tunnel(Socket socket, String target) throws IOException {
         String credentials = config.headers().get("Proxy-Authorization");
         String request = "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n"
                 + (credentials == null ? "" : "Proxy-Authorization: " + credentials + "\r\n") + "\r\n";
-        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        InputStream in = socket.getInputStream();
+        try {
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            return readStatus(socket.getInputStream());
+        } catch (SocketException e) { // a timeout is another exception, and may be the fault of the server
+            return NO_STATUS;
+        }
+    }
+
+    private static int readStatus(InputStream in) throws IOException {
         StringBuilder response = new StringBuilder();
         while (response.indexOf("\r\n\r\n") < 0) {
             int next = in.read();
             if (next < 0 || response.length() > MAX_RESPONSE_LENGTH) {
-                throw new IOException("no proxy");
+                return NO_STATUS;
             }
             response.append((char) next);
         }
         String[] words = response.toString().split("\\s", 3);
-        return words.length > 1 && words[1].matches("\\d{3}") ? Integer.parseInt(words[1]) : 0;
+        return words.length > 1 && words[1].matches("\\d{3}") ? Integer.parseInt(words[1]) : NO_STATUS;
     }
 
     private Optional<Problem> handshake(Socket socket, String host, int port, String option) {
@@ -123,7 +142,9 @@ public final class ConnectionProbe {
             encrypted.startHandshake();
             encrypted.setSoTimeout(REFUSAL_MILLIS);
             try {
-                encrypted.getInputStream().read();
+                if (encrypted.getInputStream().read() < 0) {
+                    throw new EOFException(); // Node.js refuses a client's certificate without an alert
+                }
             } catch (SocketTimeoutException e) {
                 // no refusal has come
             }

@@ -1,7 +1,7 @@
 package io.effectivelyonce.httpcommon;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -68,10 +68,8 @@ final class KeyStoreLoader {
     }
 
     private KeyStore store(HttpSetting setting, String file, String type, String password) {
-        try (InputStream in = Files.newInputStream(Path.of(file))) {
-            KeyStore store = KeyStore.getInstance(type);
-            store.load(in, password.isEmpty() ? null : password.toCharArray());
-            return store;
+        try {
+            return load(Files.readAllBytes(Path.of(file)), type, password);
         } catch (IOException | GeneralSecurityException e) {
             throw settings.invalid(
                     setting,
@@ -79,6 +77,24 @@ final class KeyStoreLoader {
                             + "): the file must exist on every worker, be readable and have that type, and its"
                             + " password must be correct");
         }
+    }
+
+    /**
+     * An empty option can mean an empty password, or none. The empty password comes first, because without any the JDK
+     * skips the encrypted certificates of a PKCS12 file in silence.
+     */
+    private static KeyStore load(byte[] content, String type, String password)
+            throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance(type);
+        try {
+            store.load(new ByteArrayInputStream(content), password.toCharArray());
+        } catch (IOException | GeneralSecurityException e) {
+            if (!password.isEmpty()) {
+                throw e;
+            }
+            store.load(new ByteArrayInputStream(content), null);
+        }
+        return store;
     }
 
     private KeyStore certificates(HttpSetting setting, String pem) {

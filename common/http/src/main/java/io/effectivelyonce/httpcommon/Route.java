@@ -1,6 +1,7 @@
 package io.effectivelyonce.httpcommon;
 
 import io.effectivelyonce.httpcommon.MessageHeads.RequestHead;
+import java.net.IDN;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -11,6 +12,7 @@ import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.Method;
 import org.apache.hc.core5.http.URIScheme;
 import org.apache.hc.core5.net.URIAuthority;
+import org.apache.hc.core5.util.TextUtils;
 
 /** The way to a server: direct, through a proxy, or for https through a proxy's tunnel. */
 record Route(HttpHost server, Optional<InetSocketAddress> proxy) {
@@ -34,13 +36,16 @@ record Route(HttpHost server, Optional<InetSocketAddress> proxy) {
      * only one.
      */
     HttpHost firstHop() throws UnknownHostException {
-        return proxy.isEmpty()
-                ? server
-                : new HttpHost(
-                        "http",
-                        InetAddress.getByName(proxy.get().getHostString()),
-                        server.toURI(),
-                        proxy.get().getPort());
+        if (proxy.isPresent()) {
+            InetAddress address = InetAddress.getByName(proxy.get().getHostString());
+            return new HttpHost("http", address, server.toURI(), proxy.get().getPort());
+        }
+        String name = server.getHostName();
+        if (TextUtils.isAllASCII(name)) {
+            return server;
+        }
+        // HttpHost has turned a name in Punycode into Unicode, which the JDK can't resolve.
+        return new HttpHost(server.getSchemeName(), InetAddress.getByName(IDN.toASCII(name)), name, server.getPort());
     }
 
     /** The request for a tunnel, with only the proxy's credentials. */

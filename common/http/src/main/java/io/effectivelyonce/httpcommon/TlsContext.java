@@ -42,10 +42,23 @@ public record TlsContext(SSLContext context, SSLParameters parameters) {
                     settings.option(HttpSetting.FINGERPRINT));
         }
         try {
-            return trusting(stores.trusted().orElse(null)); // null means the JVM's certificates
+            Optional<KeyStore> store = stores.trusted();
+            X509ExtendedTrustManager trust = trusting(store.orElse(null)); // null means the JVM's certificates
+            if (store.isPresent() && trust.getAcceptedIssuers().length == 0) {
+                throw nothingTrusted(settings);
+            }
+            return trust;
         } catch (GeneralSecurityException e) {
-            throw settings.invalid(HttpSetting.TRUST_STORE, "contains no certificate that can be trusted");
+            throw nothingTrusted(settings);
         }
+    }
+
+    private static InvalidOptionException nothingTrusted(HttpSettings settings) {
+        String remedy = settings.isSet(HttpSetting.TRUST_STORE_PASSWORD)
+                ? "add one with keytool -importcert"
+                : "set " + settings.option(HttpSetting.TRUST_STORE_PASSWORD)
+                        + " if the file has a password, or add a certificate with keytool -importcert";
+        return settings.invalid(HttpSetting.TRUST_STORE, "contains no certificate that can be trusted; " + remedy);
     }
 
     static X509ExtendedTrustManager trusting(KeyStore store) throws GeneralSecurityException {

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.security.Key;
 import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.cert.Certificate;
@@ -38,10 +40,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests with a server whose certificate is self-signed and has another host name. */
 class TlsContextTest {
@@ -167,6 +172,98 @@ class TlsContextTest {
             trusted.store(out, password.toCharArray());
         }
         return file;
+    }
+
+    @Test
+    void opensTrustStoreWithEmptyPassword() throws Exception {
+        assertThat(result(Map.of("trust.store", trustStore("").toString(), "host.check", "")))
+                .isInstanceOf(HttpResult.Response.class);
+    }
+
+    @Test
+    void opensJksTrustStoreWithoutItsPassword() throws Exception {
+        KeyStore trusted = KeyStore.getInstance("JKS");
+        trusted.load(null, null);
+        trusted.setCertificateEntry("server", certificate);
+        Path file = folder.resolve("trusted.jks");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            trusted.store(out, PASSWORD.toCharArray());
+        }
+
+        assertThat(result(Map.of("trust.store", file.toString(), "host.check", "")))
+                .isInstanceOf(HttpResult.Response.class);
+    }
+
+    @Test
+    void findsCertificateOfKeyWithEmptyPassword() throws Exception {
+        KeyStore keys = KeyStore.getInstance("PKCS12");
+        keys.load(null, null);
+        Key key = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray()).getKey("server", PASSWORD.toCharArray());
+        keys.setKeyEntry("own", key, new char[0], new Certificate[] {certificate});
+        Path file = folder.resolve("own.p12");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            keys.store(out, new char[0]);
+        }
+        HttpSettings settings =
+                new HttpSettings(Map.of(HttpSetting.KEY_STORE, "keys"), Map.of("keys", file.toString()));
+
+        assertThat(TlsContext.of(settings).context()).isNotNull();
+        assertThat(new KeyStoreLoader(settings).own().orElseThrow().store().getCertificate("own"))
+                .isEqualTo(certificate);
+    }
+
+    @Test
+    void namesForgottenPasswordOfTrustStore() {
+        assertThatThrownBy(() -> result(Map.of("trust.store", trustStore().toString())))
+                .isInstanceOf(InvalidOptionException.class)
+                .hasMessageContaining("trust.store.password");
+    }
+
+    /** Node.js refuses a client's certificate in this way. */
+    @Test
+    void reportsServerThatClosesAfterHandshake() throws Exception {
+        SSLContext context = server.getHttpsConfigurator().getSSLContext();
+        try (ServerSocket closing =
+                context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            CompletableFuture<Void> closed = serveOnce(closing, client -> ((SSLSocket) client).startHandshake());
+            URI uri = URI.create("https://127.0.0.1:" + closing.getLocalPort());
+
+            assertThat(problem(uri, Map.of("trusted.pem", pem(), "host.check", "")))
+                    .hasValueSatisfying(problem -> assertThat(problem.message()).contains("client certificate"));
+            closed.get();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "SSH-2.0\r\n\r\n"})
+    void namesProxyThatSpeaksNoHttp(String greeting) throws Exception {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            CompletableFuture<Void> closed = serveOnce(
+                    other, client -> client.getOutputStream().write(greeting.getBytes(StandardCharsets.US_ASCII)));
+            Map<String, String> config =
+                    Map.of("proxy.host", "127.0.0.1", "proxy.port", Integer.toString(other.getLocalPort()));
+
+            assertThat(problem(URI.create("https://api.invalid/mails"), config)).hasValueSatisfying(problem -> {
+                assertThat(problem.option()).isEqualTo("proxy.host");
+                assertThat(problem.message()).contains("doesn't respond as an HTTP proxy");
+            });
+            closed.get();
+        }
+    }
+
+    private interface Habit {
+        void serve(Socket client) throws IOException;
+    }
+
+    /** Accepts one connection, serves it and closes it. */
+    private static CompletableFuture<Void> serveOnce(ServerSocket listening, Habit habit) {
+        return CompletableFuture.runAsync(() -> {
+            try (Socket client = listening.accept()) {
+                habit.serve(client);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     @Test
