@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigException;
 
 /** A connector's file, and the deployed connector that it would replace. */
 public record Replacement(Connector deployed, Sink file) {
@@ -56,6 +57,7 @@ public record Replacement(Connector deployed, Sink file) {
             ofOptions.forEach(edit -> edits.add(edit.options().get(0).equals(consumer) ? edit.in(Section.NAME) : edit));
         }
         edits.addAll(ask(positions.optionsOfTopics(), positions::ofTopics));
+        edits.addAll(ofAddedKey(before, after));
         // Records would only show again what an option has shown, and under the wrong option.
         ask(records.optionsOfDecoding(), () -> records.ofDecoding(given)).stream()
                 .filter(edit -> ofOptions.stream().noneMatch(edit::hasConsequenceOf))
@@ -79,6 +81,24 @@ public record Replacement(Connector deployed, Sink file) {
                 "name from '" + deployed.name() + "' to '" + file.name() + "'",
                 "Connect creates a second connector for the same events and the same target" + offsets,
                 Section.NAME);
+    }
+
+    /** A row of the delivery table doesn't show whether its request had a key, so the sink would assume that it had. */
+    private static List<HarmfulEdit> ofAddedKey(Sink before, Sink after) {
+        if (before.traits().idTable().isEmpty()) {
+            return List.of();
+        }
+        List<String> options;
+        try {
+            options = before.traits().optionsThatAddKey(after.traits());
+        } catch (ConfigException e) {
+            return List.of(HarmfulEdit.unchecked(List.of("credentials.file"), e.getMessage()));
+        }
+        return ask(
+                options,
+                () -> before.inspector().requestsInDoubt().orElseThrow().list().isEmpty()
+                        ? List.of()
+                        : List.of(HarmfulEdit.withValues(Harm.KEYS_FOR_UNKNOWN_REQUESTS, options, before, after)));
     }
 
     /** A queue that has never had a dead letter leaves nothing behind. */

@@ -8,6 +8,7 @@ import static io.effectivelyonce.http.config.IdempotencyOptions.HEADER;
 import static io.effectivelyonce.http.config.IdempotencyOptions.PREFIX;
 
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.config.DeliveryTraits;
 import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.http.auth.CredentialOptions;
@@ -36,6 +37,21 @@ final class HttpTraits extends DeliveryTraits {
     @Override
     public boolean sendsKeys() {
         return values.isSet(HEADER) || values.isSet(BODY_FIELD) || signs();
+    }
+
+    @Override
+    public List<String> optionsThatAddKey(SinkTraits edited) {
+        List<String> options = Stream.of(HEADER, BODY_FIELD, WEBHOOK_SECRETS, CredentialOptions.FILE)
+                .filter(option -> !meaning(option).equals(edited.meaning(option)))
+                .toList();
+        return !options.isEmpty() && !reliesOnKeys() && ((HttpTraits) edited).reliesOnKeys() ? options : List.of();
+    }
+
+    /** Receivers of webhooks are only advised to recognise a repeated id, so the user's choice comes first. */
+    boolean reliesOnKeys() {
+        return values.isSet(HEADER)
+                || values.isSet(BODY_FIELD)
+                || (!values.isSet(DeliveryOptions.ON_UNKNOWN) && signs());
     }
 
     private boolean signs() {

@@ -6,9 +6,17 @@ public enum Harm {
             "the sink no longer recognises earlier events, so each one that is read or published again has a second"
                     + " effect",
             Section.EVENT_ID),
+    LATE_CLAIMS(
+            "the sink doesn't know that the earlier events have no claims, so a replay gives each of them a second"
+                    + " effect",
+            Section.CLAIMS),
     OTHER_IDEMPOTENCY_KEYS(
             "the service no longer recognises earlier requests, so each one that is sent again has a second effect",
             Section.EVENT_ID),
+    KEYS_FOR_UNKNOWN_REQUESTS(
+            "the sink repeats its unknown requests under keys that the service has never seen, so each can have a"
+                    + " second effect; settle them before this edit",
+            Section.UNKNOWN),
     OTHER_VERSIONS(
             "the stored versions can't be compared with the new ones, so updates can be dropped as stale, or old ones"
                     + " win",

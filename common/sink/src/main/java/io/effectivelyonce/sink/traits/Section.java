@@ -4,6 +4,7 @@ package io.effectivelyonce.sink.traits;
 public enum Section {
     CHECKS("docs/reference/cli.md#preview"),
     EVENT_ID("docs/guides/changes.md#change-the-event-id"),
+    CLAIMS("docs/guides/changes.md#turn-deduplication-on"),
     VERSION("docs/guides/changes.md#change-the-version"),
     TABLE("docs/guides/changes.md#rename-a-column-or-a-table"),
     INDEX("docs/guides/changes.md#change-an-index"),
@@ -11,6 +12,7 @@ public enum Section {
     TOPICS("docs/guides/changes.md#add-or-remove-a-topic"),
     GROUP("docs/reference/rest-api.md#change-the-consumer-group"),
     NAME("docs/guides/changes.md#rename-a-connector"),
+    UNKNOWN("docs/runbook/dead-letters.md#resolve-unknown-mails-and-requests-in-doubt"),
     KAFKA_CLUSTER("docs/runbook/another-cluster.md"),
     MIGRATION("docs/guides/migrating.md");
 

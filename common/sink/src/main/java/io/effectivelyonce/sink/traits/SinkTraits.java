@@ -77,6 +77,14 @@ public abstract class SinkTraits {
     }
 
     /**
+     * Returns the options by which a later configuration of the same sink gets an idempotency key that this one's
+     * requests have lacked. It can fail as {@link #comparesIds} does.
+     */
+    public List<String> optionsThatAddKey(SinkTraits edited) {
+        return List.of();
+    }
+
+    /**
      * Returns false if the sink only overwrites or deletes a row, a document or a resource. The options don't show
      * whether a field that identifies the row equals the record's key, so that is taken for granted.
      */
@@ -133,7 +141,7 @@ public abstract class SinkTraits {
 
     /**
      * Returns the rules for replacing this configuration. A protection that it doesn't have can't be lost, so adding
-     * one is never harmful.
+     * one is usually harmless.
      *
      * @param edited the later configuration, which must be one of the same sink
      * @param keepsTargets whether each topic is known to keep its table or index
