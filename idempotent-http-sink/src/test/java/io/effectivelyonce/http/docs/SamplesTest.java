@@ -96,8 +96,8 @@ class SamplesTest {
     }
 
     /**
-     * github.com/standard-webhooks/standard-webhooks, spec/standard-webhooks.md: type and data, and the header
-     * webhook-id.
+     * github.com/standard-webhooks/standard-webhooks, spec/standard-webhooks.md: type, timestamp and data, and the
+     * header webhook-id.
      */
     @Test
     void theWebhookMatchesStandardWebhooks() throws IOException {
@@ -105,7 +105,8 @@ class SamplesTest {
 
         assertThat(request.headers()).contains(Map.entry("webhook-id", Records.ID), Map.entry("traceparent", TRACE));
         assertThat(new String(request.body(), StandardCharsets.UTF_8))
-                .isEqualTo("{\"type\":\"OrderPaid\",\"data\":{\"orderId\":\"order-1\"}}");
+                .isEqualTo("{\"type\":\"OrderPaid\",\"timestamp\":\"2023-11-14T22:13:20.000Z\",\"version\":\"7\","
+                        + "\"data\":{\"orderId\":\"order-1\"}}");
     }
 
     @ParameterizedTest
@@ -145,6 +146,7 @@ class SamplesTest {
         ConnectHeaders headers = new ConnectHeaders();
         headers.addString("id", Records.ID);
         headers.addString("eventType", "OrderPaid");
+        headers.addString("version", "7");
         headers.addString("traceparent", TRACE);
         Object read = converter
                 .toConnectData("events", value.getBytes(StandardCharsets.UTF_8))

@@ -13,9 +13,11 @@ import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +27,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The shipped samples on a quiet topic, with a receiver that forgets its keys. Only the addresses are changed. */
+/**
+ * The shipped samples on a quiet topic, with a receiver that forgets its keys. Only the addresses and the type of event
+ * are changed.
+ */
 @Tag("smoke")
 class SamplesIT {
     private static final String STRIPE = "receivers/stripe.json";
@@ -50,6 +55,7 @@ class SamplesIT {
         Map<String, String> database = new TestTable(postgres).options("");
         config.replaceAll((option, value) -> option.startsWith("delivery.connection.") ? database.get(option) : value);
         config.put("http.api.url", receiver.url());
+        config.replace("when.in", "SendInvoice");
         config.putAll(changes);
         return SinkTaskHarness.start(IdempotentHttpSinkTask::new, config);
     }
@@ -137,6 +143,35 @@ class SamplesIT {
             redrive.write(letter);
         }
         assertThat(receiver.done()).hasSize(1);
+    }
+
+    /** The receiver refuses a known key with another body, as Resend does. */
+    @Test
+    void redrivesSecondMailOfEventWithPrefix() throws IOException {
+        Map<String, String> bodyByKey = new ConcurrentHashMap<>();
+        receiver.treating(request -> bodyByKey.putIfAbsent(request.key(), request.body()) == null
+                ? Reply.ok()
+                : Reply.refused(409).saying("invalid_idempotent_request"));
+        SinkRecord order = order(1);
+        try (SinkTaskHarness first = start("sink-emails.json", Map.of())) {
+            first.write(order);
+        }
+        receiver.forgetKeys();
+        Map<String, String> copy = new HashMap<>(Map.of(
+                "delivery.consumer",
+                "warehouse",
+                "request.body",
+                "{\"to\": \"warehouse\", \"html\": \"${template.html}\"}"));
+        try (SinkTaskHarness second = start("sink-emails.json", copy)) {
+            assertThat(second.write(order).deadLetters().get(0).reason()).contains("probably delivered");
+        }
+
+        copy.putAll(Map.of("idempotency.key.prefix", "warehouse-", "redrive.dead.letters", "true"));
+        try (SinkTaskHarness redrive = start("sink-emails.json", copy)) {
+            redrive.write(SinkRecords.deadLetter(0, order));
+        }
+
+        assertThat(receiver.done()).hasSize(2).last().asString().contains("warehouse");
     }
 
     @Test

@@ -51,6 +51,7 @@ class StoredFailureIT extends AbstractCommandIT {
         set(
                 "http.api.url=http://127.0.0.1:" + service.getAddress().getPort() + "/v1/payment_intents",
                 "bearer.token=" + stack.secret("token"),
+                "when.in=",
                 "delivery.table=NAME",
                 "delivery.consumer=NAME");
         useDatabase("delivery.connection.");
