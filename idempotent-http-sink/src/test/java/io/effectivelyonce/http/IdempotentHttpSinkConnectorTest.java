@@ -10,12 +10,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -175,6 +179,76 @@ class IdempotentHttpSinkConnectorTest {
         assertThat(LogCapture.during(() -> problems("auth.type", "bearer", "bearer.token", "Bearer s3cret")))
                 .contains("bearer.token begins with the word Bearer")
                 .doesNotContain("s3cret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Connection", "content-length", "Expect", "Host", "Transfer-Encoding", "Upgrade"})
+    void refusesTokenHeaderOfTheClient(String header) {
+        assertThat(problems("oauth2.client.headers", "Accept:text/plain|" + header + ": 1"))
+                .containsOnlyKeys("oauth2.client.headers")
+                .asString()
+                .contains(header, "remove it");
+    }
+
+    @Test
+    void refusesEmptyWebhookSecretInFile(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("credentials"), "bearer.token=abc\nwebhook.secrets=\n");
+        String[] options = {"auth.type", "BEARER", "credentials.file", file.toString()};
+        assertThat(problems(options))
+                .containsOnlyKeys("credentials.file")
+                .asString()
+                .contains("remove that line");
+
+        Files.writeString(file, "bearer.token=abc\n");
+        assertThat(problems(options)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/mails?reference=${header.id}, '', true",
+        "/shops/${key}/mails?reference=${event.id}, '', true",
+        "/mails?reference=${header.id}, found, false",
+        "/mails/${header.id}?shop=${key}, '', false",
+        "/orders/${key}, '', false"
+    })
+    void warnsOfSearchWithoutText(String address, String text, boolean warns) {
+        String log = logWithTable(
+                "behavior.on.unknown",
+                "reconcile",
+                "reconcile.url",
+                "https://api.example.com" + address,
+                "reconcile.delivered.text",
+                text);
+
+        assertThat(log.contains("set reconcile.delivered.text")).isEqualTo(warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "behavior.on.null.values, delete, '', true",
+        "request.method, DELETE, '', true",
+        "request.method, DELETE, Idempotency-Key, false",
+        "request.method, PUT, '', false"
+    })
+    void warnsOfDeleteWithoutKey(String option, String value, String header, boolean warns) {
+        String log = logWithTable(
+                option,
+                value,
+                "http.api.url",
+                "https://api.example.com/${key}",
+                "idempotency.key.body.field",
+                "key",
+                "idempotency.key.header",
+                header);
+
+        assertThat(log.contains("a DELETE request has no body")).isEqualTo(warns);
+    }
+
+    private static String logWithTable(String... options) {
+        List<String> all = new ArrayList<>(List.of(options));
+        all.addAll(List.of("delivery.table", "deliveries", "delivery.connection.url", "jdbc:postgresql://h/d"));
+        return LogCapture.during(
+                () -> assertThat(problems(all.toArray(String[]::new))).isEmpty());
     }
 
     @Test

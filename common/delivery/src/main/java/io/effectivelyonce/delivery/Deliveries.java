@@ -57,7 +57,7 @@ final class Deliveries<R extends Request> {
     private final ReceiverHealth health;
     private final RequestLimits limits;
     private final RetryPolicy policy;
-    private final FailingRecords failing;
+    private final FailingRecords<R> failing;
     private final UnknownRequests unknownRequests;
     private final EventClaims claims;
     private final DuplicateFinder<R> duplicates;
@@ -99,8 +99,8 @@ final class Deliveries<R extends Request> {
                 now);
         this.limits = new RequestLimits(
                 config, health, new InFlightLimit(config.maxInFlight(), metrics.ofTask(), nanos), now);
-        this.failing = new FailingRecords(config.retry(), health, sender.statuses(), metrics);
-        this.unknownRequests = new UnknownRequests(config.onUnknown(), metrics);
+        this.failing = new FailingRecords<>(config.retry(), health, sender.statuses(), metrics);
+        this.unknownRequests = new UnknownRequests(config.onUnknown(), sender.statuses(), metrics);
         this.claims = new EventClaims(config, metrics);
         this.duplicates = new DuplicateFinder<>(queue, claims, log, this::onDuplicate);
         this.log = log;
@@ -279,7 +279,7 @@ final class Deliveries<R extends Request> {
             case SKIP -> settleFailure(delivery, RequestStatus.UNKNOWN, () -> finish(delivery, Outcome.FILTERED));
             case FAIL ->
                 settleFailure(
-                        delivery, RequestStatus.UNKNOWN, () -> reject(delivery, UnknownRequests.failure(delivery)));
+                        delivery, RequestStatus.UNKNOWN, () -> reject(delivery, unknownRequests.failure(delivery)));
         }
     }
 
@@ -449,6 +449,6 @@ final class Deliveries<R extends Request> {
 
     /** The records that will be sent again, and those that wait for them. */
     List<PendingRecord<R>> heldUp() {
-        return queue.heldUp();
+        return queue.heldUp(failing.all());
     }
 }

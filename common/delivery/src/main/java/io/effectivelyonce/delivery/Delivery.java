@@ -30,7 +30,9 @@ public final class Delivery<R extends Request> {
         /** If the request also fails with new credentials, expired ones weren't the cause. */
         NEW_CREDENTIALS,
         /** If the server had closed an idle connection, the next attempt succeeds. */
-        LOST_CONNECTION
+        LOST_CONNECTION,
+        /** The stored body of an attempt in doubt was sent in place of the record's own. */
+        OTHER_BODY
     }
 
     /**
@@ -77,6 +79,11 @@ public final class Delivery<R extends Request> {
     /** While an attempt is in doubt, this is the body that it had, which the next attempt must have too. */
     public Optional<byte[]> earlierBody() {
         return earlierBody;
+    }
+
+    /** Whether the stored body shows that the attempt in doubt had no idempotency key. */
+    boolean wasSentWithoutKey() {
+        return earlierBody.filter(request()::lacksKey).isPresent();
     }
 
     public boolean isActive() {

@@ -4,13 +4,16 @@ import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.sink.PendingRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -151,10 +154,16 @@ final class DeliveryQueue<R extends Request> {
         revoked.forEach(this::finished);
     }
 
-    /** The records that will be sent again, and those that wait for them. */
-    List<PendingRecord<R>> heldUp() {
+    /**
+     * The records that will be sent again, and those that wait for them.
+     *
+     * @param failing the records that have failed, which also hold up their keys during their next attempts
+     */
+    List<PendingRecord<R>> heldUp(Collection<Delivery<R>> failing) {
+        Set<Delivery<R>> repeated = new LinkedHashSet<>(later);
+        repeated.addAll(failing);
         List<PendingRecord<R>> held = new ArrayList<>();
-        for (Delivery<R> again : later) {
+        for (Delivery<R> again : repeated) {
             held.add(again.pending());
             again.request()
                     .recordKey()

@@ -22,7 +22,7 @@ final class DeliveryThread<R extends Request> implements Executor {
     /** How long an outcome waits to be passed on with others, because each time wakes the task's thread. */
     private static final long OUTCOME_WAIT = Duration.ofMillis(2).toNanos();
 
-    /** The longest time between two reports of the records that are held up. */
+    /** The time between two reports of the records that are held up, because each report copies them all. */
     private static final long REPORT_INTERVAL = Duration.ofMillis(100).toNanos();
 
     /** Keeps the end of a wait from overflowing. */
@@ -77,7 +77,7 @@ final class DeliveryThread<R extends Request> implements Executor {
     private void runOnce() throws InterruptedException {
         long pause = deliveries.proceed();
         pause = Math.min(pause, passOnOutcomes(scheduler.nanoTime()));
-        reportFailing();
+        pause = Math.min(pause, reportHeldUp(scheduler.nanoTime()));
         waiting.removeIf(each -> {
             boolean over = each.condition().getAsBoolean();
             if (over) {
@@ -108,15 +108,20 @@ final class DeliveryThread<R extends Request> implements Executor {
         return Long.MAX_VALUE;
     }
 
-    private void reportFailing() {
-        long now = scheduler.nanoTime();
+    /**
+     * Returns after how many nanoseconds a report that was left out is due. Nothing else may wake this thread before
+     * the next retry, and with an outdated report the task pauses partitions that could go on.
+     */
+    private long reportHeldUp(long now) {
         boolean failing = deliveries.hasFailing();
-        if (now - reportedAt >= REPORT_INTERVAL
-                || failing != reportedFailing) { // otherwise it might be reported much later
-            reportedAt = now;
-            reportedFailing = failing;
-            heldUp = deliveries.heldUp();
+        long left = REPORT_INTERVAL - (now - reportedAt);
+        if (left > 0 && failing == reportedFailing) {
+            return left;
         }
+        reportedAt = now;
+        reportedFailing = failing;
+        heldUp = deliveries.heldUp();
+        return Long.MAX_VALUE;
     }
 
     /** The records that were held up at the last report. */

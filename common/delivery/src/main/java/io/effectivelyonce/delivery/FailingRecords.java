@@ -2,12 +2,14 @@ package io.effectivelyonce.delivery;
 
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.delivery.table.Request;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * The records that have failed and have no outcome yet. Names them in the log, and ends an outage that lasts too long.
  * Used only by the delivery thread.
  */
-final class FailingRecords {
+final class FailingRecords<R extends Request> {
     private static final Logger LOG = LoggerFactory.getLogger(FailingRecords.class);
 
     private final RetryConfig retry;
@@ -25,7 +27,7 @@ final class FailingRecords {
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
     /** When each record first failed, in milliseconds since 1970; the oldest first. */
-    private final Map<Delivery<?>, Long> since = new LinkedHashMap<>();
+    private final Map<Delivery<R>, Long> since = new LinkedHashMap<>();
 
     private OptionalLong withoutProgressSince = OptionalLong.empty();
 
@@ -41,7 +43,7 @@ final class FailingRecords {
      *
      * @throws ConnectException if the time for retries is over
      */
-    void add(Delivery<?> delivery, AttemptResult result, String advice, long now) {
+    void add(Delivery<R> delivery, AttemptResult result, String advice, long now) {
         metrics.again(
                 result.cause(),
                 result.waitCause()
@@ -86,7 +88,7 @@ final class FailingRecords {
     }
 
     /** A record has its outcome, or needs none. That is progress, whether it had failed or not. */
-    void remove(Delivery<?> delivery) {
+    void remove(Delivery<R> delivery) {
         withoutProgressSince = OptionalLong.empty();
         if (since.remove(delivery) != null) {
             publishWaitingSince();
@@ -102,6 +104,10 @@ final class FailingRecords {
 
     private void publishWaitingSince() {
         metrics.waitingSince(since.isEmpty() ? 0 : since.values().iterator().next());
+    }
+
+    Set<Delivery<R>> all() {
+        return since.keySet();
     }
 
     boolean isEmpty() {

@@ -18,4 +18,9 @@ public interface Statuses {
 
     /** Returns the reason in the dead letter of a record that the receiver keeps refusing, with the remedy. */
     String repeatedRefusal(String lastMessage);
+
+    /** Returns what the operator must not do while a request is unknown, as the end of a message; empty if nothing. */
+    default String cautionIfUnknown() {
+        return "";
+    }
 }

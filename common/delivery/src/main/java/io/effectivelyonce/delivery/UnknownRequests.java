@@ -18,11 +18,13 @@ final class UnknownRequests {
     private static final Logger LOG = LoggerFactory.getLogger(UnknownRequests.class);
 
     private final OnUnknown choice;
+    private final Statuses statuses;
     private final DeliveryMetrics metrics;
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
-    UnknownRequests(OnUnknown choice, DeliveryMetrics metrics) {
+    UnknownRequests(OnUnknown choice, Statuses statuses, DeliveryMetrics metrics) {
         this.choice = choice;
+        this.statuses = statuses;
         this.metrics = metrics;
     }
 
@@ -50,12 +52,12 @@ final class UnknownRequests {
     }
 
     /** The failure with which the task stops at such a request. */
-    static RecordException failure(Delivery<?> delivery) {
+    RecordException failure(Delivery<?> delivery) {
         return new RecordException(
                 RecordException.Reaction.FAIL,
                 "it is unknown whether the request was processed ("
                         + delivery.doubt().orElseThrow().reason() + "), and " + MessageParts.UNKNOWN_RESULT
                         + " is fail. Ask the receiver; then set the status of the event in the delivery table to sent or to"
-                        + " not_done, and restart the task");
+                        + " not_done, and restart the task" + statuses.cautionIfUnknown());
     }
 }

@@ -45,6 +45,21 @@ public final class CredentialsValidator {
         }
     }
 
+    /**
+     * Refuses an empty line for the webhook secrets in the credentials file. A running task waits for the secret
+     * instead, because an unsigned request would be the worse mistake.
+     */
+    public static void checkWebhookLine(OptionValues values, OptionRules rules) {
+        CredentialsValidator validator = new CredentialsValidator(values, rules);
+        String option = CredentialOptions.WEBHOOK_SECRETS;
+        if (validator.file.containsKey(option) && !validator.isSet(option)) {
+            rules.refuse(
+                    CredentialOptions.FILE,
+                    "has an empty line for " + option + ", so the sink would wait for a secret and send nothing;"
+                            + " fill in the secret, or remove that line");
+        }
+    }
+
     private static Properties readFile(String name, OptionRules rules) {
         try {
             Properties entries = CredentialsFile.read(Path.of(name));

@@ -7,6 +7,7 @@ import io.effectivelyonce.delivery.template.TemplateEncoding;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
+import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import java.util.ArrayList;
@@ -65,6 +66,12 @@ final class ConfigWarnings {
             warnings.add(CredentialOptions.BEARER_TOKEN
                     + " begins with the word Bearer, which the sink adds itself; remove it");
         }
+        if (searchesWithoutText(config, values)) {
+            warnings.add(TableOptions.RECONCILE_URL
+                    + " has the record in its query, and a search responds with status 200 even if it finds nothing, so"
+                    + " every unknown request may count as delivered; set " + TableOptions.RECONCILE_TEXT
+                    + " to a text that only a response with the request contains");
+        }
         warnings.addAll(aboutTemplates(values));
         warnings.addAll(aboutDeduplication(config, values));
         return warnings;
@@ -109,12 +116,37 @@ final class ConfigWarnings {
                     "the keys are made of offsets, so the receiver would ignore the new events of a recreated topic; set "
                             + DeliveryOptions.TABLE + ", with which the sink notices that");
         }
+        if (table && deletesWithoutKey(config)) {
+            warnings.add("a DELETE request has no body for " + IdempotencyOptions.BODY_FIELD
+                    + ", so the sink repeats it without a key after a lost response, and " + DeliveryOptions.ON_UNKNOWN
+                    + " doesn't apply. If a second DELETE has a second effect at your receiver, send the deletes with"
+                    + " a connector that has no key; otherwise set " + IdempotencyOptions.HEADER
+                    + " to end this warning");
+        }
         EventIdOptions.placeholderWarning(values, DeliveryOptions.CONSUMER).ifPresent(warnings::add);
         EventIdOptions.placeholderWarning(values, IdempotencyOptions.PREFIX).ifPresent(warnings::add);
         if (!table && values.isSet(DeliveryOptions.RESPONSE_FIELDS)) {
             warnings.add(DeliveryOptions.RESPONSE_FIELDS + " has no effect without " + DeliveryOptions.TABLE);
         }
         return warnings;
+    }
+
+    private static boolean searchesWithoutText(HttpSinkConfig config, OptionValues values) {
+        if (!values.isSet(TableOptions.RECONCILE_URL) || values.isSet(TableOptions.RECONCILE_TEXT)) {
+            return false;
+        }
+        UrlTemplate url = UrlTemplate.parse(values.text(TableOptions.RECONCILE_URL));
+        return !url.query().isLiteral() && !EventIdUses.occurIn(url.path(), config.eventId());
+    }
+
+    private static boolean deletesWithoutKey(HttpSinkConfig config) {
+        RequestConfig request = config.request();
+        boolean hasNoBody = request.onNull() == NullValues.DELETE
+                || (request.method().equals("DELETE") && request.template().isEmpty());
+        return hasNoBody
+                && config.idempotency().enabled()
+                && config.idempotency().header().isEmpty()
+                && config.credentials().webhookPrefix().isEmpty();
     }
 
     private static boolean deletes(RequestConfig request) {

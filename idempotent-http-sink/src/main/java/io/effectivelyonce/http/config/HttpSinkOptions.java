@@ -8,6 +8,7 @@ import io.effectivelyonce.delivery.template.FormatOptions;
 import io.effectivelyonce.delivery.template.LocalizedOption;
 import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.http.auth.CredentialOptions;
+import io.effectivelyonce.http.auth.CredentialsValidator;
 import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.task.SinkOptions;
 import io.effectivelyonce.sink.traits.SinkTraits;
@@ -75,6 +76,7 @@ public final class HttpSinkOptions extends SinkOptions {
     @Override
     protected void checkOwnOnlyInValidation(OptionValues values, OptionRules rules) {
         DeleteRequestValidator.check(values, rules);
+        CredentialsValidator.checkWebhookLine(values, rules);
         FormatOptions.requireCurrency(values, rules);
     }
 

@@ -44,7 +44,9 @@ public final class IdempotencyOptions {
                 .text(
                         PREFIX,
                         Importance.LOW,
-                        "Text before the event id in the key. Needed if one event causes two requests to the same receiver.")
+                        "Text before the event id in the key. A second connector needs it if it sends a different request for the"
+                                + " same event to the same receiver. Set it before the connector's first start, or while no"
+                                + " request is in doubt, because every key changes.")
                 .add(
                         MAX_LENGTH,
                         ConfigDef.Type.INT,

@@ -54,7 +54,9 @@ public final class RetryOptions {
                                 + " counts. success: the request was accepted, now or earlier. retry: the request was not"
                                 + " processed, and is sent again. reject: the record is invalid. wait: the receiver accepts no"
                                 + " request at the moment, so all records wait. delay: only the records with this key wait, as"
-                                + " for a rate limit of one channel. unknown: it is unknown whether the request was processed.")
+                                + " for a rate limit of one channel. unknown: it is unknown whether the request was processed."
+                                + " Only the first 64 KiB of a response are searched. If its body breaks off or stalls, and"
+                                + " may have had the text of a rule, it is unknown whether the request was processed.")
                 .add(
                         DeliveryOptions.ERROR_LENGTH,
                         ConfigDef.Type.INT,

@@ -55,9 +55,10 @@ public final class TableOptions {
                         RECONCILE_URL,
                         Importance.MEDIUM,
                         "Where the receiver shows whether it has processed a request, as in"
-                                + " https://api.example.com/mails?reference=${header.id}. The sink sends a GET request,"
+                                + " https://api.example.com/mails/${header.id}. The sink sends a GET request,"
                                 + " with the headers and credentials of the other requests. Selectors work as in"
-                                + " http.api.url.")
+                                + " http.api.url. If the address is a search, which also responds with 200 when it finds"
+                                + " nothing, set reconcile.delivered.text.")
                 .add(
                         RECONCILE_SETTLE,
                         ConfigDef.Type.LONG,
@@ -81,6 +82,8 @@ public final class TableOptions {
                         RECONCILE_TEXT,
                         Importance.LOW,
                         "Text that the response from reconcile.url contains only if the request was"
-                                + " processed, as in \"reference\":\"${header.id}\". Empty: only the status counts.");
+                                + " processed, as in \"reference\":\"${header.id}\". Empty: the status counts, but the sink"
+                                + " asks again if the response has the text of a rule retry, wait, delay or unknown in"
+                                + " response.rules, as a maintenance page does.");
     }
 }

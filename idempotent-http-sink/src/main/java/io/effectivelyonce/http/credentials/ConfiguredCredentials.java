@@ -136,8 +136,13 @@ public final class ConfiguredCredentials {
     }
 
     private String signature(String id, long seconds, byte[] body) throws NoCredentialsException {
+        String keys = secrets.get(CredentialOptions.WEBHOOK_SECRETS);
+        if (keys.isEmpty()) {
+            throw new NoCredentialsException(CredentialOptions.WEBHOOK_SECRETS + " is missing; fill in its line in "
+                    + CredentialOptions.FILE + ", or remove that line and restart the task");
+        }
         try {
-            return Hmac.ofWebhook(secret(CredentialOptions.WEBHOOK_SECRETS), id, seconds, body);
+            return Hmac.ofWebhook(keys, id, seconds, body);
         } catch (IllegalArgumentException e) {
             throw new NoCredentialsException(CredentialOptions.WEBHOOK_SECRETS + " " + e.getMessage());
         }

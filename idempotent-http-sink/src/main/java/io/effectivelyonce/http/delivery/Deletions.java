@@ -60,11 +60,15 @@ final class Deletions {
                 delivery.request().uri(),
                 delivery,
                 exchange -> {
-                    boolean allowed = allowsDelete(exchange.result());
-                    if (allowed) {
+                    if (allowsDelete(exchange.result())) {
                         proved(now);
+                        String message = "the receiver accepts DELETE at this address, so the request is sent again to"
+                                + " confirm status " + result.cause();
+                        then.accept(AttemptResult.of(AttemptOutcome.UNRESOLVED, result.cause(), message)
+                                .atOnceIf(true));
+                    } else {
+                        then.accept(unproved);
                     }
-                    then.accept(unproved.atOnceIf(allowed));
                 },
                 then);
     }

@@ -36,4 +36,10 @@ public final class HttpStatuses implements Statuses {
         return "the receiver refuses the request repeatedly (" + lastMessage
                 + "); compare the record with what the receiver's API expects";
     }
+
+    @Override
+    public String cautionIfUnknown() {
+        return ". Settle every unknown request before you add an idempotency key, or the sink repeats it under a key"
+                + " that the receiver has never seen";
+    }
 }

@@ -14,6 +14,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -54,10 +55,19 @@ final class ReceiverClient {
     private final ConfiguredCredentials credentials;
     private final Executor thread;
 
-    ReceiverClient(AsyncSender sender, ConfiguredCredentials credentials, Executor thread) {
+    /** The headers by which a receiver may recognise an event, so that a question must not repeat them. */
+    private final Set<String> idHeaders;
+
+    ReceiverClient(AsyncSender sender, ConfiguredCredentials credentials, Executor thread, Set<String> idHeaders) {
         this.sender = sender;
         this.credentials = credentials;
         this.thread = thread;
+        this.idHeaders = idHeaders;
+    }
+
+    /** Whether a body has broken off or stalled. A body that is only longer than what is read has not. */
+    static boolean hasBrokenOff(HttpResult.Response response) {
+        return !response.isComplete() && response.body().length < MAX_RESPONSE_BYTES;
     }
 
     /** Fetches a token if one is needed, and calls one of the callbacks; immediately if nothing has to be fetched. */
@@ -115,9 +125,7 @@ final class ReceiverClient {
             HttpRequest.Builder builder = sender.newRequest(uri).method(method, BodyPublishers.noBody());
             about.headers().stream()
                     .filter(header -> !header.getKey().equalsIgnoreCase("content-type"))
-                    .filter(header -> about.idempotencyKey()
-                            .filter(header.getValue()::contains)
-                            .isEmpty())
+                    .filter(header -> !carriesKey(header, about))
                     .forEach(header -> builder.header(header.getKey(), header.getValue()));
             return builder;
         };
@@ -126,6 +134,12 @@ final class ReceiverClient {
         } else {
             notSent.accept(AttemptResult.of(AttemptOutcome.DELAYED, NO_CREDENTIALS, "a new token is needed"));
         }
+    }
+
+    /** The value alone doesn't show that, because a short key can be a part of any value, such as a tenant's number. */
+    private boolean carriesKey(Map.Entry<String, String> header, DeliveryRequest request) {
+        return idHeaders.contains(header.getKey())
+                && request.idempotencyKey().filter(header.getValue()::contains).isPresent();
     }
 
     private void exchange(

@@ -5,6 +5,9 @@ import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.delivery.AttemptOutcome;
 import io.effectivelyonce.delivery.AttemptResult;
 import io.effectivelyonce.delivery.Delivery;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.ResponseMeaning;
+import io.effectivelyonce.delivery.config.ResponseRules;
 import io.effectivelyonce.http.config.TableOptions;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.OutcomeQuery;
@@ -15,13 +18,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Asks the receiver whether it has processed a request. "Yes" counts at once. "No" counts only after the settling time,
- * from a whole response, and if the same address then says "yes" about a request that is known to be processed.
+ * Asks the receiver whether it has processed a request. "Yes" counts at once, unless it may be a maintenance page. "No"
+ * counts only after the settling time, from a whole response, and if the same address then says "yes" about a request
+ * that is known to be processed.
  */
 final class Reconciliation {
     static final String CAUSE = "reconcile";
 
     private final ReceiverClient client;
+    private final ResponseRules textRules;
     private final Duration settlingTime;
     private final Scheduler clock;
     private Optional<OutcomeQuery> latest = Optional.empty();
@@ -32,9 +37,10 @@ final class Reconciliation {
      */
     private Optional<OutcomeQuery> control = Optional.empty();
 
-    Reconciliation(ReceiverClient client, Duration settlingTime, Scheduler clock) {
+    Reconciliation(ReceiverClient client, ResponseRules rules, Duration settlingTime, Scheduler clock) {
         this.clock = clock;
         this.client = client;
+        this.textRules = rules.onlyWithText();
         this.settlingTime = settlingTime;
     }
 
@@ -66,9 +72,13 @@ final class Reconciliation {
         Consumer<Boolean> onControl = found -> {
             if (found) {
                 delivery.clearDoubt();
-            } else {
-                control = latest;
+                String message =
+                        TableOptions.RECONCILE_URL + " knows another request but not this one, so it is sent again";
+                then.accept(AttemptResult.of(AttemptOutcome.UNRESOLVED, CAUSE, message)
+                        .atOnceIf(true));
+                return;
             }
+            control = latest;
             then.accept(AttemptResult.of(
                             AttemptOutcome.UNRESOLVED,
                             CAUSE,
@@ -78,8 +88,7 @@ final class Reconciliation {
                                     + TableOptions.RECONCILE_TEXT
                                     + ", or ask the receiver, and then set the status of the event in the delivery table to"
                                     + " sent or to not_done")
-                    .waitingFor(WaitCause.OTHER)
-                    .atOnceIf(found));
+                    .waitingFor(WaitCause.OTHER));
         };
         control.or(() -> delivery.doubt()
                         .orElseThrow()
@@ -99,14 +108,15 @@ final class Reconciliation {
                 delivery,
                 exchange -> {
                     if (exchange.result() instanceof HttpResult.Response response) {
-                        query.wasDone(response.status(), new String(response.body(), StandardCharsets.UTF_8))
-                                .filter(done -> done || response.isComplete())
-                                .ifPresentOrElse(
-                                        answered,
-                                        () -> failed.accept(withoutOutcome(response)
-                                                .atOnceIf(exchange.renewCredentials()
-                                                                .getAsBoolean()
-                                                        && delivery.markHappened(Delivery.Once.NEW_CREDENTIALS))));
+                        Optional<Boolean> answer = answerIn(response, query);
+                        if (answer.isPresent()) {
+                            answered.accept(answer.get());
+                        } else {
+                            boolean hasNewCredentials =
+                                    exchange.renewCredentials().getAsBoolean()
+                                            && delivery.markHappened(Delivery.Once.NEW_CREDENTIALS);
+                            failed.accept(withoutOutcome(response, query).atOnceIf(hasNewCredentials));
+                        }
                     } else {
                         failed.accept(AttemptResult.of(
                                 AttemptOutcome.UNAVAILABLE,
@@ -119,18 +129,51 @@ final class Reconciliation {
                 failed);
     }
 
-    private AttemptResult withoutOutcome(HttpResult.Response response) {
+    /** Returns whether the request was processed, or empty if the response doesn't show that. */
+    private Optional<Boolean> answerIn(HttpResult.Response response, OutcomeQuery query) {
+        if (isDoubtfulYes(response, query)) {
+            return Optional.empty();
+        }
+        return query.wasDone(response.status(), textOf(response)).filter(done -> done || response.isComplete());
+    }
+
+    /**
+     * Whether only the status says "yes", while the rules show that the body may be a maintenance page or another
+     * failure. A rule that rejects doesn't show that, because its text can describe a request that was processed.
+     */
+    private boolean isDoubtfulYes(HttpResult.Response response, OutcomeQuery query) {
+        int status = response.status();
+        String body = textOf(response);
+        if (!query.text().isEmpty() || !query.wasDone(status, body).orElse(false)) {
+            return false;
+        }
+        if (ReceiverClient.hasBrokenOff(response) && textRules.passesOverText(status, body)) {
+            return true;
+        }
+        ResponseMeaning meaning = textRules.meaning(status, body).orElse(ResponseMeaning.SUCCESS);
+        return meaning != ResponseMeaning.SUCCESS && meaning != ResponseMeaning.REJECT;
+    }
+
+    private static String textOf(HttpResult.Response response) {
+        return new String(response.body(), StandardCharsets.UTF_8);
+    }
+
+    private AttemptResult withoutOutcome(HttpResult.Response response, OutcomeQuery query) {
         int status = response.status();
         String body = response.isComplete()
                 ? ""
                 : " and a body that breaks off or has more than " + ReceiverClient.MAX_RESPONSE_BYTES + " bytes";
+        String remedy = isDoubtfulYes(response, query)
+                ? "by " + DeliveryOptions.RULES + " it may be a maintenance page or another failure. If it is the"
+                        + " receiver's usual answer, set " + TableOptions.RECONCILE_TEXT
+                : "check this address and the credentials";
         // The refusal of a query says nothing about the record.
         WaitCause cause = WaitCause.ofHttp(Integer.toString(status));
         return AttemptResult.of(
                         ResponseClassifier.whenRetried(status),
                         Integer.toString(status),
                         TableOptions.RECONCILE_URL + " responds with status " + status + body
-                                + ", which doesn't show whether the request was processed; check this address and the credentials")
+                                + ", which doesn't show whether the request was processed; " + remedy)
                 .waitingFor(cause == WaitCause.RECORD ? WaitCause.OTHER : cause)
                 .withPause(RequestedPause.in(response.headers()::firstValue, clock.instant()));
     }

@@ -8,6 +8,9 @@ import io.effectivelyonce.delivery.Delivery;
 import io.effectivelyonce.delivery.DeliveryMetrics;
 import io.effectivelyonce.delivery.Sender;
 import io.effectivelyonce.delivery.Statuses;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.ResponseRules;
+import io.effectivelyonce.http.config.EventIdUses;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.credentials.ConfiguredCredentials;
 import io.effectivelyonce.http.request.DeliveryRequest;
@@ -17,6 +20,7 @@ import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -31,6 +35,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(RequestSender.class);
 
     private final ReceiverClient client;
+    private final ResponseRules rules;
     private final ResponseClassifier classifier;
     private final ResponseExcerpts excerpts;
     private final Deletions deletions;
@@ -60,11 +65,12 @@ public final class RequestSender implements Sender<DeliveryRequest> {
             DeliveryMetrics metrics,
             Scheduler clock) {
         this.clock = clock;
-        this.client = new ReceiverClient(http, credentials, thread);
-        this.classifier = new ResponseClassifier(config.answers(), config.urlDependsOnRecord());
+        this.client = new ReceiverClient(http, credentials, thread, EventIdUses.inHeaders(config));
+        this.rules = config.answers();
+        this.classifier = new ResponseClassifier(rules, config.urlDependsOnRecord());
         this.excerpts = new ResponseExcerpts(config);
         this.deletions = new Deletions(client, clock);
-        this.reconciliation = new Reconciliation(client, config.settlingTime(), clock);
+        this.reconciliation = new Reconciliation(client, rules, config.settlingTime(), clock);
         this.metrics = metrics;
         this.keyed = config.reliesOnKeys();
         this.probes = !keyed && config.deliveryTable().isPresent();
@@ -106,8 +112,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
     @Override
     public void send(Delivery<DeliveryRequest> delivery, Consumer<AttemptResult> then) {
         long start = clock.nanoTime();
-        DeliveryRequest request =
-                delivery.earlierBody().map(delivery.request()::withBody).orElse(delivery.request());
+        DeliveryRequest request = withEarlierBody(delivery);
         metrics.sending(request.body().length);
         Consumer<AttemptResult> ended = result -> {
             Duration took = Duration.ofNanos(clock.nanoTime() - start);
@@ -117,6 +122,23 @@ public final class RequestSender implements Sender<DeliveryRequest> {
             deletions.confirm(delivery, result, start, then);
         };
         client.send(request, keyed, exchange -> ended.accept(classify(delivery, exchange)), ended);
+    }
+
+    /** The receiver may hold the earlier body under the idempotency key, and would then refuse another one. */
+    private static DeliveryRequest withEarlierBody(Delivery<DeliveryRequest> delivery) {
+        DeliveryRequest own = delivery.request();
+        byte[] earlier = delivery.earlierBody().orElse(own.body());
+        if (Arrays.equals(earlier, own.body())) {
+            return own;
+        }
+        if (delivery.markHappened(Delivery.Once.OTHER_BODY)) {
+            LOG.warn(
+                    "{}: the sink sends the stored body of an earlier attempt, which the receiver may have processed,"
+                            + " although the record now gives another body. If the record or the template was corrected,"
+                            + " this request lacks the correction; see docs/reference/http-rules.md#correct-a-request-that-is-in-doubt",
+                    delivery);
+        }
+        return own.withBody(earlier);
     }
 
     /** The address is left out, because it may contain values of the record or a secret. */
@@ -158,8 +180,14 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         int status = response.status();
         Function<String, Optional<String>> header = response.headers()::firstValue;
         Supplier<String> body = () -> new String(response.body(), StandardCharsets.UTF_8);
-        ResponseClassifier.Meaning meaning = classifier.classify(request.method(), status, header, body);
         String cause = Integer.toString(status);
+        if (ReceiverClient.hasBrokenOff(response) && rules.passesOverText(status, body.get())) {
+            String message = "status " + status + ", with a body that broke off or stalled before "
+                    + DeliveryOptions.RULES + " could judge it";
+            return AttemptResult.inDoubt(ResponseClassifier.whenRetried(status), cause, message)
+                    .withPause(RequestedPause.in(header, clock.instant()));
+        }
+        ResponseClassifier.Meaning meaning = classifier.classify(request.method(), status, header, body);
         if (meaning.outcome() == AttemptOutcome.DELIVERED) {
             return AttemptResult.delivered(cause)
                     .withPause(RequestedPause.afterSuccess(header, clock.instant()))

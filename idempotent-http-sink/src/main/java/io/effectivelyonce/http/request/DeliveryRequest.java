@@ -3,6 +3,7 @@ package io.effectivelyonce.http.request;
 import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.http.config.RequestConfig;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,6 +84,19 @@ public final class DeliveryRequest implements Request {
 
     public Optional<String> idempotencyKey() {
         return idempotencyKey;
+    }
+
+    /** A key contains the event id, so a body without that id was sent before the option for the key was set. */
+    @Override
+    public boolean lacksKey(byte[] earlierBody) {
+        boolean hasKeyOnlyInBody = idempotencyKey.isPresent()
+                && headers.stream().noneMatch(header -> header.getValue().contains(idempotencyKey.get()));
+        // Neither body has the id if it had to be escaped, or if the request is a DELETE without a body.
+        return hasKeyOnlyInBody && hasEventId(body) && !hasEventId(earlierBody);
+    }
+
+    private boolean hasEventId(byte[] content) {
+        return new String(content, StandardCharsets.UTF_8).contains(eventId);
     }
 
     @Override

@@ -127,6 +127,14 @@ public final class UrlTemplate {
         return target;
     }
 
+    public RecordTemplate path() {
+        return path;
+    }
+
+    public RecordTemplate query() {
+        return query;
+    }
+
     /** Whether the path or the query depends on the record. */
     public boolean hasSelectors() {
         return !path.isLiteral() || !query.isLiteral();

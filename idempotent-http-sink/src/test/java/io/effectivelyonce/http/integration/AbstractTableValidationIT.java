@@ -87,6 +87,25 @@ abstract class AbstractTableValidationIT {
                 .containsExactlyInAnyOrder("sent", "unknown");
         assertThat(problems("delivery.table", "sent_mails_deliveries")).isEmpty();
         assertOutcome("sent_mails_deliveries", UUID.fromString(id), Outcome.DUPLICATE);
+        assertUnknownDespiteKey("sent_mails_deliveries");
+    }
+
+    /** The earlier consumer has sent the unknown request with another key or with none. */
+    private void assertUnknownDespiteKey(String tableName) {
+        String unknown = table.database()
+                .rows("SELECT event_id FROM " + tableName + " WHERE status = 'unknown'")
+                .get(0);
+        Map<String, String> options = table.options("skip");
+        options.putAll(
+                Map.of("delivery.table", tableName, "name", "http", "idempotency.key.header", "Idempotency-Key"));
+
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            task.write(SinkRecords.newTopic().header("id", unknown).value("mail"));
+
+            assertThat(task.count("unknown-total", "skip")).isOne();
+            assertThat(receiver.arrivals()).isEmpty();
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.task.TaskNote;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -14,6 +15,7 @@ import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 
 /** What may have been processed is recorded as unknown, never as not done. */
 abstract class AbstractUnknownOutcomesIT {
@@ -146,9 +149,11 @@ abstract class AbstractUnknownOutcomesIT {
             task.put(records).awaitWaiting();
         }
         receiver.treating(mail -> Reply.ok());
-        try (SinkTaskHarness task =
-                start("fail", Map.of(KEYS, "Idempotency-Key", "request.body", "{\"corrected\": 1}"))) {
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task =
+                        start("fail", Map.of(KEYS, "Idempotency-Key", "request.body", "{\"corrected\": 1}"))) {
             task.write(records);
+            assertThat(log.text().contains("sends the stored body")).isEqualTo(sent.equals("typo"));
         }
         assertThat(receiver.done()).singleElement().asString().contains(sent);
     }
@@ -172,8 +177,10 @@ abstract class AbstractUnknownOutcomesIT {
             task.write(mails.mails(1));
         }
         replyOnce(Reply.refused(504));
-        try (SinkTaskHarness task = reconciling(100)) {
+        try (LogCapture log = new LogCapture().withLevel("io.effectivelyonce.delivery.Deliveries", Level.DEBUG);
+                SinkTaskHarness task = reconciling(100)) {
             task.write(mails.mails(1));
+            assertThat(log.text()).contains("so it is sent again").doesNotContain("wrong address");
         }
         assertThat(receiver.done()).hasSize(2).doesNotHaveDuplicates();
     }
@@ -207,6 +214,80 @@ abstract class AbstractUnknownOutcomesIT {
                 return receiver.done().size() == 2;
             });
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void takesNoMaintenancePageForAnAnswer(boolean stalls) {
+        Reply page = Reply.ok().saying("<html>Back soon</html>");
+        Map<String, String> options = Map.of(
+                "reconcile.url",
+                receiver.url() + "?text=${value}",
+                "reconcile.settle.ms",
+                "0",
+                "http.request.timeout.ms",
+                stalls ? "1500" : "30000",
+                "response.rules",
+                "retry:200:<html");
+
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = start("reconcile", options)) {
+            task.write(mails.mail("a", "first"));
+            receiver.answeringQuestions(usual -> stalls ? page.stalling() : page);
+            replyOnce(Reply.refused(502));
+            task.put(mails.mail("a", "second"));
+            await().until(() -> task.poll().count("retries-total", "200") > 0 || task.count(Outcome.APPLIED) > 1);
+            receiver.answeringQuestions(usual -> usual);
+            task.awaitOutcomes();
+
+            assertThat(receiver.done()).containsExactly("first", "second");
+            assertThat(log.text()).containsPattern("responds with status 200.*reconcile.delivered.text");
+        }
+    }
+
+    @Test
+    void asksWithHeadersThatOnlyResembleTheId() {
+        replyOnce(Reply.done(500));
+        Map<String, String> options = Map.of(
+                "reconcile.url",
+                receiver.url() + "?text=${value}",
+                "event.id.type",
+                "text",
+                "webhook.secrets",
+                "whsec_" + "A".repeat(32),
+                "headers",
+                "X-Tenant:1742|X-Shop:${key}|X-Request:${header.id}|X-Event:e${event.id}");
+
+        try (SinkTaskHarness task = start("reconcile", options)) {
+            task.write(mails.header("id", "17").key("shop-170").value("Hello"));
+        }
+
+        assertThat(List.of("X-tenant", "X-shop", "X-request", "X-event"))
+                .map(receiver::lookUpHeader)
+                .containsExactly("1742", "shop-170", "", "");
+    }
+
+    @Test
+    void trustsNoKeyThatTheStoredBodyLacks() {
+        SinkRecord mail = mails.id(UUID.randomUUID()).value(Map.of("to", "ann"));
+        replyOnce(Reply.lost());
+
+        try (SinkTaskHarness task = start("fail", Map.of())) {
+            assertThat(task.awaitFailureAt(mail)).hasMessageContaining("before you add an idempotency key");
+        }
+
+        assertThat(receiver.done()).hasSize(1);
+    }
+
+    @Test
+    void repeatsRequestWithKeyInBody() {
+        replyOnce(Reply.cut());
+
+        try (SinkTaskHarness task = start("fail", Map.of("idempotency.key.body.field", "key"))) {
+            task.write(mails.id(UUID.randomUUID()).value(Map.of("to", "ann")));
+        }
+
+        assertThat(receiver.done()).hasSize(1);
     }
 
     @Test

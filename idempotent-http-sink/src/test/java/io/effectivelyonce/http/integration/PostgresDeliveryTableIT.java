@@ -6,9 +6,12 @@ import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.Waiting;
 import java.util.Map;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PostgresDeliveryTableIT extends AbstractDeliveryTableIT {
     private final SinkRecords mails = SinkRecords.newTopic();
@@ -66,6 +69,33 @@ class PostgresDeliveryTableIT extends AbstractDeliveryTableIT {
         assertThat(postgres.rows("SELECT response FROM deliveries WHERE response IS NOT NULL"))
                 .containsExactly(
                         "{\"id\": \"pi' 1\", \"none\": null, \"parts.0.n\": \"1.50\", \"header.X-Message-Id\": \"m-1\"}");
+    }
+
+    /** The first row of each partition has the same position, but only one of these rows has expired. */
+    @ParameterizedTest
+    @ValueSource(strings = {"deliveries", "deliveries_view"})
+    void deletesOnlyExpiredRowsOfPartitionedTable(String name) {
+        postgres.run("""
+                CREATE TABLE deliveries (consumer text, event_id text, status text, attempt int DEFAULT 1,
+                  claim uuid DEFAULT gen_random_uuid(), lease_until timestamptz DEFAULT now(), in_doubt_since timestamptz,
+                  request bytea, updated_at timestamptz DEFAULT now(), PRIMARY KEY (consumer, event_id))
+                  PARTITION BY LIST (consumer);
+                CREATE TABLE of_mailer PARTITION OF deliveries FOR VALUES IN ('mailer');
+                CREATE TABLE of_others PARTITION OF deliveries DEFAULT;
+                CREATE VIEW deliveries_view AS SELECT * FROM deliveries;
+                INSERT INTO deliveries (consumer, event_id, status, updated_at) VALUES
+                  ('mailer', 'old', 'sent', now() - interval '3 days'), ('payer', 'old', 'sent', now() - interval '3 days')""");
+        Map<String, String> options = table.options("fail");
+        options.putAll(Map.of("delivery.table", name, "delivery.retention.ms", "86400000"));
+
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            task.write(SinkRecords.timestamped(System.currentTimeMillis(), mails.mail("a", "new")));
+            Waiting.await().until(() -> table.statuses().size() == 1);
+        }
+
+        assertThat(postgres.rows("SELECT consumer FROM deliveries WHERE event_id = 'old'"))
+                .containsExactly("payer");
     }
 
     /** Otherwise a crash of the server could lose a claim whose request was sent. */

@@ -145,6 +145,18 @@ class FormatsTest {
         assertThat(log).containsOnlyOnce("default in template.timezone").doesNotContain("Etc/Unknown");
     }
 
+    @ParameterizedTest
+    @CsvSource({"${zone}, 1", "${zone ?? UTC}, 0"})
+    void warnsOnceOfEmptyZone(String option, int warnings) {
+        options.put("template.timezone", option);
+        options.put("template.text", within("datetime", "{{at}}").repeat(2));
+
+        String log = LogCapture.during(() -> assertThat(body(Map.of("at", 1772580600, "zone", "")))
+                .isEqualTo(US.time("2026-03-03T23:30").repeat(2)));
+
+        assertThat(log.lines().filter(line -> line.contains("shown in UTC"))).hasSize(warnings);
+    }
+
     @Test
     void keepsDirectionMarksOnlyForArabicText() {
         String section = within("date", "2026-04-01");

@@ -237,6 +237,26 @@ class RequestConverterTest {
     }
 
     @Test
+    void recognisesKeyAfterChangeOfItsSchema() {
+        Struct small = new Struct(
+                        SchemaBuilder.struct().field("id", Schema.INT16_SCHEMA).build())
+                .put("id", (short) 7);
+        Schema wider = SchemaBuilder.struct()
+                .version(2)
+                .field("id", SchemaBuilder.int64().defaultValue(0L).build())
+                .build();
+
+        assertThat(keyOf(small))
+                .isEqualTo(keyOf(new Struct(wider).put("id", 7L)))
+                .isNotEqualTo(keyOf(new Struct(wider).put("id", 8L)));
+    }
+
+    private Object keyOf(Struct key) {
+        return request(new SinkRecord("orders", 0, key.schema(), key, null, "{}", 0))
+                .recordKey();
+    }
+
+    @Test
     void aPlaceholderForAMissingValueIsRefused() {
         Map<String, String> value = Map.of("text", "__debezium_unavailable_value");
         assertThatThrownBy(() -> request(Records.of(value))).isInstanceOf(RecordException.class);

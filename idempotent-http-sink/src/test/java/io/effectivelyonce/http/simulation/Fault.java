@@ -28,6 +28,9 @@ record Fault(int after, Kind kind, int choice) {
         ERRORS_AFTER_WORK,
         LATE_WORK,
         HANGING_REQUESTS,
+        MAINTENANCE_PAGE,
+        CUT_PAGES,
+        CUT_SUCCESSES,
 
         // These are the constants of SimulatedDatabase.Mishap.
         SLOW_RESPONSE,

@@ -41,6 +41,8 @@ class PlantedFaultsTest {
             a claim that ignores a lease           # 45  # DeliveryRow      # isLeased(now) && !claim.equals(id)                   # false
             a lost response that leaves no doubt   # 4   # RequestSender    # || none.failure() == Failure.CUT;                    # ;
             a "no" before the settling time        # 5   # Reconciliation   # else if (settled)                                    # else if (true)
+            a maintenance page as an answer        # 9   # Reconciliation   # rules.onlyWithText()                                 # new ResponseRules(java.util.List.of(), null, null)
+            a status that counts without its body  # 9   # RequestSender    # ReceiverClient.hasBrokenOff(response)                # false
             a new body under an old key            # 16  # Delivery         # stored.body().or(() -> earlierBody)                  # Optional.empty()
             a doubt that a failover erases         # 138 # Delivery         # else if (given.attempt() > attempt)                  # else
             a question that counts as an attempt   # 25  # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.attempted();

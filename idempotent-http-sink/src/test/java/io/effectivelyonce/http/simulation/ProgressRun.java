@@ -28,8 +28,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 
 /**
- * A run in which faults don't end and the topic grows. The sink has its default pauses, and each record has its own
- * key.
+ * A run in which faults don't end and the topic grows. The sink has its default pauses, and most records have a key of
+ * their own.
  */
 final class ProgressRun implements SimulatedSink {
     /** The status that stands for a receiver to which no connection is possible. */
@@ -98,6 +98,15 @@ final class ProgressRun implements SimulatedSink {
         IntStream.range(0, count).forEach(n -> failsUntil.put(add(), scheduler.now() + time.toNanos()));
     }
 
+    /** Adds records with one key to the first partition. They get {@link #failingStatus} for ever. */
+    void addFailingWithOneKey(int count) {
+        IntStream.range(0, count).forEach(n -> failsUntil.put(add(0, 0), Long.MAX_VALUE));
+    }
+
+    void addGoodToSecondPartition(int count) {
+        IntStream.range(0, count).forEach(n -> unsentGood.add(add(1, events + 1)));
+    }
+
     /** Adds records that an earlier task has sent without committing their offsets. */
     void addSent(int count) {
         for (int n = 0; n < count; n++) {
@@ -108,8 +117,12 @@ final class ProgressRun implements SimulatedSink {
     }
 
     private String add() {
+        return add((events + 1) % PARTITIONS, events + 1);
+    }
+
+    private String add(int partition, int key) {
         events++;
-        Event event = new Event(events, events % PARTITIONS, events, false);
+        Event event = new Event(events, partition, key, false);
         cluster.append(event.record(cluster.end(partitions.get(event.partition())), Event.TIME.plusMillis(events)));
         return event.id();
     }

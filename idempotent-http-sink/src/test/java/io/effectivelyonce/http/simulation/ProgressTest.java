@@ -77,6 +77,24 @@ class ProgressTest {
         run.run(() -> run.requireGoodSentWithin(BOUND));
     }
 
+    /** The other partition is read during the pauses of the failing record, and also during its slow attempts. */
+    @ParameterizedTest
+    @CsvSource({"KEYS, 10", "KEYS, 1900", "TABLE, 10", "TABLE, 300", "KEYS_AND_TABLE, 300", "LATE_CLAIMS, 10"})
+    void passesKeyThatFillsTask(Protection protection, int latencyMillis) {
+        ProgressRun run = new ProgressRun(SEED, protection, 1, 4);
+        run.config.put("max.buffered.records", "100");
+        run.latency = Duration.ofMillis(latencyMillis);
+        run.addFailingWithOneKey(300);
+
+        run.run(() -> {
+            for (int round = 0; round < 20; round++) {
+                run.pass(Duration.ofMillis(2_500));
+                run.addGoodToSecondPartition(2);
+                run.requireGoodSentWithin(run.latency.plusSeconds(1));
+            }
+        });
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"KEYS", "LATE_CLAIMS"})
     void resumesAfterOutageBesideFailingRecords(Protection protection) {

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +20,7 @@ import java.util.function.Consumer;
 /** A payment service on the virtual clock. It remembers a key for exactly as long as it promises. */
 final class Receiver {
     static final String KEY_HEADER = "Idempotency-Key";
+    private static final HttpHeaders NO_HEADERS = HttpHeaders.of(Map.of(), (name, value) -> true);
 
     /** What happens to the requests of some time, and at least to the next one. */
     enum Trouble {
@@ -37,7 +37,13 @@ final class Receiver {
         /** A gateway responds with 504, and the receiver does the work afterwards. */
         LATE_WORK,
         /** The request times out, and the receiver does the work afterwards. */
-        HANGING_REQUESTS
+        HANGING_REQUESTS,
+        /** A gateway responds to requests and questions with a page that has status 200. */
+        MAINTENANCE_PAGE,
+        /** That page breaks off before the text by which the sink would recognise it. */
+        CUT_PAGES,
+        /** The receiver does the work, and the body of its response breaks off. */
+        CUT_SUCCESSES
     }
 
     /** What the receiver knows under an idempotency key. */
@@ -129,6 +135,8 @@ final class Receiver {
             case RECEIVER_DOWN -> Optional.of(new HttpResult.NoResponse(Failure.NOT_CONNECTED, "no connection"));
             case BUSY -> Optional.of(status(429, ""));
             case LOST_REQUESTS -> Optional.of(status(502, ""));
+            case MAINTENANCE_PAGE -> Optional.of(status(200, "<html>Back soon</html>"));
+            case CUT_PAGES -> Optional.of(cut("<h"));
             default -> Optional.empty();
         };
     }
@@ -153,6 +161,8 @@ final class Receiver {
         pass(SECOND / 200);
         if (trouble.equals(Optional.of(Trouble.LOST_RESPONSES))) {
             respond.accept(new HttpResult.NoResponse(Failure.CUT, "the connection is lost"));
+        } else if (trouble.equals(Optional.of(Trouble.CUT_SUCCESSES)) && works) {
+            respond.accept(cut("{"));
         } else {
             respond.accept(trouble.equals(Optional.of(Trouble.ERRORS_AFTER_WORK)) ? status(500, "") : result);
         }
@@ -187,10 +197,11 @@ final class Receiver {
     }
 
     static HttpResult status(int status, String body) {
-        return new HttpResult.Response(
-                status,
-                HttpHeaders.of(Map.<String, List<String>>of(), (name, value) -> true),
-                body.getBytes(StandardCharsets.UTF_8),
-                true);
+        return new HttpResult.Response(status, NO_HEADERS, body.getBytes(StandardCharsets.UTF_8), true);
+    }
+
+    /** A response with status 200, of whose body only this beginning arrives. */
+    private static HttpResult cut(String beginning) {
+        return new HttpResult.Response(200, NO_HEADERS, beginning.getBytes(StandardCharsets.UTF_8), false);
     }
 }

@@ -96,6 +96,12 @@ final class Run implements SimulatedSink {
         switch (fault) {
             case RECEIVER_DOWN, BUSY, LOST_REQUESTS, LOST_RESPONSES, ERRORS_AFTER_WORK, LATE_WORK, HANGING_REQUESTS ->
                 receiver.begin(Receiver.Trouble.valueOf(fault.name()), length);
+            case MAINTENANCE_PAGE, CUT_PAGES, CUT_SUCCESSES -> {
+                // The replies of a mail server have no body.
+                if (!scenario.setup().claimsLate()) {
+                    receiver.begin(Receiver.Trouble.valueOf(fault.name()), length);
+                }
+            }
             case SLOW_RESPONSE, LOST_RESPONSE, LATE_COMMIT ->
                 database.arm(SimulatedDatabase.Mishap.valueOf(fault.name()), length);
             case DATABASE_DOWN -> database.goDown(length);

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.simulation;
 
+import io.effectivelyonce.delivery.config.OnUnknown;
 import io.effectivelyonce.sink.simulation.History;
 import io.effectivelyonce.sink.simulation.ScenarioText;
 import io.effectivelyonce.sink.simulation.Simulated;
@@ -83,6 +84,12 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
             return List.of(
                     new Fault(0, Fault.Kind.LOST_RESPONSES, 11),
                     new Fault(random.nextInt(8, 20), Fault.Kind.NEW_TEMPLATE, random.nextInt(2)));
+        }
+        if (choice == 4 && setup.onUnknown() == OnUnknown.RECONCILE) {
+            // During a deployment requests get lost, and then the questions about them get a maintenance page.
+            return List.of(
+                    new Fault(0, Fault.Kind.LOST_REQUESTS, random.nextInt(6)),
+                    new Fault(random.nextInt(4, 12), Fault.Kind.MAINTENANCE_PAGE, 11));
         }
         return List.of();
     }

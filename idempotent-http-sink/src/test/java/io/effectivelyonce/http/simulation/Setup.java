@@ -115,7 +115,7 @@ record Setup(
         props.put("request.body", template(0));
         props.put("event.id.from", "header.id");
         props.put("event.id.type", "text");
-        props.put("response.rules", "reject:422");
+        props.put("response.rules", "reject:422|retry:200:<html");
         props.put("max.in.flight.requests", Integer.toString(inFlight));
         props.put("http.request.timeout.ms", Long.toString(TIMEOUT.toMillis()));
         props.put("retry.backoff.max.ms", "2000");

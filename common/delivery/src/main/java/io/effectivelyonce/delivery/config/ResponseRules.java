@@ -40,6 +40,22 @@ public record ResponseRules(List<Rule> rules, StatusCodes success, StatusCodes r
                 .findFirst();
     }
 
+    /**
+     * Whether the body lacks the text of a rule for this status, and matches no rule before that one. If the body has
+     * broken off, the missing part could then have given the response another meaning.
+     */
+    public boolean passesOverText(int status, String body) {
+        Optional<Rule> first =
+                rules.stream().filter(rule -> rule.statuses().contains(status)).findFirst();
+        return first.isPresent() && !body.contains(first.get().text());
+    }
+
+    /** Leaves out the rules that match any body. */
+    public ResponseRules onlyWithText() {
+        return new ResponseRules(
+                rules.stream().filter(rule -> !rule.text().isEmpty()).toList(), success, retry);
+    }
+
     /** Whether any rule depends on the body of the response. */
     public boolean readBody() {
         return rules.stream().anyMatch(rule -> !rule.text().isEmpty());

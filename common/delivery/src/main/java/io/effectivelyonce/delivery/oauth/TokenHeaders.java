@@ -3,17 +3,23 @@ package io.effectivelyonce.delivery.oauth;
 import io.effectivelyonce.httpcommon.HeaderSyntax;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Additional headers for the token server. */
 final class TokenHeaders {
+    /** The HTTP client sets these headers itself, and fails at a request that has them. */
+    private static final Set<String> RESERVED =
+            Set.of("connection", "content-length", "expect", "host", "transfer-encoding", "upgrade");
+
     private TokenHeaders() {}
 
     /**
      * Parses the headers.
      *
-     * @throws IllegalArgumentException if one can't be sent; the message doesn't repeat it
+     * @throws IllegalArgumentException if one can't be sent; the message doesn't repeat its value
      */
     static List<Map.Entry<String, String>> parse(String headers, String separator) {
         List<Map.Entry<String, String>> parsed = new ArrayList<>();
@@ -26,7 +32,12 @@ final class TokenHeaders {
                 throw new IllegalArgumentException("has a header that can't be sent; write them as in X-Tenant:shop"
                         + separator + "Accept:application/json, in ASCII");
             }
-            parsed.add(Map.entry(parts[0].trim(), parts[1].trim()));
+            String name = parts[0].trim();
+            if (RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
+                throw new IllegalArgumentException(
+                        "has the header " + name + ", which only the connector itself can set; remove it");
+            }
+            parsed.add(Map.entry(name, parts[1].trim()));
         }
         return parsed;
     }

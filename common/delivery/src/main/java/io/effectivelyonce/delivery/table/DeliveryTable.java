@@ -27,10 +27,15 @@ public abstract class DeliveryTable extends OwnTable {
             "request",
             "updated_at");
 
+    /**
+     * An unknown request is dated before the longest key window, because the earlier consumer has sent it with another
+     * key or with none.
+     */
     private static final String COPY =
-            "INSERT INTO %s (consumer, event_id, status, attempt, claim, lease_until, updated_at)"
-                    + " SELECT '%s', %s, %s, 1, '%s', current_timestamp(6), current_timestamp(6)"
-                    + " FROM %s WHERE event_id IS NOT NULL GROUP BY event_id";
+            "INSERT INTO %1$s (consumer, event_id, status, attempt, claim, lease_until, updated_at, in_doubt_since)"
+                    + " SELECT '%2$s', %3$s, %4$s, 1, '%5$s', current_timestamp(6), current_timestamp(6),"
+                    + " CASE %4$s WHEN 'unknown' THEN timestamp '1900-01-01 00:00:00' END"
+                    + " FROM %6$s WHERE event_id IS NOT NULL GROUP BY event_id";
 
     /** An event whose row has another status may have been sent all the same. */
     private static final String STATUS =

@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -26,7 +25,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Reads and changes the rows of one consumer in the delivery table on behalf of the CLI. */
 public final class DeliveryTableInspector implements DedupeTable, RequestsInDoubt, AutoCloseable {
     private static final String IN_DOUBT =
-            "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6) - interval '%2$d' second))";
+            "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6) - interval '%2$s' second))";
     private static final String FIND = "SELECT event_id, status, updated_at FROM %s WHERE ";
     private static final String ANY = "SELECT 1 FROM %s WHERE consumer = ? LIMIT 1";
     private static final String LIST =
@@ -172,7 +171,7 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
     }
 
     private String withTable(String sql) {
-        return String.format(Locale.ROOT, sql, config.tableName().sql(), beyondLease.toSeconds());
+        return sql.formatted(config.tableName().sql(), beyondLease.toSeconds());
     }
 
     @Override

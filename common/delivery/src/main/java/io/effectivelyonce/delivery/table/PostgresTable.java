@@ -24,14 +24,20 @@ final class PostgresTable extends DeliveryTable {
             in_doubt_since timestamptz, request bytea, updated_at timestamptz NOT NULL DEFAULT now(), response jsonb, \
             PRIMARY KEY (consumer, event_id)) WITH (fillfactor = 70)""";
 
+    /**
+     * Deletes by the key, because a view has no {@code ctid}, and each partition has its own. The DELETE repeats the
+     * conditions, so that it leaves a row that another task has just claimed.
+     */
     private static final String FORGET = """
             WITH cutoff (at) AS (SELECT now() - ?::bigint * interval '1 millisecond'),
-            deleted AS (DELETE FROM %1$s WHERE ctid = ANY (ARRAY(SELECT ctid FROM %1$s
-              WHERE consumer = ? AND status IN ('sent', 'rejected') AND updated_at < (SELECT at FROM cutoff) - interval '1 hour'
-              LIMIT 10000)) RETURNING 1)
+            deleted AS (DELETE FROM %1$s WHERE %2$s
+              AND event_id = ANY (ARRAY(SELECT event_id FROM %1$s WHERE %2$s LIMIT 10000)) RETURNING 1)
             INSERT INTO %1$s AS known (consumer, event_id, status, attempt, claim, lease_until, updated_at)
             SELECT ?, '', 'sent', 0, gen_random_uuid(), at, at FROM cutoff WHERE EXISTS (SELECT FROM deleted)
             ON CONFLICT (consumer, event_id) DO UPDATE SET updated_at = greatest(known.updated_at, excluded.updated_at)""";
+
+    private static final String EXPIRED =
+            "consumer = ? AND status IN ('sent', 'rejected') AND updated_at < (SELECT at FROM cutoff) - interval '1 hour'";
 
     private static final String DISMISS = """
             INSERT INTO %s AS known (consumer, event_id, status, attempt, claim, lease_until)
@@ -119,8 +125,9 @@ final class PostgresTable extends DeliveryTable {
 
     @Override
     boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {
-        String sql = FORGET.formatted(name.sql());
-        return Sql.execute(connection, sql, retention.toMillis(), config.consumer(), cutoffConsumer) > 0;
+        String sql = FORGET.formatted(name.sql(), EXPIRED);
+        return Sql.execute(connection, sql, retention.toMillis(), config.consumer(), config.consumer(), cutoffConsumer)
+                > 0;
     }
 
     @Override

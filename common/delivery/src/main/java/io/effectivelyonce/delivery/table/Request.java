@@ -1,6 +1,6 @@
 package io.effectivelyonce.delivery.table;
 
-import java.nio.ByteBuffer;
+import io.effectivelyonce.sink.event.Fingerprint;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -18,11 +18,16 @@ public interface Request {
     /** Returns whether the protocol says that a second such request has no second effect. */
     boolean isIdempotent();
 
+    /** Returns whether the body of an earlier attempt shows that this attempt had no idempotency key. */
+    default boolean lacksKey(byte[] earlierBody) {
+        return false;
+    }
+
     /**
-     * Returns a record's key in a form that can be compared. A byte array is wrapped, because arrays with the same
-     * content aren't equal.
+     * Returns a record's key in a form that can be compared, also after its schema has changed. If two keys have the
+     * same fingerprint, they only wait for each other.
      */
     static Optional<Object> keyOf(SinkRecord record) {
-        return Optional.ofNullable(record.key() instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : record.key());
+        return Optional.ofNullable(record.key()).map(Fingerprint::of);
     }
 }

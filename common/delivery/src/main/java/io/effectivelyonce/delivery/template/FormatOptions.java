@@ -43,6 +43,7 @@ public final class FormatOptions {
 
     private boolean hasLoggedUnknownLocale;
     private boolean hasLoggedUnknownZone;
+    private boolean hasLoggedEmptyZone;
 
     /** Reads valid options. */
     public FormatOptions(OptionValues values) {
@@ -125,7 +126,18 @@ public final class FormatOptions {
 
     ZoneId zone(SinkRecord record, ValueWriter values) {
         String text = render(TIMEZONE, timezone, record, values);
-        return text.isEmpty() ? ZoneOffset.UTC : parseZone(text).orElseGet(() -> defaultZone(record));
+        if (!text.isEmpty()) {
+            return parseZone(text).orElseGet(() -> defaultZone(record));
+        }
+        if (!timezone.isLiteral() && !hasLoggedEmptyZone) {
+            hasLoggedEmptyZone = true;
+            LOG.warn(
+                    "{}: the record has no time zone, so its times are shown in UTC, which can be another day. Add a"
+                            + " default to {}, as in ${zone ?? Europe/Berlin}. Further such records are not logged.",
+                    Coordinates.of(record),
+                    TIMEZONE);
+        }
+        return ZoneOffset.UTC;
     }
 
     /** Only a default that the user has given replaces an unknown zone, because UTC could show another day. */

@@ -39,7 +39,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * </pre>
  */
 public final class ValueWriter {
-    static final String EVENT_ID = "event.id";
+    public static final String EVENT_ID = "event.id";
 
     private static final JsonFactory JSON = new JsonFactory();
 

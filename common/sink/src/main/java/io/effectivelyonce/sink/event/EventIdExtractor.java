@@ -45,6 +45,11 @@ public final class EventIdExtractor {
         return selectors.stream().map(Selector::toString).collect(Collectors.joining(", "));
     }
 
+    /** Returns whether the id, or a part of it, comes from this selector. */
+    public boolean reads(Selector selector) {
+        return selectors.stream().anyMatch(own -> own.canonical().equals(selector.canonical()));
+    }
+
     public EventIdType type() {
         return type;
     }

@@ -18,6 +18,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Responses that are late, incomplete or missing, from receivers that remember idempotency keys. */
 class AnswersTest {
@@ -59,6 +61,38 @@ class AnswersTest {
         try (Receiver receiver = Receiver.start().treating(mail -> Reply.ok().stalling());
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
             assertThat(task.write(mails.mails(1)).count(Outcome.APPLIED)).isEqualTo(1);
+        }
+    }
+
+    /** The part of the body that arrives is "half o". */
+    @ParameterizedTest
+    @CsvSource({
+        "retry:200:this, 1",
+        "reject:200:this, 1",
+        "success:200:this|retry:200, 1",
+        "success:200:half|retry:200:this, 0",
+        "retry:202:this, 0"
+    })
+    void doubtsStalledBodyThatARuleMightMatch(String rules, int unknown) {
+        Map<String, String> options =
+                Map.of("idempotency.key.header", "", "http.request.timeout.ms", "1000", "response.rules", rules);
+        AtomicBoolean first = new AtomicBoolean(true);
+
+        try (Receiver receiver = Receiver.start()
+                        .treating(mail -> first.getAndSet(false) ? Reply.ok().stalling() : Reply.done(201));
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            assertThat(task.write(mails.mails(1)).count("unknown-total", "resend"))
+                    .isEqualTo(unknown);
+        }
+    }
+
+    @Test
+    void acceptsLongSuccessThatNoRuleMatches() {
+        try (Receiver receiver = Receiver.start().treating(mail -> Reply.ok().saying(" ".repeat(70_000)));
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of("response.rules", "retry:200:<html"))) {
+            task.write(mails.mails(1));
+
+            assertThat(receiver.arrivals()).hasSize(1);
         }
     }
 
