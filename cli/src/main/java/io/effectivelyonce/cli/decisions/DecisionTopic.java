@@ -52,8 +52,9 @@ public final class DecisionTopic implements AutoCloseable {
     }
 
     /**
-     * Reads the decisions from both topics. An error in reading {@code connect-NAME.resolved} is only a warning,
-     * because that topic has no dismissals of dead letters, so without it the verdicts only become more cautious.
+     * Reads the decisions from both topics. An error in reading {@code connect-NAME.resolved} stops no command, because
+     * a sink that has never skipped a record needs no grant for that topic. It hides skips and losses, so the commands
+     * that report those must say that they couldn't look.
      */
     public static Decisions read(Sink sink) {
         Set<String> existing = sink.admin().topics();
@@ -64,11 +65,12 @@ public final class DecisionTopic implements AutoCloseable {
             }
             return sink.admin().mayDescribe(topic) ? Optional.empty() : Optional.of(forbidden(sink, topic));
         };
-        if (ofQueue(sink).isEmpty() || existing.contains(withoutQueue(sink))) {
-            reading.apply(withoutQueue(sink)).ifPresent(sink.cluster().report()::warn);
-        }
+        Optional<String> skipsReadError = ofQueue(sink).isEmpty() || existing.contains(withoutQueue(sink))
+                ? reading.apply(withoutQueue(sink))
+                : Optional.empty();
+        skipsReadError.ifPresent(sink.cluster().report()::warn);
         Optional<String> readError = ofQueue(sink).flatMap(reading);
-        return new Decisions(byKey.values(), readError);
+        return new Decisions(byKey.values(), readError, skipsReadError);
     }
 
     /** Adds the topic's decisions to the map, and returns the error if some of them can't be read. */

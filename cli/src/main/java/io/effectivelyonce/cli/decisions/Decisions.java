@@ -17,13 +17,20 @@ public final class Decisions {
 
     private final List<Decision> all;
     private final Optional<String> readError;
+    private final Optional<String> skipsReadError;
     private final Map<String, List<Integer>> byRecord = new HashMap<>();
     private final Map<String, List<Integer>> byId = new HashMap<>();
     private final Map<String, Decision> rejected = new HashMap<>();
 
     /** Takes the decisions that could be read, and the error if further decisions may exist that could not be read. */
     public Decisions(Collection<Decision> all, Optional<String> readError) {
+        this(all, readError, Optional.empty());
+    }
+
+    /** @param skipsReadError the error of the topic that the sink has, or had, in place of its queue's */
+    Decisions(Collection<Decision> all, Optional<String> readError, Optional<String> skipsReadError) {
         this.all = List.copyOf(all);
+        this.skipsReadError = skipsReadError;
         this.readError = readError;
         for (int i = 0; i < this.all.size(); i++) {
             Decision each = this.all.get(i);
@@ -47,6 +54,16 @@ public final class Decisions {
 
     public Optional<String> readError() {
         return readError;
+    }
+
+    /** Returns why decisions may be missing here, also if those can't concern dead letters. */
+    public Optional<String> anyReadError() {
+        return readError.or(() -> skipsReadError);
+    }
+
+    /** Describes what a check leaves out, because the decisions of a sink without a queue can't be read. */
+    public Optional<String> uncheckedSkips() {
+        return skipsReadError.map(why -> "its skipped records and earlier losses, because " + why);
     }
 
     /** Returns whether no later decision is about the same record or event. */

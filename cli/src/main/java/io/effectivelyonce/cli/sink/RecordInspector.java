@@ -5,7 +5,6 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
-import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventContent;
@@ -21,17 +20,16 @@ import io.effectivelyonce.sink.task.DetachedTask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.data.SchemaAndValue;
-import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -48,6 +46,9 @@ public final class RecordInspector {
 
     private final RecordDecoder decoder;
     private final SinkInspector<?> inspector;
+
+    /** The fields of the first key that {@link #hasKey} has found for each topic and text. */
+    private final Map<List<String>, Map<String, String>> matchedKeys = new HashMap<>();
 
     RecordInspector(RecordDecoder decoder, SinkInspector<?> inspector) {
         this.decoder = decoder;
@@ -107,9 +108,36 @@ public final class RecordInspector {
 
     /** Returns the converted key as text. For a struct or a map, that is its values separated by commas. */
     public Optional<String> key(ConsumerRecord<byte[], byte[]> raw) {
+        return convertedKey(raw).map(KeyFields::text);
+    }
+
+    /** Returns the texts of the key's fields by their names, or none if the key has no fields or can't be read. */
+    public Map<String, String> keyFields(ConsumerRecord<byte[], byte[]> raw) {
+        return convertedKey(raw).map(KeyFields::byName).orElse(Map.of());
+    }
+
+    private Optional<Object> convertedKey(ConsumerRecord<byte[], byte[]> raw) {
         return RecordDecoder.unlessInvalid(
                         () -> Optional.ofNullable(decoder.key(raw).value()))
-                .map(RecordInspector::keyText);
+                .map(key -> KeyFields.inWrittenOrder(key, raw.key()));
+    }
+
+    /**
+     * Returns whether the record's {@link #key} is one of the texts that the operator has typed. Refuses a text that
+     * fits two different keys of a topic, as when producers order the fields differently, or a value has a comma.
+     */
+    boolean hasKey(ConsumerRecord<byte[], byte[]> raw, Set<String> typed) {
+        Optional<String> text = key(raw).filter(typed::contains);
+        if (text.isEmpty()) {
+            return false;
+        }
+        Map<String, String> fields = keyFields(raw);
+        if (fields.size() > 1
+                && !fields.equals(matchedKeys.computeIfAbsent(List.of(raw.topic(), text.get()), first -> fields))) {
+            throw CommandException.usage("one --key fits different keys of " + raw.topic() + ", such as that of "
+                    + RecordPosition.of(raw) + "; give the whole key as the producer has written it, or use --record");
+        }
+        return true;
     }
 
     /** Adds the record's key and value as the producer has written them. */
@@ -138,22 +166,6 @@ public final class RecordInspector {
         } catch (RecordException e) {
             return Texts.of(bytes);
         }
-    }
-
-    /** Bytes get the text that they have as a document id. */
-    static String keyText(Object key) {
-        return parts(key)
-                .map(part -> ConnectValues.isBytes(part)
-                        ? ConnectValues.idText(ConnectValues.bytes(part))
-                        : String.valueOf(part))
-                .collect(Collectors.joining(","));
-    }
-
-    private static Stream<?> parts(Object key) {
-        if (key instanceof Struct struct) {
-            return struct.schema().fields().stream().map(struct::get);
-        }
-        return key instanceof Map<?, ?> map ? map.values().stream() : Stream.of(key);
     }
 
     /** Returns what the target shows of each record, in the order of the records. */

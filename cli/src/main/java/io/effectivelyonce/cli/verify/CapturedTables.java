@@ -7,19 +7,25 @@ import static io.effectivelyonce.cli.connect.ConnectorKind.OTHER_DEBEZIUM;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.OnDemandConnection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * The tables whose changes a Debezium connector publishes, according to its include and exclude lists, and the names of
  * their topics.
  */
 record CapturedTables(Connector debezium, WorkerConfig worker) {
+    private static final Pattern PATTERN_OPTIONS = Pattern.compile(".*\\.(in|ex)clude\\.list|message\\.key\\.columns");
+
     /**
      * Returns whether the connector is Debezium and publishes the changes of ordinary tables, as opposed to the events
      * of an outbox.
@@ -34,10 +40,28 @@ record CapturedTables(Connector debezium, WorkerConfig worker) {
      * {@code table.exclude.list}.
      */
     static boolean passes(Map<String, String> options, String kind, Object name) {
-        Predicate<String> matches = pattern -> name.toString().matches("(?i)" + pattern);
+        Predicate<String> matches =
+                pattern -> matches(name, pattern, kind + ".include.list or " + kind + ".exclude.list");
         List<String> included = RawOptions.list(options, kind + ".include.list");
         return (included.isEmpty() || included.stream().anyMatch(matches))
                 && RawOptions.list(options, kind + ".exclude.list").stream().noneMatch(matches);
+    }
+
+    /** @param origin names the option, because a pattern from a config provider must not be printed */
+    static boolean matches(Object name, String pattern, String origin) {
+        try {
+            return name.toString().matches("(?i)" + pattern);
+        } catch (PatternSyntaxException e) {
+            throw new CommandException("a pattern in " + origin + " can't be read here (" + e.getDescription()
+                    + "); write it without commas");
+        }
+    }
+
+    /** Returns the options that have patterns, with their references resolved. This needs no other secret. */
+    Map<String, String> patterns() {
+        Map<String, String> options = new HashMap<>(debezium.config());
+        options.keySet().removeIf(PATTERN_OPTIONS.asMatchPredicate().negate());
+        return worker.resolve(options);
     }
 
     String topicPrefix() {
@@ -53,7 +77,7 @@ record CapturedTables(Connector debezium, WorkerConfig worker) {
      * Queries the database for the captured tables, and returns the names that their topics have before any transform.
      */
     List<String> topics() {
-        Map<String, String> options = debezium.config();
+        Map<String, String> options = patterns();
         try (OnDemandConnection database = new OnDemandConnection(login())) {
             return SqlTable.names(database, login().database()).stream()
                     .filter(table -> passes(options, "table", table))

@@ -12,6 +12,9 @@ import java.util.function.Consumer;
  * its canonical form.
  */
 interface CopyReader extends AutoCloseable {
+    /** Returns why the copy's rows can't be found by the source's key; empty if they can. */
+    Optional<String> keyLimit();
+
     /** Returns the copy's column for a column of the source; empty if the copy lacks it. */
     Optional<Column> counterpart(Column source);
 

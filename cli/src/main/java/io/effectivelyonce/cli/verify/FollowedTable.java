@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.verify;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.DebeziumOptions;
+import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.RawOptions;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 record FollowedTable(
         Sink sink, String topic, String routed, Connector debezium, ConnectionConfig login, TableName source) {
     static final String REPAIR_PAGE = "docs/guides/change-data-capture.md#find-and-repair-missing-wrong-or-extra-rows";
+    static final String MYSQL_PAGE = "docs/guides/change-data-capture.md#copies-from-or-to-mysql";
 
     private static final String UNWRAP = "ExtractNewRecordState";
     private static final Pattern CHANGES_ROWS =
@@ -79,14 +81,15 @@ record FollowedTable(
         boolean unwraps = debezium.transform(UNWRAP).isPresent()
                 || sink.connector().transform(UNWRAP).isPresent();
         refuseIf(!unwraps, "no " + UNWRAP + " takes the rows out of the change events");
-        boolean renames = !routed(debezium, topic).equals(topic)
+        boolean renames = !routed(debezium, topic, sink.worker()).equals(topic)
                 || debezium.transform("RegexRouter").isPresent();
         refuseIf(renames, debezium + " renames its topics");
         List<String> parts =
                 List.of(topic.substring(writer.topicPrefix().length()).split("\\.", -1));
         refuseIf(parts.size() != 2, topic + " names no table of PostgreSQL, MySQL or MariaDB");
         TableName source = new TableName(parts, writer.login().database().identifiers());
-        return new FollowedTable(sink, topic, routed(sink.connector(), topic), debezium, writer.login(), source);
+        String routed = routed(sink.connector(), topic, sink.worker());
+        return new FollowedTable(sink, topic, routed, debezium, writer.login(), source);
     }
 
     private static CapturedTables writerOf(String topic, List<CapturedTables> sources) {
@@ -94,9 +97,7 @@ record FollowedTable(
         if (sources.size() > 1) {
             // The connectors share a topic.prefix, so their lists of tables decide.
             sources.removeIf(each -> !CapturedTables.passes(
-                    each.debezium().config(),
-                    "table",
-                    topic.substring(each.topicPrefix().length())));
+                    each.patterns(), "table", topic.substring(each.topicPrefix().length())));
         }
         String remedy = "; name its source, or that one's file, after the sink";
         refuseIf(sources.size() != 1, sources.size() + " connectors of Debezium write " + topic + remedy);
@@ -107,14 +108,15 @@ record FollowedTable(
      * Returns the topic's name after the connector's transforms. Throws if a transform does more than unwrap change
      * events or rename topics.
      */
-    static String routed(Connector connector, String topic) {
+    static String routed(Connector connector, String topic, WorkerConfig worker) {
         String routed = topic;
         for (String name : RawOptions.list(connector.config(), "transforms")) {
             Map<String, String> options = ConfigFiles.under("transforms." + name + ".", connector.config());
             String type = RawOptions.text(options, "type");
             if (type.endsWith("RegexRouter") && !options.containsKey("predicate")) {
-                Matcher match = Pattern.compile(options.get("regex")).matcher(routed);
-                routed = match.matches() ? match.replaceFirst(options.get("replacement")) : routed;
+                Map<String, String> router = worker.resolve(options);
+                Matcher match = Pattern.compile(router.get("regex")).matcher(routed);
+                routed = match.matches() ? match.replaceFirst(router.get("replacement")) : routed;
             } else if (!type.endsWith(UNWRAP)
                     || options.keySet().stream().anyMatch(key -> key.matches("route\\..*|drop\\.fields\\..*"))
                     || options.values().stream().anyMatch(value -> value.startsWith("rewrite"))) {
@@ -138,16 +140,20 @@ record FollowedTable(
     boolean carries(SqlTable.Column column) {
         List<String> fields = RawOptions.split(sink.option("fields.whitelist"));
         String binaryMode = debezium.config().getOrDefault("binary.handling.mode", "bytes");
-        return CapturedTables.passes(debezium.config(), "column", source + "." + column.name())
+        return CapturedTables.passes(patterns(), "column", source + "." + column.name())
                 && (fields.isEmpty() || fields.contains(column.name()))
                 && (column.kind() != ValueKind.BYTES || binaryMode.equals("bytes"));
     }
 
     /** Returns whether {@code message.key.columns} names this table, whose records may then have any key. */
     boolean hasOtherKey() {
-        return Stream.of(debezium.written("message.key.columns").split(";"))
+        return Stream.of(RawOptions.text(patterns(), "message.key.columns").split(";"))
                 .map(entry -> entry.split(":", 2)[0].strip())
-                .anyMatch(pattern -> source.toString().matches("(?i)" + pattern));
+                .anyMatch(pattern -> CapturedTables.matches(source, pattern, "message.key.columns"));
+    }
+
+    private Map<String, String> patterns() {
+        return new CapturedTables(debezium, sink.worker()).patterns();
     }
 
     /** Returns whether the sink takes its versions from the records' contents, so that a snapshot may repeat them. */

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Reads the index into which the Elasticsearch sink copies a source table. A document's id joins the values of the
@@ -57,11 +58,6 @@ final class IndexCopyReader implements CopyReader {
         if (!sink.option("document.id.from").equals("key") || Boolean.parseBoolean(sink.option("key.ignore"))) {
             throw FollowedTable.refusal("the ids of its documents aren't the records' keys");
         }
-        for (Column column : key) {
-            if (column.type().matches("(?i)bool.*") || !column.kind().isSentAsItsText()) {
-                throw FollowedTable.refusal("a key of the type " + column.type() + " can't be found as an id");
-            }
-        }
         IndexDefinition definition = readDefinition();
         List<String> names = new ArrayList<>(definition.ingestPipelines());
         if (!sink.option("pipeline").isEmpty()) {
@@ -78,6 +74,15 @@ final class IndexCopyReader implements CopyReader {
             // A login that may read only the documents can still compare them.
             return new IndexDefinition(Map.of());
         }
+    }
+
+    @Override
+    public Optional<String> keyLimit() {
+        return key.stream()
+                .filter(column ->
+                        column.type().matches("(?i)bool.*") || !column.kind().isSentAsItsText())
+                .findFirst()
+                .map(column -> "a key of the type " + column.type() + " can't be found as an id");
     }
 
     @Override
@@ -148,6 +153,9 @@ final class IndexCopyReader implements CopyReader {
             } catch (IOException e) {
                 return value.asText();
             }
+        }
+        if (column.type().equals(SqlTable.SET) && value.isArray()) {
+            return value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","));
         }
         return value.isContainerNode() ? value.toString() : value.asText(null);
     }

@@ -15,6 +15,7 @@ import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.OnDemandConnection;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.OutboxInspector;
 import io.effectivelyonce.source.OutboxStatus;
 import io.effectivelyonce.source.config.SourceConfig;
@@ -35,6 +36,8 @@ import java.util.regex.Pattern;
 final class OutboxCheck {
     /** At most this many rows are held in memory for one search of the topics. */
     private static final int MOST_SOUGHT = 200_000;
+
+    private static final String INCLUDED = "table.include.list";
 
     /** After the router, these transforms of Kafka keep every record, its topic and the headers that it has. */
     private static final Pattern HARMLESS = Pattern.compile("org\\.apache\\.kafka\\.connect\\.transforms\\."
@@ -77,8 +80,9 @@ final class OutboxCheck {
         ConnectionConfig login = known.get();
         try (OnDemandConnection database = new OnDemandConnection(login)) {
             OutboxCheck check = new OutboxCheck(run, connector, database, tally);
-            return check.check(
-                    check.polled ? check.polledTable(login.database()) : check.capturedTables(login.database()), since);
+            List<OutboxReader> outboxes =
+                    check.polled ? check.polledTable(login.database()) : check.capturedTables(login.database());
+            return !outboxes.isEmpty() && check.check(outboxes, since);
         }
     }
 
@@ -110,18 +114,26 @@ final class OutboxCheck {
         return List.of(reader);
     }
 
+    /** Returns no table if the options don't show which of the captured tables are outboxes. */
     private List<OutboxReader> capturedTables(Database kind) {
         Map<String, String> router = topics.router();
-        List<OutboxReader> readers = SqlTable.names(database, kind).stream()
-                .filter(name -> config.containsKey("table.include.list") || router.containsKey("table.include.list"))
+        List<TableName> names = SqlTable.names(database, kind).stream()
+                .filter(name -> config.containsKey(INCLUDED) || router.containsKey(INCLUDED))
                 .filter(name -> CapturedTables.passes(config, "table", name))
                 .filter(name -> CapturedTables.passes(router, "table", name))
+                .toList();
+        if (names.isEmpty()) {
+            throw new CommandException(INCLUDED + " names no outbox");
+        }
+        if (names.size() > 1 && router.containsKey("predicate") && !router.containsKey(INCLUDED)) {
+            String transform = RawOptions.list(config, "transforms").get(0);
+            tally.leaveOut("its rows, because only a predicate tells the outbox from its other tables; set transforms."
+                    + transform + "." + INCLUDED + " to the outbox");
+            return List.of();
+        }
+        return names.stream()
                 .map(name -> new OutboxReader(router, new SqlTable(database, name), Optional.empty()))
                 .toList();
-        if (readers.isEmpty()) {
-            throw new CommandException("table.include.list names no outbox");
-        }
-        return readers;
     }
 
     /**
@@ -149,7 +161,10 @@ final class OutboxCheck {
                     tally.fail("the rows without a time", "New rows of " + outbox.table + " have no " + column);
                 }
             }
-            outbox.read(start, page -> addToSearch(outbox, page));
+            outbox.read(start, page -> {
+                page.forEach(event -> firstIds.remove(event.id()));
+                addToSearch(outbox, page);
+            });
             hasOlderRows |= outbox.hasRowBefore(start);
             findInKafka(outbox);
         }
@@ -226,8 +241,8 @@ final class OutboxCheck {
     private void keepMarkedRows() {
         Set<String> marked = new HashSet<>();
         try (OutboxInspector outbox = OutboxInspector.open(config)) {
-            for (List<String> ids : SqlTable.inPages(List.copyOf(search.sought.keySet()))) {
-                outbox.withIds(ids, row -> {
+            for (List<OutboxEvent> page : SqlTable.inPages(List.copyOf(search.sought.values()))) {
+                outbox.withIds(page.stream().map(OutboxEvent::storedId).toList(), row -> {
                     if (row.state() == OutboxRowStatus.MARKED) {
                         marked.add(EventSearch.canonical(row.id()));
                     }

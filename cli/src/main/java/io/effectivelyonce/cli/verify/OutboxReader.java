@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,10 +26,12 @@ import java.util.stream.Stream;
  */
 final class OutboxReader {
     /**
+     * @param id the event id, in lower case if it is a UUID
+     * @param storedId the event id as the table spells it
      * @param time the time at which the row was marked as published or was written; empty if neither a column nor the
      *     id has a time
      */
-    record OutboxEvent(String id, String topic, Optional<Instant> time) {}
+    record OutboxEvent(String id, String storedId, String topic, Optional<Instant> time) {}
 
     /** A table with fewer rows than this may be searched without an index. */
     private static final int SMALL = 100_000;
@@ -139,8 +142,18 @@ final class OutboxReader {
 
     /** Returns the rows with these event ids, or no rows if finding them would scan a large table. */
     List<OutboxEvent> findIfCheap(Collection<String> ids) {
-        List<List<String>> keys = ids.stream().map(this::stored).map(List::of).toList();
+        List<List<String>> keys =
+                ids.stream().flatMap(this::spellings).map(List::of).toList();
         return isLookupCheap ? events(table.find(List.of(id), columns, keys).values()) : List.of();
+    }
+
+    /** A column of text may have a UUID in capital letters. */
+    private Stream<String> spellings(String eventId) {
+        String capitals = eventId.toUpperCase(Locale.ROOT);
+        boolean isText = id.kind() == ValueKind.TEXT || id.kind() == ValueKind.PADDED;
+        return isText && EventSearch.canonical(capitals).equals(eventId)
+                ? Stream.of(eventId, capitals)
+                : Stream.of(stored(eventId));
     }
 
     private List<OutboxEvent> events(Collection<SqlTable.TableRow> rows) {
@@ -154,7 +167,8 @@ final class OutboxReader {
         String replacement = router.getOrDefault("route.topic.replacement", "outbox.event.${routedByValue}");
         String topic = routed.matches() ? routed.replaceFirst(replacement) : routedBy;
         Optional<Instant> inColumn = time.map(Column::name).map(row::get).flatMap(ValueKind::instant);
-        return new OutboxEvent(eventId, topic.intern(), inColumn.or(() -> timeIn(eventId)));
+        String storedId = id.kind() == ValueKind.BYTES ? eventId : row.get(id.name());
+        return new OutboxEvent(eventId, storedId, topic.intern(), inColumn.or(() -> timeIn(eventId)));
     }
 
     private String eventId(String stored) {

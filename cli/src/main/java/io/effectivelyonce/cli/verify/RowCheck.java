@@ -104,10 +104,10 @@ final class RowCheck {
     }
 
     /**
-     * @param keys the record keys of the rows to compare, with commas between their values. If they are absent or
-     *     unusable, all rows are compared
+     * @param keys the fields of the record keys whose rows are compared. If the keys are absent or unusable, all rows
+     *     are compared
      */
-    static void run(Verification run, FollowedTable followed, Optional<Set<String>> keys, Tally tally) {
+    static void run(Verification run, FollowedTable followed, Optional<Set<Map<String, String>>> keys, Tally tally) {
         if (followed.hasOtherKey()) {
             tally.leaveOut("all of it, because message.key.columns names its key");
             return;
@@ -115,6 +115,11 @@ final class RowCheck {
         try (OnDemandConnection database = new OnDemandConnection(followed.login())) {
             RowCheck check = new RowCheck(run, followed, database, tally);
             try (check.copy) {
+                Optional<String> keyLimit = check.copy.keyLimit();
+                if (keyLimit.isPresent()) {
+                    tally.leaveOut("all of it, because " + keyLimit.get());
+                    return;
+                }
                 check.chooseColumns();
                 keys.flatMap(check::parseKeys).ifPresentOrElse(check::compareOnly, check::compareAll);
                 check.settleSuspects();
@@ -146,13 +151,17 @@ final class RowCheck {
         }
     }
 
-    private Optional<List<List<String>>> parseKeys(Set<String> texts) {
-        List<List<String>> keys = texts.stream()
-                .map(text -> key.size() == 1 ? List.of(text) : List.of(text.split(",", -1)))
+    /** A key that is misread would be found in neither table, and count as equal. So any doubt makes all unusable. */
+    private Optional<List<List<String>>> parseKeys(Set<Map<String, String>> recordKeys) {
+        List<String> names = key.stream().map(Column::name).toList();
+        if (!key.stream().allMatch(column -> column.kind().isSentAsItsText())
+                || !recordKeys.stream().map(Map::keySet).allMatch(Set.copyOf(names)::equals)) {
+            return Optional.empty();
+        }
+        List<List<String>> keys = recordKeys.stream()
+                .map(fields -> names.stream().map(fields::get).toList())
                 .toList();
-        boolean usable = keys.stream().allMatch(each -> SqlTable.fits(key, each))
-                && key.stream().allMatch(column -> column.kind().isSentAsItsText());
-        return usable ? Optional.of(keys) : Optional.empty();
+        return keys.stream().allMatch(each -> SqlTable.fits(key, each)) ? Optional.of(keys) : Optional.empty();
     }
 
     private void compareOnly(List<List<String>> keys) {
@@ -305,6 +314,12 @@ final class RowCheck {
                 values.put("copy." + column.source().name(), column.inCopy(rows));
             }
             why = "it differs in " + names(differing.stream());
+            String floats = names(differing.stream().filter(this::isFloatOfMySql));
+            if (!floats.isEmpty()) {
+                first = "see that " + followed.debezium() + " has snapshot.fetch.size=2000, or its snapshots round the"
+                        + " FLOAT in " + floats + " to six digits (see " + FollowedTable.MYSQL_PAGE + "). Then "
+                        + first;
+            }
             if (copy.hasIngestPipeline()) {
                 first = "find out whether an ingest pipeline changes that value on purpose. If not, " + first;
             }
@@ -330,6 +345,11 @@ final class RowCheck {
             first += ReusedOffsets.PRECAUTION_FOR_COPY;
         }
         return new Example(copy.toString(), "", why, first, remedy, values);
+    }
+
+    private boolean isFloatOfMySql(ColumnPair column) {
+        return followed.source().syntax() == IdentifierSyntax.MYSQL
+                && column.source().kind() == ValueKind.FLOAT;
     }
 
     private static String names(Stream<ColumnPair> columns) {

@@ -47,7 +47,7 @@ final class SinkCheck {
     private final Instant since;
     private final SupersededRecords superseded;
     private final Map<String, FollowedTable> followed = new TreeMap<>();
-    private final Map<String, Set<String>> changedKeys = new TreeMap<>();
+    private final Map<String, Set<Map<String, String>>> changedKeys = new TreeMap<>();
     /** The events whose requests or mails were in doubt when the check began. */
     private final Set<String> idsInDoubt = new HashSet<>();
     /** True if a record of the period was applied, or is known to be a true duplicate. */
@@ -94,6 +94,7 @@ final class SinkCheck {
         SinkEvidence evidence = new SinkEvidence(
                 sink, original -> original.timestamp() < since.toEpochMilli() || RecordPosition.isRestamped(original));
         evidence.queue().requireWhole();
+        evidence.decisions().uncheckedSkips().ifPresent(tally::leaveOut);
         List<OffsetRange> ranges = sink.reader().ranges(sink.topics(), since).stream()
                 .flatMap(period -> all.stream()
                         .filter(whole -> whole.partition().equals(period.partition()))
@@ -206,9 +207,9 @@ final class SinkCheck {
         ConsumerRecord<byte[], byte[]> raw = record.raw();
         Judgement judgement = record.judgement();
         if (judgement.gap() == Judgement.Gap.UNRECORDED && followed.containsKey(raw.topic())) {
-            Set<String> keys = changedKeys.computeIfAbsent(raw.topic(), absent -> new HashSet<>());
+            Set<Map<String, String>> keys = changedKeys.computeIfAbsent(raw.topic(), absent -> new HashSet<>());
             if (keys.size() < MOST_KEYS) {
-                keys.add(sink.records().key(raw).orElse(""));
+                keys.add(Map.copyOf(sink.records().keyFields(raw)));
             }
             return;
         }

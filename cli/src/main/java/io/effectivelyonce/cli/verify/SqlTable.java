@@ -8,20 +8,26 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -43,6 +49,11 @@ final class SqlTable {
      */
     private static final int MISSING_ROW_BYTES = 100_000;
 
+    /** The types of MySQL that its drivers report as {@code CHAR}. */
+    static final String SET = "SET";
+
+    private static final String ENUM = "ENUM";
+
     /** The type of a computed column, whose name is its SQL. */
     private static final String COMPUTED = "(computed)";
 
@@ -52,6 +63,9 @@ final class SqlTable {
     record TableRow(List<String> key, Map<String, String> values) {}
 
     private static final String ROW_SECURITY = "SELECT 1 WHERE row_security_active(?::text)";
+    private static final String POSTGRES_SCHEMA = """
+            SELECT nspname::text FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE pg_class.oid = to_regclass(?)""";
     private static final String POSTGRES_KEY = """
             SELECT attname FROM pg_index, unnest(indkey::int[]) WITH ORDINALITY AS part (number, place), pg_attribute
             WHERE indrelid = to_regclass(?) AND indisprimary AND attrelid = indrelid AND attnum = number
@@ -76,6 +90,9 @@ final class SqlTable {
     private final boolean postgres;
     private final List<Column> columns;
 
+    /** A printed statement has this name, because the operator's session may look in another schema than the sink's. */
+    private final TableName nameWithSchema;
+
     SqlTable(OnDemandConnection database, TableName name) {
         this.database = database;
         this.name = name;
@@ -85,17 +102,52 @@ final class SqlTable {
                 throw new CommandException(
                         "row-level security may hide rows of " + name + " from this login; give the role BYPASSRLS");
             }
-            try (Statement query = connection.createStatement()) {
-                ResultSetMetaData all = query.executeQuery("SELECT * FROM " + name.sql() + " WHERE 1 = 0")
-                        .getMetaData();
-                List<Column> found = new ArrayList<>();
-                for (int i = 1; i <= all.getColumnCount(); i++) {
-                    String type = all.getColumnTypeName(i);
-                    found.add(new Column(all.getColumnName(i), ValueKind.of(all.getColumnType(i), type), type));
-                }
-                return found;
-            }
+            return postgres ? selectedColumns(connection, "*") : mySqlColumns(connection);
         });
+        this.nameWithSchema = name.schema().isPresent() ? name : run(this::findSchema);
+    }
+
+    private List<Column> selectedColumns(Connection connection, String selected) throws SQLException {
+        try (Statement query = connection.createStatement()) {
+            ResultSetMetaData all = query.executeQuery("SELECT " + selected + " FROM " + name.sql() + " WHERE 1 = 0")
+                    .getMetaData();
+            List<Column> found = new ArrayList<>();
+            for (int i = 1; i <= all.getColumnCount(); i++) {
+                String type = all.getColumnTypeName(i);
+                found.add(new Column(all.getColumnName(i), ValueKind.of(all.getColumnType(i), type), type));
+            }
+            return found;
+        }
+    }
+
+    /** The star leaves out invisible columns. It is still needed, because it fails if the login can't read a column. */
+    private List<Column> mySqlColumns(Connection connection) throws SQLException {
+        record Definition(String name, String type, String extra) {}
+        List<Definition> definitions = Sql.query(
+                connection,
+                "SHOW COLUMNS FROM " + name.sql(),
+                row -> new Definition(row.getString("Field"), row.getString("Type"), row.getString("Extra")));
+        StringJoiner selected = new StringJoiner(", ").add("*");
+        Map<String, String> types = new HashMap<>();
+        for (Definition column : definitions) {
+            types.put(column.name(), column.type().split("\\(", 2)[0].toUpperCase(Locale.ROOT));
+            if (String.valueOf(column.extra()).contains("INVISIBLE")) {
+                selected.add(name.syntax().quoted(column.name()));
+            }
+        }
+        List<Column> found = selectedColumns(connection, selected.toString());
+        found.replaceAll(column -> {
+            Column declared = new Column(column.name(), column.kind(), types.getOrDefault(column.name(), ""));
+            return isSortedByNumber(declared) ? declared : column;
+        });
+        return found;
+    }
+
+    private TableName findSchema(Connection connection) throws SQLException {
+        Optional<String> schema = postgres
+                ? Sql.text(connection, POSTGRES_SCHEMA, name.sql())
+                : Sql.text(connection, "SELECT database()");
+        return new TableName(List.of(schema.orElseThrow(), name.simpleName()), name.syntax());
     }
 
     /** Returns the names of all tables in the database, except the server's own. */
@@ -259,13 +311,27 @@ final class SqlTable {
             return "(" + joined(key, this::sql) + ") > (" + joined(key, column -> "?") + ")";
         }
         Column first = key.get(0);
-        arguments.add(argument(first, last.get(first.name())));
+        Column sorted = sortedValue(first);
+        Object value = argument(sorted, last.get(sorted.name()));
+        arguments.add(value);
         if (key.size() == 1) {
             return sql(first) + " > ?";
         }
-        arguments.add(argument(first, last.get(first.name())));
+        arguments.add(value);
         return "(" + sql(first) + " > ? OR " + sql(first) + " = ? AND "
                 + after(key.subList(1, key.size()), last, arguments) + ")";
+    }
+
+    /** MySQL sorts an enum or a set by its number, but compares it with a text by its label. */
+    private boolean isSortedByNumber(Column column) {
+        return !postgres && (column.type().equals(ENUM) || column.type().equals(SET));
+    }
+
+    /** Returns the value by which {@code ORDER BY} sorts a column. */
+    private Column sortedValue(Column column) {
+        return isSortedByNumber(column)
+                ? new Column("CAST(" + sql(column) + " AS UNSIGNED)", ValueKind.NUMBER, COMPUTED)
+                : column;
     }
 
     /**
@@ -293,7 +359,7 @@ final class SqlTable {
 
     /** Returns the text of a statement that deletes the rows with these values, of which some may be null. */
     String deletion(Map<Column, String> values) {
-        return "DELETE FROM " + name.sql() + " WHERE "
+        return "DELETE FROM " + nameWithSchema.sql() + " WHERE "
                 + values.entrySet().stream()
                         .map(each -> condition(each.getKey(), each.getValue()))
                         .collect(Collectors.joining(" AND "))
@@ -302,8 +368,19 @@ final class SqlTable {
 
     /** The table has no alias here, because MariaDB allows none in a {@code DELETE}. */
     private String condition(Column column, String value) {
-        String test = value == null ? " IS NULL" : " = " + SqlLiterals.of(argument(column, value), name.syntax());
-        return sql("", column) + test;
+        String sql = sql("", column);
+        if (value == null) {
+            return sql + " IS NULL";
+        }
+        String literal = SqlLiterals.of(argument(column, value), name.syntax());
+        Optional<Instant> time = ValueKind.instant(value);
+        if (postgres || !column.type().equals("TIMESTAMP") || time.isEmpty()) {
+            return sql + " = " + literal;
+        }
+        // MySQL reads a literal in the session's time zone. The range only lets it use the key's index.
+        BigDecimal seconds = BigDecimal.valueOf(ChronoUnit.MICROS.between(Instant.EPOCH, time.get()), 6);
+        return "%1$s BETWEEN %2$s - INTERVAL 1 DAY AND %2$s + INTERVAL 1 DAY AND UNIX_TIMESTAMP(%1$s) = %3$s"
+                .formatted(sql, literal, seconds.toPlainString());
     }
 
     /** Removes the trailing spaces from those parts of a key whose columns have a fixed length. */
@@ -326,6 +403,9 @@ final class SqlTable {
         if (postgres) {
             return text;
         }
+        if (column.type().equals("BIT")) {
+            return new BigDecimal(new BigInteger(text, 16));
+        }
         return switch (column.kind()) {
             case NUMBER -> new BigDecimal(text);
             case TIMESTAMP -> text.replace('T', ' ').replace("Z", "");
@@ -334,8 +414,10 @@ final class SqlTable {
     }
 
     private List<TableRow> select(List<Column> key, List<Column> wanted, String rest, List<Object> arguments) {
-        List<Column> all =
-                Stream.concat(key.stream(), wanted.stream()).distinct().toList();
+        List<Column> all = Stream.of(key.stream(), key.stream().map(this::sortedValue), wanted.stream())
+                .flatMap(Function.identity())
+                .distinct()
+                .toList();
         String sql = "SELECT " + joined(all, this::asText) + " FROM " + name.sql() + " t" + rest;
         return run(connection -> {
             if (!postgres) {

@@ -28,6 +28,7 @@ final class TableCopyReader implements CopyReader {
     private final Sink sink;
     private final OnDemandConnection database;
     private final SqlTable table;
+    private final List<Column> sourceKey;
     private final List<Column> key;
     private final Optional<Column> version;
 
@@ -42,6 +43,7 @@ final class TableCopyReader implements CopyReader {
         ConnectionConfig login = login(sink);
         this.database = new OnDemandConnection(login);
         this.table = new SqlTable(database, new TableName(name, login.database().identifiers()));
+        this.sourceKey = sourceKey;
         this.key = sourceKey.stream().map(this::keyColumn).toList();
         this.version = table.column(sink.option("version.column"));
     }
@@ -57,15 +59,23 @@ final class TableCopyReader implements CopyReader {
     }
 
     private Column keyColumn(Column source) {
-        Column own = counterpart(source)
+        return counterpart(source)
                 .orElseThrow(() -> new CommandException(table + " lacks the key's column " + source.name()));
-        boolean asText = own.kind().isSentAsItsText() && source.kind().isSentAsItsText();
-        boolean exact = own.kind() == source.kind()
-                && own.kind() != ValueKind.FLOAT
-                && comparison(source).isPresent();
-        FollowedTable.refuseIf(
-                !asText && !exact, "a key of the type " + source.type() + " can't be looked up as " + own.type());
-        return own;
+    }
+
+    @Override
+    public Optional<String> keyLimit() {
+        for (Column source : sourceKey) {
+            Column own = keyColumn(source);
+            boolean asText = own.kind().isSentAsItsText() && source.kind().isSentAsItsText();
+            boolean exact = own.kind() == source.kind()
+                    && own.kind() != ValueKind.FLOAT
+                    && comparison(source).isPresent();
+            if (!asText && !exact) {
+                return Optional.of("a key of the type " + source.type() + " can't be looked up as " + own.type());
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

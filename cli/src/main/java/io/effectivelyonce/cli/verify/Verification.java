@@ -111,7 +111,7 @@ public final class Verification {
         }
         Supplier<List<String>> unread = () -> new CapturedTables(connector, cluster.worker())
                 .topics().stream()
-                        .filter(topic -> !hasReader(FollowedTable.routed(connector, topic)))
+                        .filter(topic -> !hasReader(FollowedTable.routed(connector, topic, cluster.worker())))
                         .map(topic -> "the table of " + topic + ", which no known sink reads")
                         .toList();
         List<String> parts =
@@ -151,7 +151,7 @@ public final class Verification {
     }
 
     /** Compares the rows with these keys, or all rows if no keys are given. */
-    void compare(FollowedTable table, Optional<Set<String>> keys) {
+    void compare(FollowedTable table, Optional<Set<Map<String, String>>> keys) {
         String name = table.source().toString();
         tables.add(tally(name, table.sink().name(), tally -> RowCheck.run(this, table, keys, tally)));
     }

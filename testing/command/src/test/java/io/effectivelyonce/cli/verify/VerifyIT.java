@@ -518,6 +518,49 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
+    void findsMarkedRowWithIdInCapitals() throws Exception {
+        outbox();
+        sql("alter table NAME alter id type text, alter id set default upper(gen_random_uuid()::text)");
+        sql("insert into NAME (aggregateid) values ('a')");
+        connect().put(source(), pollingSource());
+        await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
+        sql("insert into NAME (aggregateid, published_at) values ('forgotten', now())");
+
+        verify(source(), 1, "applied=1 missing=1").hides("rows are gone");
+    }
+
+    @Test
+    void passesLargeNewOutboxWithoutIndexOnIds() throws Exception {
+        outbox();
+        sql("alter table NAME drop constraint NAME_pkey, add number serial primary key");
+        sql("insert into NAME (aggregateid) values ('a')");
+        connect().put(source(), pollingSource());
+        await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
+        // The command takes the table's size from this estimate.
+        sql("update pg_class set reltuples = 200000 where relname = 'NAME'");
+
+        verify(source(), 0, "applied=1");
+    }
+
+    @Test
+    void leavesOutOutboxThatOnlyPredicateChooses() throws Exception {
+        outbox();
+        sql("create table NAME_lines (number int primary key)");
+        String id = UUID.nameUUIDFromBytes(new byte[0]).toString();
+        sql("insert into NAME (id) values ('" + id + "')");
+        send("k", id, "{}");
+        config.putAll(router(debezium()));
+        set("table.include.list=public.NAME,public.NAME_lines", "transforms.outbox.predicate=isOutbox");
+
+        run("verify " + configFile())
+                .prints("its rows, because", "set transforms.outbox.table.include.list")
+                .hides("cannot know");
+
+        set("transforms.outbox.table.include.list=public.NAME");
+        verify(configFile(), 0, "applied=1");
+    }
+
+    @Test
     void aRowThatDebeziumHasPassedByIsMissingAndThePipelineIsOneTable() throws Exception {
         logInToKafka();
         outbox();

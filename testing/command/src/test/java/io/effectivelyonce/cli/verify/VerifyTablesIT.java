@@ -16,6 +16,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +46,26 @@ class VerifyTablesIT {
                 MySqlVersion.MARIADB, settings -> settings.tls(certificates.authorityPem(), chain, key))) {
             mariadb.start().newDatabase();
             compareInBothDirections(mariadb, certificates);
+            readAllRowsOfEachKey(mariadb);
         }
+    }
+
+    /** The table is compared with itself, so only the way of reading it can make rows disappear or differ. */
+    private void readAllRowsOfEachKey(MySqlExtension mariadb) throws Exception {
+        String login = login(mariadb.server().user(), mariadb.server().password());
+        configure("mysql.MySqlConnector", mariadb.url(), login, database(mariadb.url()), mariadb.url(), login);
+        String kinds = "elt(1 + (seq % 11 = 0), 'user', 'group')";
+        Map<String, String> keys = Map.of(
+                "a enum('user', 'group'), b int, primary key (a, b)", kinds + ", seq",
+                "a set('user', 'group'), b int, primary key (a, b)", kinds + ", seq",
+                "a enum('z', 'y', 'x'), b int, primary key (b, a)", "1 + seq % 3, seq div 3",
+                "a enum('3', '2', '1'), b int, primary key (b, a)", "1 + seq % 3, seq div 3",
+                "a int, b int, c int invisible auto_increment primary key", "0, 0");
+        SoftAssertions.assertSoftly(softly -> keys.forEach((columns, values) -> {
+            mariadb.run("create or replace table orders (" + columns + ")");
+            mariadb.run("insert into orders select " + values + " from seq_1_to_" + ROWS);
+            softly.assertThat(verify().out()).as(columns).contains(ROWS + " correct", "equals its source");
+        }));
     }
 
     private void compareInBothDirections(MySqlExtension mariadb, TestCertificates certificates) throws Exception {
@@ -76,6 +98,38 @@ class VerifyTablesIT {
         } finally {
             mariadb.run("set global read_only = off");
         }
+    }
+
+    @Test
+    void resolvesReferencesInPatterns() throws Exception {
+        postgres.run("create table orders (id int primary key, secret text); insert into orders values (1)");
+        String login = login(postgres.server().user(), postgres.server().password());
+        Path values = Files.writeString(
+                folder.resolve("values"),
+                "tables=public.orders\ncolumns=.*secret\nkeys=public.lines:id\nall=.*\nsame=$0");
+        Path worker = Files.writeString(folder.resolve("worker.properties"), """
+                config.providers=file
+                config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider""");
+        String patterns = """
+
+                table.include.list=${file:VALUES:tables}
+                column.exclude.list=${file:VALUES:columns}
+                message.key.columns=${file:VALUES:keys}""".replace("VALUES", values.toString());
+        String router = """
+
+                transforms=unwrap,route
+                transforms.route.type=org.apache.kafka.connect.transforms.RegexRouter
+                transforms.route.regex=${file:VALUES:all}
+                transforms.route.replacement=${file:VALUES:same}""".replace("VALUES", values.toString());
+        configure(
+                "postgresql.PostgresConnector",
+                postgres.url(),
+                login + patterns,
+                "public",
+                postgres.url(),
+                login + router);
+
+        verify("--worker-config", worker.toString()).exits(0).prints("1 correct", "the column secret");
     }
 
     @Test
@@ -163,12 +217,12 @@ class VerifyTablesIT {
                         schema, copyUrl, copyLogin.replace("PREFIX", "connection")));
     }
 
-    private Run verify() {
-        return Run.of(
-                "verify",
-                folder.resolve("sink.properties").toString(),
-                folder.resolve("source.properties").toString(),
-                "--rows");
+    private Run verify(String... options) {
+        Stream<String> files = Stream.of("sink", "source")
+                .map(name -> folder.resolve(name + ".properties").toString());
+        return Run.of(Stream.of(Stream.of("verify", "--rows"), files, Stream.of(options))
+                .flatMap(part -> part)
+                .toArray(String[]::new));
     }
 
     private Process start(String... options) throws IOException {
