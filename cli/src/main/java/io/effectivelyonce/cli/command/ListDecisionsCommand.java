@@ -36,7 +36,9 @@ final class ListDecisionsCommand extends AbstractQueryCommand {
         List<String> readErrors = new ArrayList<>();
         for (Sink sink : cluster.sinks(connectors)) {
             Decisions decisions = DecisionTopic.read(sink);
-            decisions.readError().ifPresent(why -> readErrors.add("cannot-know for " + sink.name() + ": " + why + "."));
+            decisions
+                    .anyReadError()
+                    .ifPresent(why -> readErrors.add("cannot-know for " + sink.name() + ": " + why + "."));
             decisions.all().stream()
                     .filter(decision -> !decision.at().isBefore(since))
                     .forEach(decision -> rows.add(row(sink, decision)));

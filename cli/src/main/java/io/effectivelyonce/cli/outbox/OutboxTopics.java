@@ -51,8 +51,8 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
             try {
                 topics.addAll(cluster.connect().topics(connector.name()));
             } catch (CommandException e) {
-                String known = ", so only " + topics + " are known.";
-                cluster.report().note("Connect doesn't tell the topics of " + connector + known);
+                String known = ", so only " + topics + " are known";
+                cluster.report().warn("Connect doesn't tell the topics of " + connector + known);
             }
         }
         return topics;

@@ -7,9 +7,14 @@ import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.core.config.RawOptions;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.URI;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +26,7 @@ final class ConnectorServers {
     private static final String SMTP_HOST = "smtp.host";
     private static final String[] URL_OPTIONS = {"http.api.url", SMTP_HOST, "connection.url", "delivery.connection.url"
     };
+    private static final List<String> PROXY_OPTIONS = List.of("proxy.host", "http.proxy.host");
     private static final Pattern AUTHORITY =
             Pattern.compile("(?:^|,)\\s*([a-z:-]+)://(?:[^/?#]*@)?((?:[^/?#,]|,(?![^/]*://))+)");
     private static final Pattern HOST = Pattern.compile("([\\w.-]+|\\[[\\w:.%]+])(?::\\d{1,5})?");
@@ -82,9 +88,30 @@ final class ConnectorServers {
 
     Optional<String> unreachable(String... urlOptions) {
         return Stream.of(urlOptions)
-                .filter(option -> !addresses(option).isEmpty() && !KafkaAdmin.anyListens(addresses(option), CONNECT_MS))
+                .filter(option -> !addresses(option).isEmpty() && !usesProxy(option))
+                .filter(option -> !KafkaAdmin.anyListens(addresses(option), CONNECT_MS))
                 .findFirst()
                 .map(this::name);
+    }
+
+    /** A direct connection says nothing about a server that the connector reaches through a proxy. */
+    private boolean usesProxy(String option) {
+        Matcher url = AUTHORITY.matcher(url(option));
+        if (!url.find() || !url.group(1).startsWith("http")) {
+            return false;
+        }
+        if (PROXY_OPTIONS.stream()
+                .anyMatch(proxy -> !RawOptions.text(config, proxy).isEmpty())) {
+            return true;
+        }
+        String server = url.group(1) + "://" + addresses(option).split(",", 2)[0];
+        try {
+            ProxySelector ofJvm = ProxySelector.getDefault();
+            return ofJvm != null
+                    && ofJvm.select(URI.create(server)).stream().anyMatch(proxy -> proxy.type() == Proxy.Type.HTTP);
+        } catch (IllegalArgumentException invalidAddress) {
+            return false;
+        }
     }
 
     /** If a whole URL comes from a config provider, even its host may be a secret, so only the option is named. */
@@ -99,13 +126,16 @@ final class ConnectorServers {
      * refers to.
      */
     private String addresses(String option) {
-        String subject = "the host in " + option + " of " + config.get("name");
-        String url = report.check(subject, () -> worker.resolve(option, RawOptions.text(config, option)), "");
         return AUTHORITY
-                .matcher(url)
+                .matcher(url(option))
                 .results()
                 .flatMap(authority -> withPorts(authority.group(1), authority.group(2)))
                 .collect(Collectors.joining(", "));
+    }
+
+    private String url(String option) {
+        String subject = "the host in " + option + " of " + config.get("name");
+        return report.check(subject, () -> worker.resolve(option, RawOptions.text(config, option)), "");
     }
 
     private static Stream<String> withPorts(String scheme, String hosts) {

@@ -13,10 +13,13 @@ import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.sink.task.TaskNote;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -27,6 +30,9 @@ import org.apache.kafka.common.TopicPartition;
 record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, UnsettledEvents unsettled) {
     /** Resumed tasks get this much time to start and to join their consumer group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
+
+    private static final String MISSING_TOPIC_REMEDY =
+            "correct topics. If the name is right, create the topic, or let the source write its first event";
 
     Health diagnose() {
         return ConnectHealth.of(sink.connector())
@@ -252,13 +258,29 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
             return Optional.of(Health.stuck("no topic matches topics.regex", remedy));
         }
         Set<String> existing = sink.admin().topics();
-        return sink.topics().stream()
+        List<String> missing = sink.topics().stream()
                 .filter(topic -> !existing.contains(topic))
-                .findFirst()
-                .map(topic -> "topic " + topic + " doesn't exist" + suggestion(topic))
-                .map(why -> leavesTopicsToSource()
-                        ? new Health(progress(), why, "", Optional.empty(), true)
-                        : Health.stuck(why, "correct topics, or let the source write its first event"));
+                .toList();
+        Optional<String> misspelt = withGuess(missing, topic -> "topic " + topic + " doesn't exist");
+        if (misspelt.isPresent()) {
+            return Optional.of(Health.stuck(misspelt.get(), MISSING_TOPIC_REMEDY));
+        }
+        Optional<String> absent = missing.stream().findFirst().map(topic -> "topic " + topic + " doesn't exist");
+        if (absent.isPresent() && !leavesTopicsToSource()) {
+            return Optional.of(Health.stuck(absent.get(), MISSING_TOPIC_REMEDY));
+        }
+        // The name may be misspelt although the topic exists, because brokers can create topics on demand.
+        Optional<String> empty = withGuess(neverWritten(), topic -> "nothing was ever written to " + topic);
+        String why = Stream.concat(absent.stream(), empty.stream()).collect(Collectors.joining(", and "));
+        return why.isEmpty() ? Optional.empty() : Optional.of(new Health(progress(), why, "", Optional.empty(), true));
+    }
+
+    private List<String> neverWritten() {
+        Set<String> written = backlog.ranges.stream()
+                .filter(range -> range.until() > 0)
+                .map(range -> range.partition().topic())
+                .collect(Collectors.toSet());
+        return sink.topics().stream().filter(topic -> !written.contains(topic)).toList();
     }
 
     /** The samples for copies have this option, so an empty table has no topic although all is well. */
@@ -272,12 +294,24 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
         return backlog.lag() == 0 ? Health.State.IDLE : Health.State.MOVING;
     }
 
-    private String suggestion(String topic) {
-        return sink.admin().topics().stream()
-                .filter(other -> !other.equals(topic) && Misspellings.areAlike(topic, other))
-                .min(Comparator.naturalOrder())
-                .map(other -> "; did you mean " + other + "?")
-                .orElse("");
+    /**
+     * Returns the finding about the first of these topics whose name resembles a topic that the sink doesn't read. The
+     * topics of a pattern have no names that the operator could have misspelt.
+     */
+    private Optional<String> withGuess(List<String> topics, UnaryOperator<String> finding) {
+        if (topics.isEmpty() || sink.settings().has("topics.regex")) {
+            return Optional.empty();
+        }
+        Set<String> unread = new TreeSet<>(sink.admin().topics());
+        sink.topics().forEach(unread::remove);
+        for (String topic : topics) {
+            for (String other : unread) {
+                if (Misspellings.areAlike(topic, other)) {
+                    return Optional.of(finding.apply(topic) + "; did you mean " + other + "?");
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private Health working() {
@@ -287,10 +321,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                 .map(range -> backlog.note(range.partition()))
                 .toList();
         if (notes.isEmpty() && state == Health.State.IDLE) {
-            // The name may be misspelt although the topic exists, because brokers can create topics on demand.
-            List<String> topics = sink.topics();
-            return new Health(
-                    state, "nothing was ever written to " + String.join(", ", topics) + suggestion(topics.get(0)), "");
+            return new Health(state, "nothing was ever written to " + String.join(", ", sink.topics()), "");
         }
         if (allHave(notes, TaskNote.State.ALL_FILTERED)) {
             // This needs no attention, because it is normal for a sink that takes only a rare type of event.

@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
+import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
@@ -48,7 +49,9 @@ final class UnsettledEvents {
         // Operators are advised to create the queue again once they have settled its dead letters.
         boolean isNew = !queue.isEmpty() && queue.stream().allMatch(range -> range.until() == 0);
         this.areDeadLettersSettled = isNew || (queued > 0 && deadLetters.equals(Optional.of(0L)));
-        if (DecisionTopic.read(sink).all().stream().anyMatch(decision -> decision.kind() == Decision.Kind.SKIPPED)) {
+        Decisions decisions = DecisionTopic.read(sink);
+        decisions.uncheckedSkips().ifPresent(what -> status.add(Notice.Kind.NOT_CHECKED, what, false));
+        if (decisions.all().stream().anyMatch(decision -> decision.kind() == Decision.Kind.SKIPPED)) {
             LongSupplier skips =
                     () -> new SinkEvidence(sink).openSkips(sink.reader()).size();
             count(Notice.Kind.SKIPPED, "skipped records that are not settled", "verify", skips);

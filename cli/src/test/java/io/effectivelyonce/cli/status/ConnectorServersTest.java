@@ -6,8 +6,11 @@ import io.effectivelyonce.cli.Run;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.Report;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +48,28 @@ class ConnectorServersTest {
         assertThat(new ConnectorServers(new Connector(config, Optional.empty()), worker, Run.silentReport())
                         .targetName())
                 .isEqualTo("relay:587");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "connection.url, http, proxy.host, false",
+        "http.api.url, https, http.proxy.host, false",
+        "connection.url, http, name, true",
+        "delivery.connection.url, jdbc:postgresql, http.proxy.host, true"
+    })
+    void probesOnlyServersWithoutProxy(String option, String scheme, String otherOption, boolean isProbed)
+            throws IOException {
+        // A socket that is bound but doesn't listen refuses connections.
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            Map<String, String> config =
+                    Map.of(option, scheme + "://127.0.0.1:" + closed.getLocalPort() + "/", otherOption, "127.0.0.1");
+            WorkerConfig worker = new WorkerConfig(Optional.empty(), Map.of(), List.of());
+            ConnectorServers servers =
+                    new ConnectorServers(new Connector(config, Optional.empty()), worker, Run.silentReport());
+
+            assertThat(servers.unreachable().isPresent()).isEqualTo(isProbed);
+        }
     }
 
     @Test

@@ -19,7 +19,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -74,6 +83,51 @@ class StatusIT extends AbstractCommandIT {
 
         set("consumer.override.allow.auto.create.topics=false");
         run("status " + configFile()).exits(0).prints("idle", name + ".empty doesn't exist");
+    }
+
+    @Test
+    void doubtsEmptyTopicWithSimilarName() throws Exception {
+        jdbcSink();
+        pay(1);
+        stack.servers.kafka().createTopic(name + ".invoices", 1);
+        stack.producer.send(new ProducerRecord<>(name + ".invoices", "{}")).get();
+        stack.admin
+                .alterConsumerGroupOffsets(group(), Map.of(new TopicPartition(name, 0), new OffsetAndMetadata(1)))
+                .all()
+                .get();
+        String guess = "did you mean " + name + ".invoices?";
+        set("consumer.override.allow.auto.create.topics=false", "topics=NAME,NAME.empty,NAME.invoice");
+        run("status " + configFile()).exits(1).prints("stuck", guess, "create the topic");
+
+        set("topics=NAME,NAME.invoice,NAME.invoices");
+        run("status " + configFile()).hides("did you mean", "stuck");
+
+        stack.servers.kafka().createTopic(name + ".invoice", 1);
+        for (String topics : List.of("NAME.invoice", "NAME,NAME.empty,NAME.invoice")) {
+            set("topics=" + topics);
+            run("status " + configFile()).exits(0).prints("nothing was ever written to " + name + ".invoice", guess);
+        }
+    }
+
+    @Test
+    void namesUnreadableDecisionsOfSinkWithoutQueue() throws Exception {
+        logInToKafka();
+        jdbcSink();
+        pay(100);
+        deploy();
+        awaitFailure();
+        run("skip NAME --record NAME:0:0 --execute").exits(0);
+        pay(1);
+        awaitOffset(2);
+        ResourcePattern topic = new ResourcePattern(ResourceType.TOPIC, group() + ".resolved", PatternType.LITERAL);
+        AccessControlEntry deny =
+                new AccessControlEntry("User:" + SecuredStack.USER, "*", AclOperation.ALL, AclPermissionType.DENY);
+        stack.admin.createAcls(List.of(new AclBinding(topic, deny))).all().get();
+        awaitCommand().untilAsserted(() -> run("decisions NAME").prints("grant Describe and Read"));
+
+        run("decisions NAME").exits(1).prints("cannot-know").hides("No decision");
+        assertThat(run("status NAME").exits(0).out()).contains("not-checked: its skipped records");
+        assertThat(run("verify NAME").out()).contains(name + ": its skipped records");
     }
 
     @Test
