@@ -50,6 +50,11 @@ public final class KafkaLogins {
         }
     }
 
+    /** Returns whether every client gets the operator's address, even if its connector names other brokers. */
+    public boolean replacesAddresses() {
+        return own.containsKey(ADDRESS);
+    }
+
     public ClientSettings consumer(Connector connector) {
         return client("consumer.", connector.config());
     }

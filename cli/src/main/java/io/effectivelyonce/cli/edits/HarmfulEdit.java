@@ -11,9 +11,9 @@ import java.util.List;
  * @param options the options that differ
  * @param edit names those options, with their values unless those can hold a secret
  */
-record HarmfulEdit(List<String> options, String edit, String consequence, Section section) {
+public record HarmfulEdit(List<String> options, String edit, String consequence, Section section) {
 
-    HarmfulEdit(List<String> options, String consequence, Section section) {
+    public HarmfulEdit(List<String> options, String consequence, Section section) {
         this(options, String.join(" and ", options), consequence, section);
     }
 
@@ -22,7 +22,7 @@ record HarmfulEdit(List<String> options, String edit, String consequence, Sectio
         return new HarmfulEdit(options, String.join(" and ", options) + evidence, harm.consequence, harm.section);
     }
 
-    static HarmfulEdit unchecked(List<String> options, String reason) {
+    public static HarmfulEdit unchecked(List<String> options, String reason) {
         return new HarmfulEdit(options, "this edit can't be checked here (" + reason + ")", Section.CHECKS);
     }
 

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.edits;
 
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.traits.EditRule;
 import io.effectivelyonce.sink.traits.Harm;
@@ -23,7 +24,23 @@ public final class OptionEdits {
         for (EditRule rule : before.traits().editRules(after.traits(), !Targets.differ(before, after))) {
             check(rule, before.traits(), after.traits());
         }
+        if (changesSchemaWithoutClaims(before, after)) {
+            optionsByHarm.put(
+                    Harm.OTHER_DATABASE,
+                    before.differences(after, before.traits().addressOptions()));
+        }
         optionsByHarm.forEach((harm, options) -> edits.add(HarmfulEdit.withValues(harm, options, before, after)));
+    }
+
+    /** If both sinks have claims, {@link RecordEdits} asks the database whether the new schema has them. */
+    private static boolean changesSchemaWithoutClaims(Sink before, Sink after) {
+        return before.connector().kind() == ConnectorKind.JDBC_SINK
+                && (before.traits().idTable().isEmpty()
+                        || after.traits().idTable().isEmpty())
+                && !before.traits()
+                        .address()
+                        .schema()
+                        .equals(after.traits().address().schema());
     }
 
     private void check(EditRule rule, SinkTraits before, SinkTraits after) {

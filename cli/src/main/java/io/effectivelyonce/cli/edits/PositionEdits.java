@@ -109,6 +109,10 @@ record PositionEdits(Sink before, Sink after) {
 
     List<HarmfulEdit> ofOffsets() {
         List<String> options = optionsOfOffsets();
+        if (options.contains(BROKERS) && after.cluster().logins().replacesAddresses()) {
+            String reason = "your own address of Kafka replaces that of both sinks; leave out --command-config";
+            return List.of(HarmfulEdit.unchecked(options, reason));
+        }
         Section section = options.contains(BROKERS) ? Section.KAFKA_CLUSTER : Section.GROUP;
         return movedOffsets()
                 .map(moved -> List.of(new HarmfulEdit(options, moved, section)))

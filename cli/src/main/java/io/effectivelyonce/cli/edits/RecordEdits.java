@@ -1,5 +1,7 @@
 package io.effectivelyonce.cli.edits;
 
+import io.effectivelyonce.cli.deadletters.DeadLetter;
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.InspectedRecord;
@@ -8,14 +10,20 @@ import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.traits.Harm;
+import io.effectivelyonce.sink.traits.Section;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * The edits that are mostly harmless, so that only records can show a harmful one: those of converters and transforms,
@@ -121,25 +129,65 @@ record RecordEdits(Sink before, Sink after) {
     }
 
     /**
-     * Another name of the same server, a pooler and a promoted standby all have the events that the sink has passed.
+     * Another name of the same server, a pooler and a promoted standby all have the events that the sink has passed. A
+     * backup has only the older ones, which can be all those of a quiet partition.
      */
     List<HarmfulEdit> ofServer() {
         SinkOffsets offsets = before.offsets();
         List<ConsumerRecord<byte[], byte[]>> passed = lastBefore(offsets::start);
-        if (!passed.isEmpty() && knowsAny(after, passed)) {
+        List<InspectedRecord> onNew =
+                passed.isEmpty() ? List.of() : after.records().lookUp(passed);
+        Set<RecordPosition> known = knownAmong(onNew);
+        if (!passed.isEmpty() && known.size() == passed.size()) {
             return List.of();
         }
-        // After a failover the old server doesn't answer, and is then assumed to have had the events.
-        return !passed.isEmpty() && before.check("the old server", () -> knowsAny(before, passed), true)
-                ? List.of(HarmfulEdit.of(Harm.OTHER_SERVER, optionsOfServer(), ""))
-                : doubtAbout(
-                        optionsOfServer(),
-                        "no recent record has had an effect that the new address could show; if you are sure that it"
-                                + " has the same data, make this edit by hand, after which the file passes");
+        Optional<Set<RecordPosition>> onOld = before.check(
+                "the old server", () -> Optional.of(knownAmong(before.records().lookUp(passed))), Optional.empty());
+        if (known.isEmpty()) {
+            // After a failover the old server doesn't answer, and is then assumed to have had the events.
+            return passed.isEmpty() || onOld.equals(Optional.of(Set.of()))
+                    ? doubtAboutServer("no recent record has had an effect that the new address could show")
+                    : List.of(HarmfulEdit.of(Harm.OTHER_SERVER, optionsOfServer(), ""));
+        }
+        if (onOld.isEmpty()) {
+            return knowsEndOfEachPartition(onNew)
+                    ? List.of()
+                    : doubtAboutServer("the old server doesn't answer, and the new one doesn't show the latest event of"
+                            + " each partition");
+        }
+        long lacking =
+                onOld.get().stream().filter(each -> !known.contains(each)).count();
+        String consequence = "the new address lacks " + lacking + " of the sink's latest events, as a backup or a"
+                + " lagging standby does, so their effects are missing there, or can happen a second time";
+        return lacking == 0 ? List.of() : List.of(new HarmfulEdit(optionsOfServer(), consequence, Section.STORED));
     }
 
-    private static boolean knowsAny(Sink sink, List<ConsumerRecord<byte[], byte[]>> records) {
-        return sink.records().lookUp(records).stream().anyMatch(InspectedRecord::isKnownToTarget);
+    private List<HarmfulEdit> doubtAboutServer(String reason) {
+        return doubtAbout(
+                optionsOfServer(),
+                reason + "; if you are sure that it has the same data, make this edit by hand, after which the file"
+                        + " passes");
+    }
+
+    private static Set<RecordPosition> knownAmong(List<InspectedRecord> records) {
+        return records.stream()
+                .filter(InspectedRecord::isKnownToTarget)
+                .map(InspectedRecord::position)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether the target knows a record of each partition, after which all were filtered or rejected. */
+    private boolean knowsEndOfEachPartition(List<InspectedRecord> records) {
+        DeadLetterQueue queue = DeadLetterQueue.read(before, original -> false);
+        Map<TopicPartition, Boolean> knowsEnd = new HashMap<>();
+        for (InspectedRecord record : records) {
+            TopicPartition partition = record.position().partition();
+            boolean hadNoEffect = record.isDropped()
+                    || queue.rejection(DeadLetter.identity(record.raw())).isPresent();
+            knowsEnd.put(
+                    partition, record.isKnownToTarget() || (hadNoEffect && knowsEnd.getOrDefault(partition, false)));
+        }
+        return !knowsEnd.containsValue(false);
     }
 
     private List<ConsumerRecord<byte[], byte[]>> lastBefore(ToLongFunction<OffsetRange> end) {

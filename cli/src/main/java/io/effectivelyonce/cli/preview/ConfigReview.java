@@ -45,8 +45,11 @@ public record ConfigReview(List<String> shared, Optional<List<String>> changed, 
             return withoutComparison(sink, TopicAdvice.of(sink));
         }
         Optional<Replacement> replacement = Replacement.by(sink, deployed);
-        List<String> changed =
-                replacement.map(found -> found.harmfulEdits(ifReadable(given))).orElse(List.of());
+        List<String> changed = new ArrayList<>();
+        if (replacement.isPresent()) {
+            changed.addAll(replacement.get().harmfulEdits(ifReadable(given)));
+            ForgottenDecisions.by(replacement.get()).ifPresent(edit -> changed.add(edit.toString()));
+        }
         Connector inUse = replacement.map(Replacement::deployed).orElse(sink.connector());
         return new ConfigReview(
                 CopiedSinkCheck.warnings(sink, deployed),

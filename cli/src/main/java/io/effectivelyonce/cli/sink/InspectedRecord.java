@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.sink.event.EventContent;
 import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Finding;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -36,6 +37,11 @@ public record InspectedRecord(
     /** Returns whether the target has the record's id or version, or a newer version. */
     public boolean isKnownToTarget() {
         return evidence.finding().isDone();
+    }
+
+    /** Returns whether the target shows nothing of the record because a filter or a transform drops it. */
+    public boolean isDropped() {
+        return evidence.finding() == Finding.FILTERED;
     }
 
     /** Returns a copy without the record's value and headers, which needs little memory. */

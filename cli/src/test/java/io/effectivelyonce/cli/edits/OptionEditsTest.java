@@ -75,6 +75,10 @@ class OptionEditsTest {
             table      | transforms=route                 | table.name.format=orders               | OTHER_TABLE
             table      | table.name.format=Orders         | quote.sql.identifiers=never            | OTHER_TABLE
             table      |                                  | pk.fields=id                           | OTHER_KEY
+            table      |                                  | pk.fields=id,shop                      | OTHER_DELETES
+            table      | dedupe.mode=none                 | connection.currentSchema=app           | OTHER_DATABASE
+            table      | dedupe.mode=none | connection.url=jdbc:postgresql://db/shop?currentSchema=app | OTHER_DATABASE
+            table      |                                  | dedupe.mode=none connection.currentSchema=app | OTHER_DATABASE
             table      |                                  | pk.mode=record_header                  | OTHER_KEY
             index      |                                  | version.from=offset                    | OTHER_VERSIONS
             index      | version.from= external.version.header=a | external.version.header=b       | OTHER_VERSIONS
@@ -123,7 +127,10 @@ class OptionEditsTest {
             statements |                                  | table.name.format=unused
             statements | dedupe.consumer=${env:NOT_SET}   | batch.size=7
             statements | connection.url=jdbc:mysql://db/a | dedupe.table.name=a.`processed_events`
-            table      |                                  | pk.fields=id,shop pk.mode=RECORD_KEY delete.mode=hard
+            table      |                                  | pk.fields=shop, id pk.mode=RECORD_KEY delete.mode=hard
+            table      | delete.mode=soft                 | pk.fields=id,shop
+            table      |                                  | delete.enabled=false
+            table      | dedupe.mode=none                 | connection.currentSchema=public
             table      |                                  | table.name.format=public."orders" quote.sql.identifiers=never
             table      |                                  | dedupe.mode=none
             table      | version.from= version.column=    | version.from=offset version.column=version

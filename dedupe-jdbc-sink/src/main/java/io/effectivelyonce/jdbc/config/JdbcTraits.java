@@ -56,7 +56,7 @@ final class JdbcTraits extends SinkTraits {
     public String meaning(String option) {
         boolean ignoresCase = syntax == IdentifierSyntax.MYSQL || values.is(QUOTE, "never");
         return switch (option) {
-            case PK_FIELDS -> sorted(option);
+            case PK_FIELDS -> String.join(",", values.getList(option));
             case DedupeOptions.TABLE, GUARD_TABLE -> address().shortName(TableName.partsOf(text(option), url));
             // One server can have several names, so only the name of the database proves a difference.
             case DatabaseOptions.URL -> address().database();
@@ -159,6 +159,7 @@ final class JdbcTraits extends SinkTraits {
         // The time of an event can decide where its claim is, or when the claim is deleted.
         boolean storesTimes = values.is(RetentionOptions.LAYOUT, "daily") || !values.is(RetentionOptions.KEEP, "-1");
         boolean writesByKey = isTableMode && later.isTableMode && !values.is(PK_MODE, "none");
+        boolean hasSameKeyFields = sorted(PK_FIELDS).equals(later.sorted(PK_FIELDS));
         return List.of(
                 new EditRule(Harm.OTHER_IDS, () -> hasClaims, EventIdOptions.FROM, EventIdOptions.TYPE),
                 new EditRule(Harm.OTHER_IDS, () -> hasClaims && !later.hasVersionsOfProducer(), DedupeOptions.MODE),
@@ -174,7 +175,10 @@ final class JdbcTraits extends SinkTraits {
                 new EditRule(Harm.OTHER_PLACE_OF_VERSIONS, () -> hasVersions() && later.hasVersions(), VERSION_COLUMN),
                 new EditRule(Harm.OTHER_PLACE_OF_VERSIONS, () -> guardsDeletes, GUARD_TABLE),
                 new EditRule(Harm.OTHER_PLACE_OF_VERSIONS, () -> deletesSoftly && later.deletesSoftly, DELETE_COLUMN),
-                new EditRule(Harm.OTHER_KEY, () -> writesByKey, PK_MODE, PK_FIELDS),
+                new EditRule(Harm.OTHER_KEY, () -> writesByKey, PK_MODE),
+                new EditRule(Harm.OTHER_KEY, () -> writesByKey && !hasSameKeyFields, PK_FIELDS),
+                // The table of deleted rows has the values of a key in the order of its fields.
+                new EditRule(Harm.OTHER_DELETES, () -> guardsDeletes && hasSameKeyFields, PK_FIELDS),
                 new EditRule(Harm.OTHER_DELETES, () -> deletesSoftly || guardsDeletes, DELETE_MODE),
                 new EditRule(Harm.OTHER_DATABASE, () -> true, DatabaseOptions.URL));
     }

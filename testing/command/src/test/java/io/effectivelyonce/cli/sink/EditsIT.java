@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.cli.AbstractCommandIT;
 import io.effectivelyonce.cli.Run;
 import io.effectivelyonce.cli.Service;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -88,6 +89,68 @@ class EditsIT extends AbstractCommandIT {
         deploy();
 
         assertHarmless(address);
+    }
+
+    @Test
+    void namesServerThatLacksLatestEvents() throws Exception {
+        jdbcSink();
+        useQueue();
+        set("dedupe.table.name=NAME_claims");
+        try (TcpProxy oldServer = new TcpProxy(stack.servers.postgres().port())) {
+            String direct = "connection.url=" + stack.database.jdbcUrl();
+            set("connection.url=" + stack.servers.postgres().jdbcUrl(oldServer.port(), stack.database.name()));
+            pay(1, 2);
+            deploy();
+            awaitOffset(2);
+            sql("create schema NAME_backup; create table NAME_backup.NAME_claims (like NAME_claims including all);"
+                    + " insert into NAME_backup.NAME_claims select * from NAME_claims");
+            String backup = "connection.currentSchema=NAME_backup";
+            assertHarmless(direct, backup);
+
+            pay(3, 700);
+            awaitOffset(4);
+            assertNamed(changed(direct, backup), "lacks 1 of the sink's latest events");
+            assertHarmless(direct);
+
+            oldServer.disconnect();
+            assertNamed(changed(direct, backup), "can't be checked", "the old server doesn't answer");
+            assertHarmless(direct);
+        }
+    }
+
+    @Test
+    void namesEmptyQueueWithOpenSkip() throws Exception {
+        jdbcSink();
+        useQueue();
+        set("errors.tolerance=none");
+        pay(100);
+        deploy();
+        awaitFailure();
+        run("skip NAME --record NAME:0:0 --execute").exits(0);
+        awaitOffset(1);
+
+        assertNamed(changed("errors.deadletterqueue.topic.name=other.NAME"), "skips");
+        assertNamed(changed("errors.deadletterqueue.topic.name="), "skips");
+
+        sql("alter table NAME drop constraint small");
+        run("reapply NAME --record NAME:0:0 --execute").exits(0);
+        assertHarmless("errors.deadletterqueue.topic.name=other.NAME");
+    }
+
+    @Test
+    void doubtsOtherBrokersThatOwnLoginReplaces() throws Exception {
+        jdbcSink();
+        pay(1);
+        deploy();
+        awaitOffset(1);
+        String brokers = stack.servers.kafka().bootstrapServers();
+        String login = " --command-config " + stack.file(Map.of("bootstrap.servers", brokers));
+        String override = "consumer.override.bootstrap.servers=";
+
+        run("preview " + fileWith(override + stack.servers.kafka().saslServers()) + login)
+                .prints("changed: consumer.override.bootstrap.servers: this edit can't be checked");
+        run("preview " + fileWith("tasks.max=2") + login).hides("changed:");
+        assertHarmless(override + brokers);
     }
 
     @Test
