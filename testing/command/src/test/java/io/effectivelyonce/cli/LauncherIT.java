@@ -2,11 +2,14 @@ package io.effectivelyonce.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the CLI's script on the Java of {@code JAVA_HOME}. Java warns of native code from version 24 on. */
 class LauncherIT extends AbstractCommandIT {
@@ -23,5 +26,21 @@ class LauncherIT extends AbstractCommandIT {
         Run preview = runUnpacked("preview " + configFile()).exits(0).prints("amount = 1");
 
         assertThat(preview.err()).doesNotContain("WARNING");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_OPTS", "KAFKA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void acceptsOtherGarbageCollector(String variable) throws Exception {
+        ProcessBuilder command = new ProcessBuilder(
+                        SecuredStack.ROOT
+                                .resolve("cli/target/unpacked/bin/effectively-once")
+                                .toString(),
+                        "--version")
+                .redirectErrorStream(true);
+        command.environment().put(variable, "-Xmx64m -XX:+UseG1GC");
+        Process process = command.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(output).isZero();
     }
 }
