@@ -9,6 +9,7 @@ import io.effectivelyonce.cli.output.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
@@ -61,7 +62,7 @@ class ConnectorServersTest {
             throws IOException {
         // A socket that is bound but doesn't listen refuses connections.
         try (Socket closed = new Socket()) {
-            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             Map<String, String> config =
                     Map.of(option, scheme + "://127.0.0.1:" + closed.getLocalPort() + "/", otherOption, "127.0.0.1");
             WorkerConfig worker = new WorkerConfig(Optional.empty(), Map.of(), List.of());
