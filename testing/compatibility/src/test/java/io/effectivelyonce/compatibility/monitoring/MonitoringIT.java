@@ -65,7 +65,10 @@ class MonitoringIT {
     private static final String OF_THE_COMMAND = "effectively_once_";
 
     /** The metrics of postgres_exporter, which {@link SourceMonitoringIT} checks. */
-    private static final String OF_SLOTS = "pg_replication_slots_";
+    private static final String OF_SLOTS = "pg_";
+
+    /** The metrics of Debezium, which {@link ComposeShopIT} checks. */
+    private static final String OF_DEBEZIUM = "debezium_";
 
     /** An alert, and the sink or address that raised it. */
     private record Raised(String alert, String about) {}
@@ -253,8 +256,7 @@ class MonitoringIT {
     @Order(7)
     void everyAlertThatReadsAWorkersMetricsHasFired() throws Exception {
         List<String> ofWorkers = RulesIT.expressions().entrySet().stream()
-                .filter(alert ->
-                        alert.getValue().contains("kafka_") || !alert.getValue().contains(OF_THE_COMMAND))
+                .filter(alert -> alert.getValue().contains("kafka_") || !readsStatus(alert.getValue()))
                 .filter(alert ->
                         !alert.getValue().contains(OF_SLOTS) && !alert.getKey().equals("SourceStopped"))
                 .map(Map.Entry::getKey)
@@ -263,6 +265,10 @@ class MonitoringIT {
         assertThat(prometheus.seriesSince(begin, "ALERTS{alertstate=\"firing\"}"))
                 .extracting(alert -> alert.get("alertname"))
                 .containsAll(ofWorkers);
+    }
+
+    private static boolean readsStatus(String expression) {
+        return expression.contains(OF_THE_COMMAND) || expression.contains("effectively_once:needs_attention");
     }
 
     private Set<String> workers() {
@@ -279,10 +285,12 @@ class MonitoringIT {
     @Test
     @Order(3)
     void everyMetricInTheTestsOfTheRulesIsScraped() throws Exception {
-        assertThat(prometheus.names())
-                .containsAll(RuleTests.read().metrics().stream()
-                        .filter(name -> !name.startsWith(OF_THE_COMMAND) && !name.startsWith(OF_SLOTS))
-                        .toList());
+        Set<String> metrics = RuleTests.read().metrics();
+        metrics.addAll(new AlertCases().metrics());
+        List.of(OF_THE_COMMAND, OF_SLOTS, OF_DEBEZIUM)
+                .forEach(prefix -> metrics.removeIf(name -> name.startsWith(prefix)));
+
+        assertThat(prometheus.names()).containsAll(metrics);
     }
 
     @Test

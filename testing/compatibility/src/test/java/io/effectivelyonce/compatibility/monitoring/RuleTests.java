@@ -16,14 +16,15 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** The tests of the alert rules that promtool runs. */
 record RuleTests(List<Map<String, Object>> tests) {
-    private static final Path FOLDER =
+    static final Path FOLDER =
             Path.of(System.getProperty("project.root"), "testing/compatibility/src/test/resources/monitoring");
 
     static final List<Path> FILES = List.of(
             FOLDER.resolve("alerts-test.yml"),
             FOLDER.resolve("alerts-of-claims-test.yml"),
             FOLDER.resolve("alerts-of-kafka-test.yml"),
-            FOLDER.resolve("alerts-of-sources-test.yml"));
+            FOLDER.resolve("alerts-of-sources-test.yml"),
+            FOLDER.resolve("alerts-of-gaps-test.yml"));
 
     static RuleTests read() throws IOException {
         return read(FILES);

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,6 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Tests the alert rules with Prometheus' own tool. */
@@ -48,21 +51,66 @@ class RulesIT {
     @Test
     void everyAlertFiresOnlyWhenItShould() throws Exception {
         for (Path tests : RuleTests.FILES) {
-            Set<String> named = RuleTests.read(List.of(tests)).alerts(expected -> true);
-            Map<String, Object> rules = RuleTests.yaml(MonitoringFiles.alerts());
-            for (Object group : (List<?>) rules.get("groups")) {
-                ((List<?>) ((Map<?, ?>) group).get("rules"))
-                        .removeIf(rule ->
-                                ((Map<?, ?>) rule).get("alert") instanceof String alert && !named.contains(alert));
-            }
-            Path own = Files.createTempDirectory(folder, "tests");
-            Files.writeString(own.resolve("alerts.yml"), new Yaml().dump(rules));
-
-            promtool(
-                    "test",
-                    "rules",
-                    Files.copy(tests, own.resolve(tests.getFileName())).toString());
+            testRules(rulesWith(RuleTests.read(List.of(tests)).alerts(expected -> true)), RuleTests.yaml(tests));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void staysSilentWithoutIncident(Disturbance disturbance) throws Exception {
+        testCases(alerts(), List.of(new AlertCases().withoutIncidents(disturbance)));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reportsEachIncidentInTime(Disturbance disturbance) throws Exception {
+        AlertCases cases = new AlertCases();
+        List<AlertCase> together = new ArrayList<>();
+        Map<String, List<Map<String, Object>>> aloneByAlert = new TreeMap<>();
+        for (AlertCase each : cases.all()) {
+            if (each.isAlone()) {
+                aloneByAlert
+                        .computeIfAbsent(each.alert(), alert -> new ArrayList<>())
+                        .add(cases.withIncidents(List.of(each), disturbance));
+            } else {
+                together.add(each);
+            }
+        }
+
+        testCases(alerts(), List.of(cases.withIncidents(together, disturbance)));
+        for (Map.Entry<String, List<Map<String, Object>>> alone : aloneByAlert.entrySet()) {
+            testCases(Set.of(alone.getKey()), alone.getValue());
+        }
+    }
+
+    @Test
+    void hasCaseForEveryAlert() throws IOException {
+        assertThat(new AlertCases().all()).extracting(AlertCase::alert).hasSameElementsAs(alerts());
+    }
+
+    /** Runs tests of {@link AlertCases}. Waits of days become minutes, because promtool evaluates each minute. */
+    private static void testCases(Set<String> alerts, List<Map<String, Object>> tests) throws Exception {
+        List<Map<Object, Object>> rules = rulesWith(alerts);
+        for (Map<Object, Object> rule : rules) {
+            rule.computeIfPresent("for", (key, wait) -> wait.toString().endsWith("h") ? "40m" : wait);
+            rule.put("expr", "(" + rule.get("expr") + ") unless on () " + AlertCases.DOWN);
+        }
+        testRules(rules, Map.of("rule_files", List.of("alerts.yml"), "evaluation_interval", "1m", "tests", tests));
+    }
+
+    private static void testRules(List<Map<Object, Object>> rules, Map<String, Object> tests) throws Exception {
+        Path own = Files.createTempDirectory(folder, "tests");
+        Map<String, Object> group = Map.of("name", "tested", "rules", rules);
+        Files.writeString(own.resolve("alerts.yml"), new Yaml().dump(Map.of("groups", List.of(group))));
+        Path file = Files.writeString(own.resolve("tests.yml"), new Yaml().dump(tests));
+        promtool("test", "rules", file.toString());
+    }
+
+    /** The recording rules and these alerts. */
+    private static List<Map<Object, Object>> rulesWith(Set<String> alerts) throws IOException {
+        List<Map<Object, Object>> rules = rules();
+        rules.removeIf(rule -> rule.get("alert") instanceof String alert && !alerts.contains(alert));
+        return rules;
     }
 
     @Test
@@ -102,16 +150,18 @@ class RulesIT {
         return alerts;
     }
 
-    private static List<Map<?, ?>> alertRules() throws IOException {
-        List<Map<?, ?>> alerts = new ArrayList<>();
+    private static List<Map<Object, Object>> alertRules() throws IOException {
+        return rules().stream().filter(rule -> rule.containsKey("alert")).toList();
+    }
+
+    private static List<Map<Object, Object>> rules() throws IOException {
+        List<Map<Object, Object>> rules = new ArrayList<>();
         for (Object group : (List<?>) RuleTests.yaml(MonitoringFiles.alerts()).get("groups")) {
             for (Object rule : (List<?>) ((Map<?, ?>) group).get("rules")) {
-                if (rule instanceof Map<?, ?> fields && fields.containsKey("alert")) {
-                    alerts.add(fields);
-                }
+                rules.add(new LinkedHashMap<>((Map<?, ?>) rule));
             }
         }
-        return alerts;
+        return rules;
     }
 
     private static void promtool(String... arguments) throws IOException, InterruptedException {

@@ -90,6 +90,13 @@ class SourceMonitoringIT {
                     .hasSize(3)
                     .allSatisfy(query -> assertThat(prometheus.seriesSince(begin, query.expression()))
                             .anyMatch(series -> series.containsValue(NAME)));
+
+            String unseen = "(" + RulesIT.expressions().get("ReplicationSlotInactive") + ") == -1";
+            assertThat(prometheus.now(unseen)).isEmpty();
+            assertThat(prometheus.now("pg_up == 1")).hasSize(1);
+            exporter.stop();
+            await().pollInterval(PAUSE)
+                    .until(() -> prometheus.now(unseen).toString().contains(NAME));
             shop.run("select pg_drop_replication_slot('" + NAME + "')");
         }
     }

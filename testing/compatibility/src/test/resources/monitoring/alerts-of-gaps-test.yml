@@ -1,0 +1,130 @@
+# For promtool test rules: what the alerts must and must not conclude from missing series.
+rule_files: [alerts.yml]
+evaluation_interval: 1m
+tests:
+  - name: three failed scrapes within ten minutes
+    interval: 15s
+    input_series:
+      - {series: 'up{job="connect", instance="w"}', values: '1x120 0 1x10 0 1x10 0 1x60'}
+    alert_rule_test:
+      - {eval_time: 40m, alertname: ConnectWorkerDown, exp_alerts: []}
+
+  - name: a worker that is replaced by one with another address
+    interval: 1m
+    input_series:
+      - {series: 'up{job="connect", instance="old"}', values: '1x5 stale'}
+      - {series: 'up{job="connect", instance="new"}', values: '_x7 0 1x20'}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: ConnectWorkerDown, exp_alerts: []}
+      - {eval_time: 20m, alertname: ConnectWorkerDown, exp_alerts: []}
+
+  - name: a connector that could not start
+    interval: 1m
+    input_series:
+      - {series: 'effectively_once_state{connector="c", state="failed"}', values: '1x5'}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: ConnectTaskFailed
+        exp_alerts:
+          - exp_labels: {severity: critical, connector: c}
+            exp_annotations:
+              summary: "c has failed, or could not start its tasks"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connecttaskfailed
+
+  - name: a task for whose worker Connect waits five minutes, after a restart of two
+    interval: 1m
+    input_series:
+      - {series: 'kafka_connect_connector_status{connector="c", status="running"}', values: '1x20'}
+      - {series: 'kafka_connect_connector_connector_class{connector="c", connector_class="io.debezium.connector.postgresql.PostgresConnector"}', values: '1x20'}
+      - {series: 'kafka_connect_connector_task_status{connector="c", task="0", status="running"}', values: '1 stale _x6 1x10'}
+    alert_rule_test:
+      - {eval_time: 7m, alertname: ConnectTaskFailed, exp_alerts: []}
+
+  - name: a task whose worker only fails its scrapes
+    interval: 1m
+    input_series:
+      - {series: 'up{job="connect", instance="w"}', values: '0x20'}
+      - {series: 'kafka_connect_connector_status{connector="c", status="running"}', values: '1x20'}
+      - {series: 'kafka_connect_connector_connector_class{connector="c", connector_class="io.debezium.connector.postgresql.PostgresConnector"}', values: '1x20'}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: ConnectTaskFailed, exp_alerts: []}
+
+  - name: a standalone worker, which has no group
+    interval: 1m
+    input_series:
+      - {series: 'up{job="connect", instance="w"}', values: '1x10'}
+      - {series: 'kafka_connect_worker_connector_count{job="connect", instance="w"}', values: '1x10'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: ConnectRebalancing, exp_alerts: []}
+
+  - name: a worker that is down is not rebalancing
+    interval: 1m
+    input_series:
+      - {series: 'up{job="connect", instance="w"}', values: '1 0x20'}
+      - {series: 'kafka_connect_worker_connector_count{job="connect", instance="w"}', values: '1 stale'}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: ConnectRebalancing, exp_alerts: []}
+
+  - name: a task that waits for four minutes, and is then deleted
+    interval: 1m
+    input_series:
+      - {series: 'up{job="connect", instance="w"}', values: '1x10'}
+      - {series: 'kafka_connect_plugins_waiting{instance="w", connector="c", task="0"}', values: '1x4 stale'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: ServerWaiting, exp_alerts: []}
+
+  - name: a waiting task whose worker dies, and which works on another one
+    interval: 1m
+    input_series:
+      - {series: 'up{job="connect", instance="w"}', values: '1x3 0x5'}
+      - {series: 'kafka_connect_plugins_waiting{instance="w", connector="c", task="0"}', values: '1x3 stale'}
+      - {series: 'kafka_connect_plugins_waiting{instance="v", connector="c", task="0"}', values: '_x5 0x5'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: ServerWaiting, exp_alerts: []}
+
+  - name: Debezium without its database; not one that streams, takes a snapshot or is paused on another worker
+    interval: 1m
+    input_series:
+      - {series: 'kafka_connect_connector_connector_class{instance="leader", connector="lost", connector_class="io.debezium.connector.postgresql.PostgresConnector"}', values: '1x10'}
+      - {series: 'kafka_connect_connector_task_status{instance="u", connector="lost", task="0", status="running"}', values: '1x10'}
+      - {series: 'debezium_connected{instance="u", server="lost"}', values: '0x10'}
+      - {series: 'kafka_connect_connector_connector_class{instance="leader", connector="streaming", connector_class="io.debezium.connector.postgresql.PostgresConnector"}', values: '1x10'}
+      - {series: 'kafka_connect_connector_task_status{instance="v", connector="streaming", task="0", status="running"}', values: '1x10'}
+      - {series: 'debezium_connected{instance="v", server="streaming"}', values: '1x10'}
+      - {series: 'kafka_connect_connector_connector_class{instance="leader", connector="copying", connector_class="io.debezium.connector.postgresql.PostgresConnector"}', values: '1x10'}
+      - {series: 'kafka_connect_connector_task_status{instance="v", connector="copying", task="0", status="running"}', values: '1x10'}
+      - {series: 'debezium_snapshot_running{instance="v", server="copying"}', values: '1x10'}
+      - {series: 'kafka_connect_connector_connector_class{instance="leader", connector="paused", connector_class="io.debezium.connector.postgresql.PostgresConnector"}', values: '1x10'}
+      - {series: 'kafka_connect_connector_task_status{instance="v", connector="paused", task="0", status="paused"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: ServerWaiting
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: lost, task: 0}
+            exp_annotations:
+              summary: "lost, task 0, waits for its server"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#serverwaiting
+
+  - name: slots whose exporter is gone or has lost its server; not a dropped slot, nor one that a new exporter sees
+    interval: 1m
+    input_series:
+      - {series: 'pg_replication_slots_active{instance="gone", database="shop", slot_name="unseen"}', values: '1 stale'}
+      - {series: 'pg_replication_slots_active{instance="gone", database="shop", slot_name="followed"}', values: '1 stale'}
+      - {series: 'pg_up{instance="primary"}', values: '1 0x40'}
+      - {series: 'pg_replication_slots_active{instance="primary", database="shop", slot_name="copied"}', values: '1 stale'}
+      - {series: 'pg_up{instance="standby"}', values: '1x40'}
+      - {series: 'pg_replication_slots_active{instance="standby", database="shop", slot_name="copied"}', values: '0x40'}
+      - {series: 'pg_replication_slots_active{instance="standby", database="shop", slot_name="dropped"}', values: '0 stale'}
+      - {series: 'pg_replication_slots_active{instance="standby", database="shop", slot_name="followed"}', values: '_ 1x40'}
+    alert_rule_test:
+      - eval_time: 35m
+        alertname: ReplicationSlotInactive
+        exp_alerts:
+          - exp_labels: {severity: warning, database: shop, slot_name: unseen}
+            exp_annotations:
+              summary: "postgres_exporter or its server is gone, so nothing watches the slot unseen of the database shop"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotinactive
+          - exp_labels: {severity: warning, database: shop, slot_name: copied}
+            exp_annotations:
+              summary: "postgres_exporter or its server is gone, so nothing watches the slot copied of the database shop"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotinactive
