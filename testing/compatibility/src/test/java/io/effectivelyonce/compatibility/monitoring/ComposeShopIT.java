@@ -94,7 +94,7 @@ class ComposeShopIT {
     @Order(3)
     void showsThatAllIsWell() throws IOException {
         eventually(() -> {
-            assertThat(screen.tiles().values()).hasSize(5).containsOnly("green 0");
+            assertThat(screen.tiles().values()).hasSize(6).containsOnly("green 0");
             assertThat(screen.rows(PROBLEMS)).containsExactly("- | nothing | -");
             assertThat(screen.rows(ALERTS)).containsExactly("none | - | -");
             assertThat(prometheus.now("debezium_connected == 1")).hasSize(2);
@@ -145,7 +145,8 @@ class ComposeShopIT {
                     .containsAll(ofBothSinks("waits for its server | the server can't be reached"))
                     .contains(
                             "Debezium with topic.prefix shop | publishes nothing | it isn't connected to its database");
-            assertThat(screen.rows(ALERTS)).contains("ServerWaiting | sink-business | warning");
+            assertThat(screen.rows(ALERTS))
+                    .contains("ServerWaiting | sink-business | warning", "ServerWaiting | source-outbox | warning");
         });
     }
 

@@ -54,6 +54,19 @@ final class MonitoringFiles {
         return withRules(folder, targets, Files.readString(alerts()));
     }
 
+    /**
+     * Writes these rules, and a configuration that also scrapes the cron job's node exporter. Its interval is long
+     * enough for a worker without a {@link ScrapeRelay}.
+     */
+    static Path withCronJob(Path folder, List<String> workers, String nodeExporter, String rules) throws IOException {
+        Path configuration = quickened(folder, workers);
+        Files.writeString(folder.resolve("alerts.yml"), rules);
+        return Files.writeString(
+                configuration,
+                Files.readString(configuration).replace("scrape_interval: 2s", "scrape_interval: 5s")
+                        + "  - job_name: node\n    static_configs:\n      - targets: [\"" + nodeExporter + "\"]\n");
+    }
+
     private static Path withRules(Path folder, List<String> targets, String rules) throws IOException {
         Path configuration = quickened(folder, targets);
         Files.writeString(folder.resolve("alerts.yml"), rules.replaceAll("(?m)^ +for: .*\n", ""));
