@@ -92,8 +92,10 @@ class SourceMonitoringIT {
                             .anyMatch(series -> series.containsValue(NAME)));
 
             String unseen = "(" + RulesIT.expressions().get("ReplicationSlotInactive") + ") == -1";
-            assertThat(prometheus.now(unseen)).isEmpty();
-            assertThat(prometheus.now("pg_up == 1")).hasSize(1);
+            await().pollInterval(PAUSE).untilAsserted(() -> {
+                assertThat(prometheus.now(unseen)).isEmpty();
+                assertThat(prometheus.now("pg_up == 1")).hasSize(1);
+            });
             exporter.stop();
             await().pollInterval(PAUSE)
                     .until(() -> prometheus.now(unseen).toString().contains(NAME));
