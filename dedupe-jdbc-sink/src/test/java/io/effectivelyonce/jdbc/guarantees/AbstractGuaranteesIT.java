@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.guarantees;
 
 import io.effectivelyonce.jdbc.guarantees.claims.AbstractClaimsBeginIT;
 import io.effectivelyonce.jdbc.guarantees.claims.AbstractClaimsIT;
+import io.effectivelyonce.jdbc.guarantees.claims.AbstractCliTaskIT;
 import io.effectivelyonce.jdbc.guarantees.claims.AbstractLostRowsIT;
 import io.effectivelyonce.jdbc.guarantees.claims.AbstractOffsetsIT;
 import io.effectivelyonce.jdbc.guarantees.claims.AbstractOwnClaimsIT;
@@ -43,6 +44,13 @@ abstract class AbstractGuaranteesIT {
     @Tag("smoke")
     class Claims extends AbstractClaimsIT {
         Claims() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class CliTask extends AbstractCliTaskIT {
+        CliTask() {
             super(server());
         }
     }
