@@ -76,7 +76,7 @@ final class RetryPolicy {
     boolean isHarmlessToSend(Delivery<?> delivery, long now) {
         return delivery.doubt().isEmpty()
                 || (!recorded && delivery.request().isIdempotent())
-                || (keyed && now - delivery.doubt().get().first() < keyWindow.toNanos() / 100 * 99);
+                || (keyed && !delivery.wasSentWithoutKey() && now - delivery.doubt().get().first() < keyWindow.toNanos() / 100 * 99);
     }
 
     /** Advice for the log about a record that waits: the committed offset can't pass it. */
@@ -134,9 +134,11 @@ final class RetryPolicy {
     private String withDoubt(String why, Delivery<?> delivery, AttemptResult result) {
         if (keyed && result.keyConflict()) {
             return RecordException.PROBABLY_DELIVERED
-                    + "the receiver seems to know the idempotency key from a request with"
-                    + " another body, as after a lost response and a change of the template;"
-                    + " check with the receiver before you send this record again. Otherwise " + why;
+                    + "the receiver seems to know the idempotency key from a request with another body. Look for this"
+                    + " request at the receiver first, and use a new event id only if it isn't there. The other body can"
+                    + " come from an earlier template, from this record before you corrected it, or from another"
+                    + " connector that sends the same event, in which case each needs its own idempotency.key.prefix;"
+                    + " see docs/reference/http-rules.md#a-dead-letter-says-probably-delivered. The failure: " + why;
         }
         if (delivery.doubt().isEmpty()) {
             return why;

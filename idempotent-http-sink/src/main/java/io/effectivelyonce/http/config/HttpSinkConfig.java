@@ -106,15 +106,10 @@ public final class HttpSinkConfig extends DeliveryConfig {
                 values.getDuration(DeliveryOptions.KEY_WINDOW));
     }
 
-    /**
-     * Whether the receiver recognises a repeated request. Receivers of webhooks are only advised to, so the user's
-     * choice comes first.
-     */
+    /** Whether the receiver recognises a repeated request. */
     @Override
     public boolean reliesOnKeys() {
-        return idempotency().enabled()
-                || (credentials().webhookPrefix().isPresent()
-                        && values.text(DeliveryOptions.ON_UNKNOWN).isEmpty());
+        return new HttpTraits(values).reliesOnKeys();
     }
 
     public Duration settlingTime() {
