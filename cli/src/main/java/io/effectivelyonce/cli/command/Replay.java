@@ -57,6 +57,7 @@ final class Replay {
         reading.plan().print(report);
         printEdits(reading.oldestTimestamp());
         printOffsets(moved, evidence.offsets());
+        warnOfLostCommits(moved);
         if (!reading.plan().isSafe() && !force) {
             throw CommandException.refused("nothing was changed; " + adviceIfUnsafe(moved));
         }
@@ -104,6 +105,23 @@ final class Replay {
             report.warn("the workers' config topic can't be read, so the verdict assumes that version.from hasn't"
                     + " changed since --from; check that yourself, or ask again with the properties and login of a"
                     + " distributed worker");
+        }
+    }
+
+    /** The move replaces the offset in the database, after which no task would notice that a restore has lowered it. */
+    private void warnOfLostCommits(List<OffsetRange> moved) {
+        List<TopicPartition> partitions =
+                moved.stream().map(OffsetRange::partition).toList();
+        Map<TopicPartition, Long> stored = moved.isEmpty()
+                ? Map.of()
+                : sink.check("the stored offsets", () -> sink.inspector().storedOffsets(partitions), Map.of());
+        for (OffsetRange range : moved) {
+            long offset = stored.getOrDefault(range.partition(), range.from());
+            if (offset < range.from()) {
+                report.warn("the database has only reached " + new RecordPosition(range.partition(), offset)
+                        + ", and the replay begins at offset " + range.from() + ". If the database was restored,"
+                        + " choose an earlier --from, or the records in between stay lost");
+            }
         }
     }
 

@@ -71,9 +71,13 @@ final class SkipCommand extends AbstractRepairCommand {
         List<RecordPosition> failedRecords = FailedRecords.of(sink, committed, all);
         RecordEvidence record = choose(evidence, failedRecords);
         RecordPosition position = record.position();
-        boolean passed = committed.of(position) == ReadProgress.PASSED;
-        SinkOffsets offsets = passed ? committed : offsetsBefore(record, failedRecords, all);
-        boolean keepsRunning = passed && !sink.connector().isStandingStill();
+        boolean keepsRunning = committed.of(position) == ReadProgress.PASSED
+                && !sink.connector().isStandingStill();
+        SinkOffsets offsets = keepsRunning ? committed : withStoredOffsets(committed, all);
+        boolean passed = offsets.of(position) == ReadProgress.PASSED;
+        if (!passed) {
+            offsets = checkUnpassed(record, failedRecords, offsets, rangeOf(position, all));
+        }
         ReplayPlan plan = plan(evidence.withOffsets(offsets), position, keepsRunning ? List.of() : all);
         boolean unsafe = !plan.isSafe() && !force;
         if (given.isEmpty()) {
@@ -122,21 +126,19 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     /** Checks that a record which the sink hasn't passed may be skipped, and returns where the sink's tasks stand. */
-    private SinkOffsets offsetsBefore(
-            RecordEvidence record, List<RecordPosition> failedRecords, List<OffsetRange> all) {
+    private SinkOffsets checkUnpassed(
+            RecordEvidence record, List<RecordPosition> failedRecords, SinkOffsets offsets, OffsetRange own) {
         RecordPosition position = record.position();
         if (!isObstacleToSkip(record, failedRecords)) {
             requireAmong(failedRecords, position);
         }
-        SinkOffsets offsets = withStoredOffsets(committed, all);
-        OffsetRange own = rangeOf(position, all);
-        if (offsets.usesOffsetReset(own)) {
-            offsets = withoutOffset(offsets, own, position, failedRecords.contains(position));
-        }
+        SinkOffsets assumed = offsets.usesOffsetReset(own)
+                ? withoutOffset(offsets, own, position, failedRecords.contains(position))
+                : offsets;
         if (failedRecords.isEmpty() && !force) {
             refuseIfOffsetMayBeReused(record);
         }
-        return offsets;
+        return assumed;
     }
 
     /** A converter can fail on a later record of a batch before the task has seen the record that it would refuse. */
@@ -263,10 +265,10 @@ final class SkipCommand extends AbstractRepairCommand {
     private void pass(RecordEvidence record, List<OffsetRange> all) {
         RecordPosition position = record.position();
         SinkEvidence stopped = new SinkEvidence(sink);
-        if (stopped.offsets().of(position) == ReadProgress.PASSED) {
+        SinkOffsets offsets = withStoredOffsets(stopped.offsets(), all);
+        if (offsets.of(position) == ReadProgress.PASSED) {
             return;
         }
-        SinkOffsets offsets = withStoredOffsets(stopped.offsets(), all);
         SinkEvidence evidence = stopped.withOffsets(offsets);
         OffsetRange own = rangeOf(position, all);
         long first = offsets.skipsRecords(own) ? position.offset() : offsets.start(own);

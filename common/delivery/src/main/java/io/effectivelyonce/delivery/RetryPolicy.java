@@ -76,7 +76,9 @@ final class RetryPolicy {
     boolean isHarmlessToSend(Delivery<?> delivery, long now) {
         return delivery.doubt().isEmpty()
                 || (!recorded && delivery.request().isIdempotent())
-                || (keyed && !delivery.wasSentWithoutKey() && now - delivery.doubt().get().first() < keyWindow.toNanos() / 100 * 99);
+                || (keyed
+                        && !delivery.wasSentWithoutKey()
+                        && now - delivery.doubt().get().first() < keyWindow.toNanos() / 100 * 99);
     }
 
     /** Advice for the log about a record that waits: the committed offset can't pass it. */

@@ -6,6 +6,7 @@ import io.effectivelyonce.cli.AbstractCommandIT;
 import io.effectivelyonce.cli.Service;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 /** {@code skip} gives each record before the skipped one the outcome that the worker's task would give it. */
@@ -37,16 +38,28 @@ class SkipIT extends AbstractCommandIT {
     void writesWhatARestoreHasLost() throws Exception {
         jdbcSink();
         set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=restored_NAME");
-        pay(1, 2, 3);
+        pay(1);
         deploy();
-        awaitOffset(3);
+        awaitOffset(1);
+        pay(2);
+        send("skipped", "no JSON");
+        Instant beforeThird = Instant.now();
+        pay(3);
+        awaitFailure();
+        run("skip NAME --record NAME:0:2 --execute").exits(0);
+        awaitOffset(4);
         send("broken", "no JSON");
         awaitFailure();
         sql("delete from NAME where amount > 1");
         sql("delete from restored_NAME where event_id <> 'NAME-k1'");
         sql("update processed_offsets set next_offset = 1 where consumer = 'NAME' and topic = 'NAME'");
 
-        run("skip NAME --record NAME:0:3 --execute").exits(0).prints("be written for the first time");
+        run("replay NAME --from " + beforeThird).prints("the database has only reached " + name + ":0:1");
+        run("skip NAME --record NAME:0:4 --execute").exits(1).prints("the earlier record " + name + ":0:2");
+        connect().stop(name);
+        run("skip NAME --record NAME:0:2 --force --execute").exits(0);
+        awaitFailure();
+        run("skip NAME --record NAME:0:4 --execute").exits(0);
 
         assertThat(amounts()).containsExactly("1", "2", "3");
     }
@@ -77,6 +90,24 @@ class SkipIT extends AbstractCommandIT {
 
             awaitOffset(2);
             assertThat(service.received).hasSize(1);
+        }
+    }
+
+    @Test
+    void resendsRejectedRequestIfTheWorkerWould() throws Exception {
+        try (Service service = new Service(422)) {
+            httpSink(service);
+            set("response.rules=reject:422");
+            pay(1);
+            deploy();
+            awaitFailure();
+            service.status = 200;
+            connect().stop(name);
+            send("broken", "no JSON");
+
+            run("skip NAME --record NAME:0:1 --execute").exits(0);
+
+            assertThat(service.received).hasSize(2);
         }
     }
 
