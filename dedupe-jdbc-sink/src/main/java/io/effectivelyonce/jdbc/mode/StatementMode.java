@@ -39,7 +39,8 @@ final class StatementMode implements WriteMode {
         this.config = config;
         this.dialect = dialect;
         this.metadata = metadata;
-        this.writeSets = new StatementWriteSets(config.statements());
+        this.writeSets = new StatementWriteSets(
+                config.statements(), config.connection().database().identifiers());
         // A row that a statement has deleted may rightly begin again with a version that it has had.
         List<String> deletedFrom = config.statements().stream()
                 .flatMap(statement -> TableStatement.find(statement.sql()).stream())

@@ -1,100 +1,177 @@
 package io.effectivelyonce.jdbc.mode;
 
+import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.jdbc.config.StatementConfig;
-import io.effectivelyonce.jdbc.sql.ParsedSql;
-import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.inspect.WriteSet;
+import io.effectivelyonce.sql.Token;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Derives from the SQL statements which rows an event writes, and whether applying the event late would overwrite the
- * effect of a later event. It would, unless each statement only inserts, adds to numbers or compares versions. If a
- * statement doesn't show which row it writes, the record's key represents the row.
+ * effect of a later event. It would, unless all statements together prove that it can't.
+ *
+ * <p>Two events write the same row if they agree in all columns by which both of their statements identify a row. The
+ * record's key stands for a row too: within its topic, and across topics for the tables that the event writes.
  */
 final class StatementWriteSets {
+    private static final Pattern NUMBER = Pattern.compile("null|[+-]?[\\d.]+([eE][+-]?\\d+)?");
 
-    private final List<Optional<TableStatement>> parsed;
+    /**
+     * Another statement, or the same one, that may write a statement's table.
+     *
+     * @param shared the columns by which both identify a row, each with the index of the first statement's parameter
+     */
+    private record Neighbour(int position, Map<String, Integer> shared) {}
 
-    StatementWriteSets(List<StatementConfig> statements) {
-        this.parsed = statements.stream()
-                .map(statement -> TableStatement.find(statement.sql()))
+    /**
+     * What follows for one statement from all statements of the connector.
+     *
+     * @param tables the tables that it may write
+     * @param overwrites whether it overwrites, whatever its arguments are
+     * @param subtracted the operands that make it overwrite unless they are numbers
+     * @param needsKey whether only the record's key can show that another event writes its row
+     */
+    private record Analysis(
+            Set<String> tables,
+            List<Neighbour> neighbours,
+            boolean overwrites,
+            List<Token> subtracted,
+            boolean needsKey) {}
+
+    /** The row that the statement at this position writes, as far as one of its neighbours identifies rows too. */
+    private record Row(int position, Map<String, String> values) {}
+
+    private record KeyInTable(String table, String key) {}
+
+    private final List<StatementFacts> statements;
+    private final List<Analysis> analyses;
+    private final boolean hasRoutine;
+
+    StatementWriteSets(List<StatementConfig> configured, IdentifierSyntax syntax) {
+        this.statements = configured.stream()
+                .map(statement -> new StatementFacts(statement, syntax))
                 .toList();
+        this.analyses = statements.stream().map(this::analyse).toList();
+        this.hasRoutine = statements.stream().anyMatch(StatementFacts::callsRoutine);
     }
 
     WriteSet of(SinkRecord record, List<StatementRun> runs) {
         Object key = WriteSet.keyOf(record);
+        String keyText = WriteSet.nameOf(record.key());
         Set<Object> touches = new HashSet<>(Set.of(key));
         Set<Object> overwrites = new HashSet<>();
         for (StatementRun run : runs) {
-            Optional<TableStatement> statement = parsed.get(run.statement().position());
-            Optional<Object> row = statement.flatMap(known -> row(known, run));
-            row.ifPresent(touches::add);
-            if (statement
-                    .map(this::overwrites)
-                    .orElseGet(() -> !onlyInserts(run.statement().sql()))) {
-                row.ifPresent(overwrites::add);
-                if (row.isEmpty() || record.key() != null) {
-                    overwrites.add(key);
+            int position = run.statement().position();
+            Analysis analysis = analyses.get(position);
+            boolean mayOverwrite = analysis.overwrites() || !subtractsNumbers(analysis, run);
+            boolean overwritesKey = mayOverwrite && (record.key() != null || analysis.needsKey());
+            for (Neighbour neighbour : analysis.neighbours()) {
+                Map<String, String> values = values(neighbour.shared(), run);
+                touches.add(new Row(position, values));
+                if (mayOverwrite) {
+                    overwrites.add(new Row(neighbour.position(), values));
                 }
+            }
+            for (String table : analysis.tables()) {
+                touches.add(new KeyInTable(table, keyText));
+                if (overwritesKey) {
+                    overwrites.add(new KeyInTable(table, keyText));
+                }
+            }
+            // A routine may have deleted what an insert brings back. Only the insert's own topic counts for that, or
+            // every parent row would need --force for the events of its children.
+            if (overwritesKey || (hasRoutine && !mayOverwrite)) {
+                overwrites.add(key);
             }
         }
         return new WriteSet(touches, overwrites, OptionalLong.empty());
     }
 
-    private boolean overwrites(TableStatement statement) {
-        if (statement.deletes() || statement.all().has(0, "REPLACE")) {
+    /** The column's type or collation may ignore case, so the values do too. */
+    private static Map<String, String> values(Map<String, Integer> parameters, StatementRun run) {
+        Map<String, String> values = new HashMap<>();
+        parameters.forEach(
+                (column, index) -> values.put(column, argument(run, index).toLowerCase(Locale.ROOT)));
+        return values;
+    }
+
+    private static String argument(StatementRun run, int index) {
+        return WriteSet.nameOf(run.arguments().get(index).value());
+    }
+
+    /** A minus sign also removes a member from a JSON value, which is no sum. */
+    private static boolean subtractsNumbers(Analysis analysis, StatementRun run) {
+        return analysis.subtracted().stream()
+                .allMatch(token -> token.isParameter()
+                        && NUMBER.matcher(argument(run, token.parameter())).matches());
+    }
+
+    private Analysis analyse(StatementFacts statement) {
+        Set<String> tables = statements.stream()
+                .map(StatementFacts::table)
+                .filter(statement::mayWrite)
+                .collect(Collectors.toSet());
+        List<StatementFacts> writers = statements.stream()
+                .filter(other -> other.mayWrite(statement.table()))
+                .toList();
+        List<Neighbour> neighbours = writers.stream()
+                .filter(other -> !onlyAddsRows(statement) || !onlyAddsRows(other))
+                .map(other -> new Neighbour(other.position(), shared(statement, other)))
+                .filter(neighbour -> !neighbour.shared().isEmpty())
+                .toList();
+        return new Analysis(
+                tables,
+                neighbours,
+                overwrites(statement, writers),
+                statement.onlyAdds() ? statement.subtracted() : List.of(),
+                !statement.namesKey() || neighbours.size() < writers.size());
+    }
+
+    private static boolean onlyAddsRows(StatementFacts statement) {
+        return statement.onlyInserts() && !statement.namesKey();
+    }
+
+    private static Map<String, Integer> shared(StatementFacts statement, StatementFacts other) {
+        Map<String, Integer> parameters = statement.rowParameters();
+        parameters.keySet().retainAll(other.rowParameters().keySet());
+        return parameters;
+    }
+
+    /** @param writers the statements that may write this statement's table, including itself */
+    private static boolean overwrites(StatementFacts statement, List<StatementFacts> writers) {
+        // An insert would bring a deleted row back, and any other statement may find a newer row in its place.
+        if (writers.stream().anyMatch(StatementFacts::deletes)
+                && writers.stream().anyMatch(StatementFacts::inserts)) {
             return true;
         }
-        boolean restoresDeleted = statement.insert().isPresent()
-                && parsed.stream()
-                        .flatMap(Optional::stream)
-                        .anyMatch(other -> other.deletes() && other.table().equalsIgnoreCase(statement.table()));
-        return restoresDeleted || !(onlyAdds(statement) || VersionGuard.protectsNewerRows(statement));
+        if (statement.onlyInserts()) {
+            return false;
+        }
+        if (statement.onlyAdds()) {
+            return statement.columns().stream()
+                    .anyMatch(column -> writers.stream().anyMatch(other -> other.mayReplace(column)));
+        }
+        return !statement.isGuarded()
+                || !statement.columns().stream()
+                        .allMatch(column -> haveGuard(
+                                writers, column, statement.guardOf(column).orElseThrow()));
     }
 
-    private static boolean onlyInserts(ParsedSql sql) {
-        return sql.verb().equals("INSERT") && !sql.expression().names().contains("update");
-    }
-
-    /** Returns whether the statement only adds to, or subtracts from, the current value of each column that it sets. */
-    private static boolean onlyAdds(TableStatement statement) {
-        return statement.assignments().entrySet().stream()
-                .allMatch(set -> set.getValue()
-                        .part(0, set.getValue().find("+", "-"))
-                        .column(statement.alias())
-                        .equals(Optional.of(set.getKey())));
-    }
-
-    /**
-     * Returns an identity for the row: the name of the table, with the values by which ON CONFLICT or WHERE finds the
-     * row.
-     */
-    private static Optional<Object> row(TableStatement statement, StatementRun run) {
-        Map<String, Integer> parameters = new HashMap<>(statement.equalities());
-        statement.insert().ifPresent(insert -> {
-            for (int i = 0;
-                    i < Math.min(insert.columns().size(), insert.values().size());
-                    i++) {
-                String column = insert.columns().get(i);
-                if (insert.conflictColumns().contains(column)) {
-                    insert.values().get(i).parameter().ifPresent(index -> parameters.put(column, index));
-                }
-            }
-        });
-        Map<String, String> values = new HashMap<>();
-        parameters.forEach((column, index) ->
-                values.put(column, WriteSet.nameOf(run.arguments().get(index).value())));
-        return values.isEmpty()
-                ? Optional.empty()
-                : Optional.of(List.of(statement.table().toLowerCase(Locale.ROOT), values));
+    /** Returns whether every statement that gives the column a value also stores the version of that value. */
+    private static boolean haveGuard(List<StatementFacts> writers, String column, String guard) {
+        return writers.stream()
+                .noneMatch(other -> other.insertsWithout(column, guard)
+                        || (other.mayChange(column)
+                                && other.guardOf(column).filter(guard::equals).isEmpty()));
     }
 }

@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import io.effectivelyonce.sql.Expression;
 import io.effectivelyonce.sql.Token;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,22 +31,27 @@ import org.apache.kafka.connect.sink.SinkRecord;
 record VersionGuard(List<Integer> key, int version) {
     private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d{1,18}");
 
+    /** The functions and keywords that only give a value another type. */
+    private static final Set<String> CONVERSIONS = Set.of(
+            "cast", "as", "with", "at", "time", "zone", "precision", "coalesce", "to_timestamp", "from_unixtime");
+
     /**
      * A condition of the form {@code column < higher} or {@code higher > column}, which may also allow equal values.
      */
-    private record Comparison(String column, Expression higher) {
+    private record Comparison(String column, Expression higher, boolean isStrict) {
         /** Each character of an operator is a separate token. */
         static Optional<Comparison> of(Expression condition, TableStatement statement) {
             int sign = condition.find("<", ">");
-            int end = sign + (condition.has(sign + 1, "=") ? 2 : 1);
+            boolean isStrict = !condition.has(sign + 1, "=");
+            int end = sign + (isStrict ? 1 : 2);
             if (!condition.has(sign, "<", ">") || condition.has(sign - 1, "-") || condition.has(end, ">", "@", "<")) {
                 return Optional.empty();
             }
             Expression left = condition.part(0, sign);
             Expression right = condition.from(end);
             return condition.has(sign, "<")
-                    ? left.column(statement.alias()).map(column -> new Comparison(column, right))
-                    : right.column(statement.alias()).map(column -> new Comparison(column, left));
+                    ? left.column(statement.alias()).map(column -> new Comparison(column, right, isStrict))
+                    : right.column(statement.alias()).map(column -> new Comparison(column, left, isStrict));
         }
     }
 
@@ -103,34 +109,59 @@ record VersionGuard(List<Integer> key, int version) {
     }
 
     /**
-     * Returns whether a late event leaves the values of a newer event as they are. For that, the compared column may
-     * have any name, and the statement may also accept an equal version.
+     * Returns, for each assigned column, the column whose version keeps a late event from changing it. The result is
+     * empty unless every assignment has such a guard. The compared column may have any name. A guard that accepts an
+     * equal version doesn't count, because a later event may have that version too.
      */
-    static boolean protectsNewerRows(TableStatement statement) {
-        Set<String> assigned = statement.assignments().keySet();
-        Expression where = statement.condition();
-        boolean guardsRow = !where.contains("OR")
-                && where.conjuncts().stream()
-                        .flatMap(part -> Comparison.of(part, statement).stream())
-                        .anyMatch(comparison -> assigned.contains(comparison.column()));
-        return guardsRow
-                || (!assigned.isEmpty() && assigned.stream().allMatch(column -> guardsColumn(statement, column)));
+    static Map<String, String> guardsByColumn(TableStatement statement) {
+        Optional<String> ofRow = statement.condition().conjuncts().stream()
+                .flatMap(part -> Comparison.of(part, statement).stream())
+                .filter(comparison -> comparison.isStrict() && storesComparedValue(statement, comparison))
+                .map(Comparison::column)
+                .findFirst();
+        Map<String, String> guards = new HashMap<>();
+        for (String column : statement.assignments().keySet()) {
+            Optional<String> guard = ofRow.isPresent() ? ofRow : guardInAssignment(statement, column);
+            if (guard.isEmpty()) {
+                return Map.of();
+            }
+            guards.put(column, guard.get());
+        }
+        return guards;
     }
 
-    /** Returns whether the column only rises, or changes only if the event raises a column that only rises. */
-    private static boolean guardsColumn(TableStatement statement, String column) {
-        return risesTo(statement, column).isPresent()
-                || ConditionalAssignment.to(column, statement)
-                        .flatMap(set -> Comparison.of(set.condition(), statement))
-                        .filter(comparison -> risesTo(statement, comparison.column())
-                                .filter(eventValue(comparison.higher(), statement)::sameAs)
-                                .isPresent())
-                        .isPresent();
+    private static boolean storesComparedValue(TableStatement statement, Comparison comparison) {
+        Expression compared = eventValue(comparison.higher(), statement);
+        Expression assigned = statement.assignments().getOrDefault(comparison.column(), Expression.NONE);
+        Expression stored = risesTo(statement, comparison.column()).orElse(eventValue(assigned, statement));
+        if (!isSameValue(compared, stored)) {
+            return false;
+        }
+        // Without a list of columns, any of the inserted values may be the one that EXCLUDED names.
+        Optional<TableStatement.Insert> unlisted =
+                statement.insert().filter(insert -> insert.columns().isEmpty());
+        if (unlisted.isPresent() && compared.isExcluded(comparison.column())) {
+            return unlisted.get().values().stream().allMatch(VersionGuard::onlyConverts);
+        }
+        return isOfEvent(compared);
+    }
+
+    /** A column is guarded if it only rises, or changes only if the event raises a column that only rises. */
+    private static Optional<String> guardInAssignment(TableStatement statement, String column) {
+        if (risesTo(statement, column).isPresent()) {
+            return Optional.of(column);
+        }
+        return ConditionalAssignment.to(column, statement)
+                .flatMap(set -> Comparison.of(set.condition(), statement))
+                .filter(comparison -> comparison.isStrict()
+                        && risesTo(statement, comparison.column()).isPresent()
+                        && storesComparedValue(statement, comparison))
+                .map(Comparison::column);
     }
 
     /**
      * Returns the event's value if the statement sets the column to the greater of that value and the old one. A value
-     * without a parameter, such as {@code now()}, doesn't count, because it would be the greatest for a late event.
+     * such as {@code now()} doesn't count, because it would be the greatest for a late event.
      */
     private static Optional<Expression> risesTo(TableStatement statement, String column) {
         List<Expression> arguments =
@@ -146,13 +177,31 @@ record VersionGuard(List<Integer> key, int version) {
                     .flatMap(set -> Comparison.of(set.condition(), statement)
                             .filter(comparison -> comparison.column().equals(column))
                             .map(comparison -> eventValue(comparison.higher(), statement))
-                            .filter(eventValue(set.value(), statement)::sameAs));
+                            .filter(compared -> isSameValue(compared, eventValue(set.value(), statement))));
         }
-        return value.filter(found -> found.tokens().stream().anyMatch(Token::isParameter));
+        return value.filter(VersionGuard::isOfEvent);
+    }
+
+    private static boolean isOfEvent(Expression value) {
+        return value.tokens().stream().anyMatch(Token::isParameter) && onlyConverts(value);
+    }
+
+    /** Returns whether the expression names neither a column nor a function that may read the clock. */
+    private static boolean onlyConverts(Expression value) {
+        return IntStream.range(0, value.size())
+                .filter(at -> value.tokens().get(at).isName() && !value.has(at - 1, "::", "AS"))
+                .allMatch(at -> CONVERSIONS.contains(value.tokens().get(at).name()));
+    }
+
+    /** A parameter is the same with and without a cast. */
+    private static boolean isSameValue(Expression one, Expression other) {
+        return one.parameter().isPresent() && other.parameter().isPresent()
+                ? one.part(0, 1).sameAs(other.part(0, 1))
+                : one.sameAs(other);
     }
 
     /** Replaces {@code values(column)}, {@code new.column} or {@code excluded.column} with the inserted value. */
-    private static Expression eventValue(Expression value, TableStatement statement) {
+    static Expression eventValue(Expression value, TableStatement statement) {
         List<Expression> arguments = arguments(value, "VALUES", "VALUE");
         boolean namesNewRow = value.size() == 3
                 && value.has(1, ".")

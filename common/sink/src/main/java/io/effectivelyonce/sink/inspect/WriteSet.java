@@ -10,7 +10,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * The rows, documents or resources that a record writes, each as an object that is only compared for equality.
  *
  * @param touches everything that the record writes
- * @param overwrites the part in which the record would undo a later record if it were written after that one
+ * @param overwrites what a later record must touch for this record to undo it, if this one were written afterwards
  * @param version the version that orders the records of a key, or empty if their offsets order them
  * @param deletes whether the record deletes a row in table mode
  */
@@ -24,9 +24,9 @@ public record WriteSet(Set<Object> touches, Set<Object> overwrites, OptionalLong
         return new WriteSet(touches, overwrites ? touches : Set.of(), OptionalLong.empty());
     }
 
-    /** Returns the element that stands for everything written under the record's key. */
+    /** Returns the element that stands for everything that the record's topic writes under the record's key. */
     public static Object keyOf(SinkRecord record) {
-        return List.of("key", nameOf(record.key()));
+        return List.of("key", String.valueOf(record.originalTopic()), nameOf(record.key()));
     }
 
     /** Returns a text that is equal for equal values, whatever their schemas are. */
