@@ -1,11 +1,13 @@
 package io.effectivelyonce.elasticsearch;
 
+import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
+import io.effectivelyonce.elasticsearch.config.VersionType;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.document.DocumentKey;
-import io.effectivelyonce.elasticsearch.index.IndexRequirements;
 import io.effectivelyonce.sink.event.MetadataFields;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.IndexDefinition;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.IOException;
@@ -14,13 +16,17 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
 
@@ -32,64 +38,102 @@ final class DocumentVersionComparator {
     /** How many documents one request fetches with their contents, at most. */
     private static final int WHOLE_DOCUMENTS = 200;
 
-    private final SearchCluster cluster;
-    private final IndexRequirements rules;
-    private final MetadataFields metadata;
-
-    DocumentVersionComparator(SearchCluster cluster, IndexRequirements rules, MetadataFields metadata) {
-        this.metadata = metadata;
-        this.cluster = cluster;
-        this.rules = rules;
+    /**
+     * What a record writes.
+     *
+     * @param deletes whether it deletes its document, be it hard or softly
+     * @param document makes the document that the sink sends
+     */
+    record Write(BulkOperation operation, boolean deletes, Supplier<String> document) {
+        String index() {
+            return operation.key().index();
+        }
     }
 
-    /**
-     * @param written the document that the sink makes of the operation at an index of the list; empty if the server may
-     *     change it
-     */
-    List<Evidence> compare(List<BulkOperation> operations, IntFunction<Optional<String>> written) {
-        List<Map<?, ?>> versions = documents(operations, false);
+    private final SearchCluster cluster;
+    private final MetadataFields metadata;
+    private final Function<String, Optional<IndexDefinition>> storingAsSent;
+    private final boolean writesOnce;
+    private final boolean replacesEqualVersions;
+    private final boolean sinkDeletes;
+    private final Optional<String> softDeleteField;
+
+    /** @param storingAsSent gives the definition of an index, or empty if the server may change its documents */
+    DocumentVersionComparator(
+            SearchCluster cluster,
+            ElasticsearchSinkConfig config,
+            MetadataFields metadata,
+            Function<String, Optional<IndexDefinition>> storingAsSent) {
+        this.cluster = cluster;
+        this.metadata = metadata;
+        this.storingAsSent = storingAsSent;
+        this.writesOnce = config.target().writesOnce();
+        this.replacesEqualVersions = config.versionType() == VersionType.EXTERNAL_GTE;
+        this.sinkDeletes = config.onNull() == ElasticsearchSinkConfig.NullValues.DELETE
+                || config.deleteWhenFrom().isPresent();
+        this.softDeleteField = config.softDeleteField();
+    }
+
+    List<Evidence> compare(List<Write> writes) {
+        List<Map<?, ?>> versions = documents(writes, false);
         List<Evidence> found = new ArrayList<>();
-        IntStream.range(0, operations.size()).forEach(i -> found.add(evidence(operations.get(i), versions.get(i))));
-        List<Integer> current = IntStream.range(0, operations.size())
-                .filter(i -> found.get(i).finding() == Finding.APPLIED
-                        && !operations.get(i).removes())
+        IntStream.range(0, writes.size()).forEach(i -> found.add(evidence(writes.get(i), versions.get(i))));
+        List<Integer> current = IntStream.range(0, writes.size())
+                .filter(i -> found.get(i).finding() == Finding.APPLIED)
                 .boxed()
                 .toList();
         Consumer<List<Integer>> compareContents = page -> {
             Iterator<Map<?, ?>> stored =
-                    documents(page.stream().map(operations::get).toList(), true).iterator();
+                    documents(page.stream().map(writes::get).toList(), true).iterator();
             for (int i : page) {
                 Map<?, ?> document = stored.next();
                 // a task may have written a newer version between the two requests
                 if (Objects.equals(document.get("_version"), versions.get(i).get("_version"))
-                        && written.apply(i)
-                                .filter(own -> differs(metadata.removedFrom(parsed(own)), document.get("_source")))
-                                .isPresent()) {
+                        && hasOtherContents(writes.get(i), document.get("_source"))) {
                     found.set(
                             i,
-                            new Evidence(
-                                    Finding.OTHER_CONTENT,
-                                    found.get(i).reason()
-                                            + " with other contents: the document was edited, or two events have this"
-                                            + " version, or a transform has changed"));
+                            ofEqualVersion(found.get(i).reason()
+                                    + " with other contents: the document was edited, or two events have this"
+                                    + " version, or a transform has changed"));
                 }
             }
         };
         for (int from = 0; from < current.size(); from += WHOLE_DOCUMENTS) {
             List<Integer> page = current.subList(from, Math.min(current.size(), from + WHOLE_DOCUMENTS));
-            SearchCluster.lookUpInParts(page, i -> operations.get(i).key().index(), compareContents);
+            SearchCluster.lookUpInParts(page, i -> writes.get(i).index(), compareContents);
         }
         return found;
     }
 
-    private List<Map<?, ?>> documents(List<BulkOperation> operations, boolean withSource) {
+    /** Returns the evidence for a record whose version the index has from something else. */
+    private Evidence ofEqualVersion(String reason) {
+        return new Evidence(replacesEqualVersions ? Finding.REPLACEABLE : Finding.OTHER_CONTENT, reason);
+    }
+
+    /**
+     * A field that only one side has counts if it marks a soft delete, or if the record would replace the document. In
+     * both cases a change could otherwise be taken for done and never be written.
+     */
+    private boolean hasOtherContents(Write write, Object source) {
+        Optional<IndexDefinition> index = storingAsSent.apply(write.index());
+        if (index.isEmpty()) {
+            return false;
+        }
+        Object written = metadata.removedFrom(parsed(write.document().get()));
+        Predicate<Object> mustBeOnBothSides =
+                field -> (replacesEqualVersions || softDeleteField.equals(Optional.of(field)))
+                        && index.get().storesField(field.toString());
+        return differs(written, metadata.removedFrom(source), mustBeOnBothSides);
+    }
+
+    private List<Map<?, ?>> documents(List<Write> writes, boolean withSource) {
         String request = JsonObjects.text(Map.of(
                 "docs",
-                operations.stream().map(operation -> address(operation.key())).toList()));
+                writes.stream().map(write -> address(write.operation().key())).toList()));
         Object answer = cluster.ask("POST", "/_mget?_source=" + withSource, request)
                 .orElse(Map.of())
                 .get("docs");
-        if (!(answer instanceof List<?> documents) || documents.size() != operations.size()) {
+        if (!(answer instanceof List<?> documents) || documents.size() != writes.size()) {
             throw new ConnectException(
                     "the server doesn't respond like Elasticsearch or OpenSearch; check connection.url");
         }
@@ -106,13 +150,20 @@ final class DocumentVersionComparator {
         }
     }
 
-    /** A field that only one side has is no difference, because a mapping can keep fields out of {@code _source}. */
-    private static boolean differs(Object written, Object stored) {
+    /**
+     * A mapping can keep fields out of {@code _source}, so a field that only one side has is a difference only if the
+     * predicate accepts it, or the top-level field around it.
+     */
+    private static boolean differs(Object written, Object stored, Predicate<Object> mustBeOnBothSides) {
         // Streams in place of these loops would overflow the stack in a deeply nested document.
         if (written instanceof Map<?, ?> fields) {
             Map<?, ?> others = stored instanceof Map<?, ?> map ? map : Map.of();
-            for (Map.Entry<?, ?> field : fields.entrySet()) {
-                if (others.containsKey(field.getKey()) && differs(field.getValue(), others.get(field.getKey()))) {
+            Set<Object> names = new HashSet<>(fields.keySet());
+            names.addAll(others.keySet());
+            for (Object name : names) {
+                boolean isRequired = mustBeOnBothSides.test(name);
+                boolean isOnBothSides = fields.containsKey(name) && others.containsKey(name);
+                if (isOnBothSides ? differs(fields.get(name), others.get(name), part -> isRequired) : isRequired) {
                     return true;
                 }
             }
@@ -121,7 +172,7 @@ final class DocumentVersionComparator {
         if (written instanceof List<?> elements && stored instanceof List<?> others) {
             boolean differs = elements.size() != others.size();
             for (int i = 0; i < elements.size() && !differs; i++) {
-                differs = differs(elements.get(i), others.get(i));
+                differs = differs(elements.get(i), others.get(i), mustBeOnBothSides);
             }
             return differs;
         }
@@ -141,17 +192,21 @@ final class DocumentVersionComparator {
         return address;
     }
 
-    private Evidence evidence(BulkOperation operation, Map<?, ?> document) {
-        String index = operation.key().index();
+    private Evidence evidence(Write write, Map<?, ?> document) {
+        BulkOperation operation = write.operation();
+        String index = write.index();
         if (document.get("_version") instanceof Number stored) {
             int order = Long.compare(stored.longValue(), operation.version());
-            Finding other = order > 0 ? Finding.SUPERSEDED : Finding.ABSENT;
-            return new Evidence(
-                    order == 0 ? Finding.APPLIED : other,
-                    "version " + operation.version() + "; " + index + " has version " + stored);
+            String versions = "version " + operation.version() + "; " + index + " has version " + stored;
+            if (order != 0) {
+                return new Evidence(order > 0 ? Finding.SUPERSEDED : Finding.ABSENT, versions);
+            }
+            return operation.removes()
+                    ? ofEqualVersion(versions + ", so it still has the document that this record deletes")
+                    : new Evidence(Finding.APPLIED, versions);
         }
         if (document.get("error") instanceof Map<?, ?> error) {
-            if (rules.target().writesOnce()) {
+            if (writesOnce) {
                 return new Evidence(
                         Finding.UNPROTECTED,
                         index + " can't look up a document by its id, and doesn't detect duplicates across a rollover");
@@ -161,10 +216,18 @@ final class DocumentVersionComparator {
                         + "); check that it is open, and that the connector's user may read it");
             }
         }
-        if (operation.removes()) {
+        // The server names the index that it has searched, which for an alias is only the present one.
+        if (writesOnce && document.get("_index") instanceof String searched && !searched.equals(index)) {
+            return new Evidence(
+                    Finding.UNPROTECTED,
+                    index + " is an alias, so an index from before a rollover may have the document that " + searched
+                            + " lacks");
+        }
+        // A sink that deletes softly today may have deleted hard before, so both modes count alike.
+        if (write.deletes()) {
             return new Evidence(Finding.DELETED, "it deletes a document that " + index + " doesn't have");
         }
-        return rules.deletes()
+        return sinkDeletes
                 ? new Evidence(Finding.ABSENT_OR_DELETED, index + " lacks the document")
                 : new Evidence(Finding.ABSENT, index + " lacks the document");
     }

@@ -13,6 +13,7 @@ import io.effectivelyonce.elasticsearch.document.DocumentConverter;
 import io.effectivelyonce.elasticsearch.document.DocumentKey;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
+import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
@@ -83,7 +84,9 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
         }
     }
 
-    private final Map<String, Boolean> storesAsSent = new HashMap<>();
+    /** The definition of each index, or empty if the index may store other documents than it gets. */
+    private final Map<String, Optional<IndexDefinition>> storingAsSent = new HashMap<>();
+
     private final ElasticsearchSinkConfig config;
     private final HttpTransport transport;
     private final IndexRegistry indices;
@@ -126,7 +129,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     @Override
     protected void refuseIfTargetNeedsTimestamp(ConvertedRecord<BulkOperation> restamped) {
         if (indices.writesOnce()) {
-            storesAsSent.computeIfAbsent(restamped.event().key().index(), this::readMapping);
+            storingAsSent.computeIfAbsent(restamped.event().key().index(), this::readMapping);
             new DocumentAdapter(config, indices).newRequest().adapt(restamped.event(), restamped.record());
         }
     }
@@ -134,34 +137,33 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     @Override
     protected List<Evidence> examine(List<ConvertedRecord<BulkOperation>> events) {
         DocumentAdapter.Request request = new DocumentAdapter(config, indices).newRequest();
-        return new DocumentVersionComparator(this::ask, config.indexRules(), metadata())
-                .compare(events.stream().map(ConvertedRecord::event).toList(), i -> document(request, events.get(i)));
+        List<DocumentVersionComparator.Write> writes = events.stream()
+                .map(read -> new DocumentVersionComparator.Write(
+                        read.event(),
+                        versioned.deletes(read.record()),
+                        () -> request.adapt(read.event(), read.record()).document()))
+                .toList();
+        return new DocumentVersionComparator(
+                        this::ask, config, metadata(), index -> storingAsSent.computeIfAbsent(index, this::readMapping))
+                .compare(writes);
     }
 
-    /**
-     * Returns the document that the index would store, or empty if an ingest pipeline or an unreadable mapping makes
-     * that unknown.
-     */
-    private Optional<String> document(DocumentAdapter.Request request, ConvertedRecord<BulkOperation> read) {
-        return Optional.of(read.event())
-                .filter(operation ->
-                        storesAsSent.computeIfAbsent(operation.key().index(), this::readMapping))
-                .map(operation -> request.adapt(operation, read.record()).document());
-    }
-
-    private boolean readMapping(String index) {
+    /** Returns empty if an ingest pipeline or an unreadable mapping makes it unknown what the index would store. */
+    private Optional<IndexDefinition> readMapping(String index) {
         try {
             indices.readOnly(index, this::ask);
-            return config.pipeline().isEmpty()
-                    && !IndexDefinition.read(this::ask, index).rewritesDocuments();
+            if (config.pipeline().isPresent()) {
+                return Optional.empty();
+            }
+            return Optional.of(IndexDefinition.read(this::ask, index)).filter(found -> !found.rewritesDocuments());
         } catch (ConnectException e) {
-            return false;
+            return Optional.empty();
         }
     }
 
     /**
      * A record counts as overwriting although versions protect documents, because the server soon forgets a deleted
-     * document's version.
+     * document's version, and may accept an equal one.
      */
     @Override
     protected WriteSet writeSetOf(ConvertedRecord<BulkOperation> read) {
@@ -180,11 +182,11 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     }
 
     @Override
-    protected DetachedTask newTask(Map<String, String> props) {
+    protected DetachedTask newTask(Map<String, String> props, TaskPurpose purpose) {
         // An index can't be made to take a version that it refuses, so this sink lacks the choice "apply".
         Map<String, String> own = new LinkedHashMap<>(props);
         own.replace(TooOldBehavior.OPTION, "apply", "reject");
-        return new DetachedTask(new VersionedElasticsearchSinkTask(), own);
+        return new DetachedTask(new VersionedElasticsearchSinkTask(), own, purpose);
     }
 
     @Override

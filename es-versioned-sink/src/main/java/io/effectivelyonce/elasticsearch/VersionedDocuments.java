@@ -47,10 +47,15 @@ final class VersionedDocuments {
 
     /** A delete event writes the same as its tombstone, whatever its value is. */
     private long contents(SinkRecord record) {
-        boolean deletes = deleteWhenFrom
-                .flatMap(from -> DocumentConverter.type(from, record))
-                .filter(deleteWhenIn::contains)
-                .isPresent();
-        return Fingerprint.of(deletes ? null : metadata.removedFrom(record.value()));
+        return Fingerprint.of(deletes(record) ? null : metadata.removedFrom(record.value()));
+    }
+
+    /** Returns whether a record that isn't filtered deletes its document, be it hard or softly. */
+    boolean deletes(SinkRecord record) {
+        return record.value() == null
+                || deleteWhenFrom
+                        .flatMap(from -> DocumentConverter.type(from, record))
+                        .filter(deleteWhenIn::contains)
+                        .isPresent();
     }
 }

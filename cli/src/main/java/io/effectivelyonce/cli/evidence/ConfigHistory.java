@@ -38,8 +38,8 @@ final class ConfigHistory {
     private static final Duration RESTART = Duration.ofMinutes(10);
 
     /** With these findings, today's configuration would write a record, and the target shows nothing of it. */
-    static final Set<Finding> UNWRITTEN =
-            Set.of(Finding.NOT_APPLIED, Finding.UNCOVERED, Finding.ABSENT, Finding.ABSENT_OR_DELETED);
+    static final Set<Finding> UNWRITTEN = Set.of(
+            Finding.NOT_APPLIED, Finding.UNCOVERED, Finding.ABSENT, Finding.ABSENT_OR_DELETED, Finding.REPLACEABLE);
 
     /** The key is the time at which the configuration was replaced. */
     private final NavigableMap<Long, Sink> replaced = new TreeMap<>();

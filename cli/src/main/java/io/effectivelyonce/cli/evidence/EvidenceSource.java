@@ -42,8 +42,12 @@ interface EvidenceSource {
 
     ConfigHistory configHistory();
 
-    /** Returns the offsets that each partition of the topic has now. */
-    List<OffsetRange> ranges(String topic);
+    default boolean hasOffsetsAsVersions() {
+        return false;
+    }
+
+    /** Returns the offsets that each partition of the sink's topics, and of these further ones, has now. */
+    List<OffsetRange> ranges(List<String> furtherTopics);
 
     void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action);
 
@@ -52,6 +56,6 @@ interface EvidenceSource {
         return DeliveryKind.REQUEST;
     }
 
-    /** Tells the operator how many offsets have been checked. */
-    default void progress(long done, long total) {}
+    /** Tells the operator how many offsets an activity has passed. */
+    default void progress(String activity, long done, long total) {}
 }

@@ -3,7 +3,6 @@ package io.effectivelyonce.cli.evidence;
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decision.Kind;
-import io.effectivelyonce.cli.evidence.RecordEvidence.Later;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
@@ -99,6 +98,11 @@ public record Judgement(RecordState state, String why, Gap gap) {
         if (failure.isPresent()) {
             return is(RecordState.FAILED, "it stops its task: " + failure.get());
         }
+        // Whoever wrote such a record alone would replace the later one, which counts as applied and isn't written.
+        Optional<LaterRecord> later = record.context().later.filter(LaterRecord::isRead);
+        if (record.shows(Finding.REPLACEABLE) && later.isPresent()) {
+            return is(RecordState.SUPERSEDED, shown + ", and " + later.get());
+        }
         return record.isUnread()
                 ? is(RecordState.NOT_READ_YET, "its offset is not committed; " + shown)
                 : Optional.of(cannotKnow(
@@ -116,11 +120,11 @@ public record Judgement(RecordState state, String why, Gap gap) {
         if (record.context().byConfigHistory.isPresent()) {
             return record.context().byConfigHistory.get();
         }
-        Optional<Later> later = record.context().later;
+        Optional<LaterRecord> later = record.context().later;
         return switch (record.target().finding()) {
             case ABSENT -> new Judgement(RecordState.NOT_APPLIED, shown, Gap.MISSING);
-            case ABSENT_OR_DELETED ->
-                later.flatMap(Later::position).isPresent()
+            case ABSENT_OR_DELETED, REPLACEABLE ->
+                later.flatMap(LaterRecord::position).isPresent()
                         ? new Judgement(RecordState.SUPERSEDED, shown + ", and " + later.get(), Gap.NONE)
                         : new Judgement(RecordState.NOT_APPLIED, shown, Gap.MISSING);
             case DELETED -> new Judgement(RecordState.APPLIED, shown, Gap.NONE);

@@ -1,63 +1,78 @@
 package io.effectivelyonce.cli.evidence;
 
-import io.effectivelyonce.cli.evidence.RecordEvidence.Context;
-import io.effectivelyonce.cli.evidence.RecordEvidence.Later;
+import io.effectivelyonce.cli.evidence.Candidate.Among;
+import io.effectivelyonce.cli.evidence.LaterRecord.Order;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Finds, for each record that overwrites, a later record that writes the same row, document or resource. It reads each
- * partition once.
+ * Finds, for each record that overwrites, a record that writes the same row, document or resource, and may be later. It
+ * keeps only these candidates in memory, and reads each partition of the sink's topics once at most.
  */
 final class LaterRecordSearch {
-
     /**
-     * A record for which a later record is sought. Its version orders it among the records of its key; without one, its
-     * offset does.
+     * A candidate takes up to 2 kB, so this many take a quarter of the heap. A low limit would make large plans slow,
+     * because each search reads all topics.
      */
-    private record Candidate(RecordEvidence record, OptionalLong version) {
-        boolean precedes(RecordEvidence other, WriteSet writes) {
-            if (record.id().isPresent() && record.id().equals(other.id())) {
-                return false;
-            }
-            if (record.context().unversionedRow.stream().anyMatch(row -> !row.undoes(other, writes))) {
-                return false;
-            }
-            return version.isPresent()
-                    ? writes.version().orElse(Long.MIN_VALUE) > version.getAsLong()
-                    : other.raw().offset() > record.raw().offset();
+    private static final long MOST_CANDIDATES =
+            Math.max(10_000, Runtime.getRuntime().maxMemory() / 8_000);
+
+    /** The key of a record as its topic has it. */
+    private record RawKey(String topic, ByteBuffer bytes) {
+        static RawKey of(ConsumerRecord<byte[], byte[]> record) {
+            return new RawKey(record.topic(), ByteBuffer.wrap(Objects.requireNonNullElse(record.key(), new byte[0])));
         }
     }
 
-    /** The candidates of each partition are listed under everything that they overwrite, and under their record key. */
-    private final Map<TopicPartition, Map<Object, List<Candidate>>> candidates = new HashMap<>();
-
-    private final List<RecordEvidence> added = new ArrayList<>();
     private final SinkEvidence sink;
+    private final Predicate<RecordEvidence> isWritten;
+    private final List<Candidate> candidates = new ArrayList<>();
 
-    LaterRecordSearch(SinkEvidence sink) {
+    /** A record with a correction may write other rows than its value in the topic does. */
+    private final Set<RecordPosition> corrected;
+
+    /** Whether any record of the topics has a claim; empty until a search has needed to know. */
+    private Optional<Boolean> hasClaims = Optional.empty();
+
+    /** @param isWritten accepts the records that the repair is going to write, in offset order within each partition */
+    LaterRecordSearch(SinkEvidence sink, Predicate<RecordEvidence> isWritten) {
         this.sink = sink;
+        this.isWritten = isWritten;
+        this.corrected = sink.decisions().all().stream()
+                .filter(decision -> decision.value().isPresent())
+                .flatMap(decision -> decision.position().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Includes the record in the next search if the record overwrites something, and returns whether it does. */
-    boolean add(RecordEvidence record) {
+    boolean add(RecordEvidence record, Among among) {
+        if (among == Among.CLAIMED && !hasClaims.orElse(true)) {
+            return false;
+        }
         Optional<WriteSet> writes = sink.source().writeSet(record.corrected());
         boolean overwrites = writes.filter(known -> !known.overwrites().isEmpty())
-                .filter(known -> known.version().isEmpty() || record.shows(Finding.ABSENT_OR_DELETED))
+                .filter(known -> known.version().isEmpty() || record.mayPassVersionCheck())
                 .isPresent();
         if (!overwrites && record.context().unversionedRow.isEmpty()) {
             return false;
@@ -67,62 +82,168 @@ final class LaterRecordSearch {
         Set<Object> overwritten =
                 overwrites ? writes.get().overwrites() : writes.orElseThrow().touches();
         record.context().later = Optional.empty();
-        Candidate candidate = new Candidate(record.withoutValue(), writes.get().version());
-        added.add(candidate.record());
-        Map<Object, List<Candidate>> byName =
-                candidates.computeIfAbsent(record.position().partition(), absent -> new HashMap<>());
-        Stream.concat(overwritten.stream(), Stream.of(keyOf(record.raw())))
-                .forEach(name -> byName.computeIfAbsent(name, absent -> new ArrayList<>(1))
-                        .add(candidate));
+        candidates.add(new Candidate(
+                record.withoutValue(),
+                record.position().partition(),
+                Stream.concat(overwritten.stream(), Stream.of(RawKey.of(record.raw())))
+                        .toList(),
+                writes.get().version(),
+                among));
         return true;
     }
 
-    int size() {
-        return added.size();
+    boolean isFull() {
+        return candidates.size() >= MOST_CANDIDATES;
     }
 
     /**
      * Searches the topics, and returns the records that were added since the last search, each with its result and
      * without its value.
-     *
-     * @param writtenAfter the records that don't count as later records, because the CLI is going to write them
-     *     afterwards
      */
-    List<RecordEvidence> finish(Set<RecordPosition> writtenAfter) {
-        candidates.forEach((partition, byName) -> {
-            OffsetRange all = sink.source().ranges(partition.topic()).stream()
-                    .filter(range -> range.partition().equals(partition))
-                    .findAny()
-                    .orElse(new OffsetRange(partition, Long.MAX_VALUE, Long.MAX_VALUE));
-            long first = Long.MAX_VALUE;
-            for (Candidate each : byName.values().stream().flatMap(List::stream).toList()) {
-                long offset = each.record().raw().offset();
-                first = Math.min(first, each.version().isPresent() ? 0 : offset);
-                if (offset + 1 < all.from() && each.record().mayUndoRemovedRecord()) {
-                    each.record().context().later = Optional.of(new Later(Optional.empty(), false));
-                }
-            }
-            sink.source().read(List.of(all.notBefore(first)), batch -> compare(batch, byName, writtenAfter));
-        });
-        List<RecordEvidence> finished = List.copyOf(added);
-        added.clear();
+    List<RecordEvidence> finish() {
+        return finishIn(partition -> true);
+    }
+
+    /** Searches like {@link #finish}, but only the partitions that the predicate accepts. */
+    List<RecordEvidence> finishIn(Predicate<TopicPartition> isSearched) {
+        if (!candidates.isEmpty()) {
+            Set<TopicPartition> own =
+                    candidates.stream().map(Candidate::partition).collect(Collectors.toSet());
+            // Most later records are in their candidate's partition, and then the others needn't be read.
+            search(sink.source().ranges(own.stream().map(TopicPartition::topic).toList()).stream()
+                    .filter(range -> isSearched.test(range.partition()))
+                    .sorted(Comparator.comparing(range -> !own.contains(range.partition())))
+                    .toList());
+        }
+        List<RecordEvidence> finished =
+                candidates.stream().map(Candidate::record).toList();
         candidates.clear();
         return finished;
     }
 
-    private void compare(
-            List<ConsumerRecord<byte[], byte[]>> batch,
-            Map<Object, List<Candidate>> byName,
-            Set<RecordPosition> writtenAfter) {
-        List<ConsumerRecord<byte[], byte[]>> others = batch.stream()
-                .filter(record -> !writtenAfter.contains(RecordPosition.of(record)))
-                .filter(record -> writeSetOf(record).touches().stream().anyMatch(byName::containsKey))
-                .toList();
-        for (RecordEvidence other : sink.gather(others)) {
-            if (!other.certainlyHadNoEffect()) {
-                note(other, writeSetOf(other.corrected()), byName);
+    private void search(List<OffsetRange> ranges) {
+        Map<TopicPartition, Long> starts = OffsetRange.starts(ranges);
+        for (Candidate each : candidates) {
+            long firstKept = starts.getOrDefault(each.partition(), Long.MAX_VALUE);
+            if (each.offset() + 1 < firstKept && each.record().mayUndoRemovedRecord()) {
+                each.note(LaterRecord.EXPIRED);
             }
         }
+        // A rebuild under a new consumer name has no claims, and would otherwise be searched for each of its records.
+        if (hasClaims.isEmpty() && candidates.stream().anyMatch(each -> each.among() == Among.CLAIMED)) {
+            hasClaims = Optional.of(ranges.stream().anyMatch(this::hasClaim));
+        }
+        long total = ranges.stream().mapToLong(OffsetRange::size).sum();
+        long done = 0;
+        for (OffsetRange range : ranges) {
+            long before = done;
+            searchPartition(
+                    range,
+                    offset -> sink.source()
+                            .progress("Searching for later records", before + offset - range.from(), total));
+            done += range.size();
+        }
+    }
+
+    private boolean hasClaim(OffsetRange range) {
+        AtomicBoolean found = new AtomicBoolean();
+        sink.source()
+                .read(
+                        List.of(range),
+                        batch -> found.set(
+                                found.get() || sink.gather(batch).stream().anyMatch(RecordEvidence::isClaimed)));
+        return found.get();
+    }
+
+    /** @param progress gets the offset that the search has reached */
+    private void searchPartition(OffsetRange range, LongConsumer progress) {
+        TopicPartition partition = range.partition();
+        List<Candidate> open = candidates.stream()
+                .filter(each -> !each.isSettledFor(partition) && (each.among() == Among.ALL || hasClaims.orElseThrow()))
+                .sorted(Comparator.comparingLong(each -> each.firstOffsetIn(partition)))
+                .toList();
+        if (open.isEmpty()) {
+            return;
+        }
+        Map<Object, Queue<Candidate>> amongAll = byName(open, Among.ALL);
+        Map<Object, Queue<Candidate>> amongClaimed = byName(open, Among.CLAIMED);
+        Predicate<Object> isSought = name -> amongAll.containsKey(name) || amongClaimed.containsKey(name);
+        sink.source().read(List.of(range.notBefore(open.get(0).firstOffsetIn(partition))), batch -> {
+            List<ConsumerRecord<byte[], byte[]>> related = batch.stream()
+                    .filter(record -> corrected.contains(RecordPosition.of(record))
+                            || writeSetOf(record).touches().stream().anyMatch(isSought))
+                    .toList();
+            for (RecordEvidence other : sink.gather(related)) {
+                compare(other, amongAll);
+                if (other.isClaimed()) {
+                    compare(other, amongClaimed);
+                }
+            }
+            progress.accept(batch.get(batch.size() - 1).offset());
+        });
+    }
+
+    private static Map<Object, Queue<Candidate>> byName(List<Candidate> open, Among among) {
+        Map<Object, Queue<Candidate>> byName = new HashMap<>();
+        for (Candidate candidate : open) {
+            if (candidate.among() == among) {
+                candidate
+                        .names()
+                        .forEach(name -> byName.computeIfAbsent(name, absent -> new ArrayDeque<>(1))
+                                .add(candidate));
+            }
+        }
+        return byName;
+    }
+
+    /** @param byName has the candidates of each name in the order in which their searches begin in this partition */
+    private void compare(RecordEvidence other, Map<Object, Queue<Candidate>> byName) {
+        if (byName.isEmpty() || (other.certainlyHadNoEffect() && !isWritten.test(other))) {
+            return;
+        }
+        RecordPosition position = other.position();
+        boolean unread = other.state() == RecordState.NOT_READ_YET;
+        WriteSet writes = writeSetOf(other.corrected());
+        for (Object name : writes.touches()) {
+            Iterator<Candidate> listed =
+                    byName.containsKey(name) ? byName.get(name).iterator() : Collections.emptyIterator();
+            while (listed.hasNext()) {
+                Candidate candidate = listed.next();
+                if (candidate.firstOffsetIn(position.partition()) > position.offset()) {
+                    break;
+                }
+                Order order = order(candidate, other, writes);
+                if (counts(candidate, other, order)) {
+                    candidate.note(new LaterRecord(Optional.of(position), order, unread));
+                }
+                if (candidate.isSettledFor(position.partition())) {
+                    listed.remove();
+                }
+            }
+            byName.computeIfPresent(name, (same, left) -> left.isEmpty() ? null : left);
+        }
+    }
+
+    private Order order(Candidate candidate, RecordEvidence other, WriteSet writes) {
+        if (candidate.leavesAlone(other, writes)) {
+            return Order.NOT_LATER;
+        }
+        Order byOffset = candidate.orderByOffset(other);
+        // Versions that are offsets explain what the target has kept, but a repair needs the true order.
+        boolean versionsMislead =
+                byOffset == Order.UNKNOWN && sink.source().hasOffsetsAsVersions() && isWritten.test(candidate.record());
+        return candidate.version().isEmpty() || versionsMislead ? byOffset : candidate.orderByVersion(other, writes);
+    }
+
+    /**
+     * A record that the repair writes after the candidate mends whatever the candidate has undone. One of unknown order
+     * counts even if it has had no effect yet, because the repair may write the two in the wrong order.
+     */
+    private boolean counts(Candidate candidate, RecordEvidence other, Order order) {
+        if (order == Order.LATER && isWritten.test(other)) {
+            return candidate.orderByOffset(other) != Order.LATER && !other.certainlyHadNoEffect();
+        }
+        return order != Order.NOT_LATER;
     }
 
     /**
@@ -130,26 +251,6 @@ final class LaterRecordSearch {
      * for its rows.
      */
     private WriteSet writeSetOf(ConsumerRecord<byte[], byte[]> record) {
-        return sink.source().writeSet(record).orElseGet(() -> WriteSet.of(Set.of(keyOf(record)), false));
-    }
-
-    private static Object keyOf(ConsumerRecord<byte[], byte[]> record) {
-        return ByteBuffer.wrap(Objects.requireNonNullElse(record.key(), new byte[0]));
-    }
-
-    /** The search for a candidate stops once a consumed record is found that writes the same key. */
-    private void note(RecordEvidence other, WriteSet writes, Map<Object, List<Candidate>> byName) {
-        boolean unread = other.state() == RecordState.NOT_READ_YET;
-        Optional<Later> later = Optional.of(new Later(Optional.of(other.position()), unread));
-        for (Object name : writes.touches()) {
-            byName.getOrDefault(name, new ArrayList<>()).removeIf(candidate -> {
-                Context context = candidate.record().context();
-                boolean found = candidate.precedes(other, writes) && (!unread || context.later.isEmpty());
-                if (found) {
-                    context.later = later;
-                }
-                return found && !unread;
-            });
-        }
+        return sink.source().writeSet(record).orElseGet(() -> WriteSet.of(Set.of(RawKey.of(record)), false));
     }
 }

@@ -12,9 +12,11 @@ import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -27,6 +29,7 @@ final class LiveEvidenceSource implements EvidenceSource {
     private final Map<RecordPosition, String> failures;
     private final boolean failedBeforeTheSink;
     private final boolean toleratesErrors;
+    private final boolean hasOffsetsAsVersions;
     private ConfigHistory configHistory;
     private boolean cannotReadVersions;
 
@@ -35,6 +38,7 @@ final class LiveEvidenceSource implements EvidenceSource {
         this.failures = sink.connector().stoppedAt();
         this.failedBeforeTheSink = sink.connector().failedBeforeTheSink();
         this.toleratesErrors = sink.option("errors.tolerance").equalsIgnoreCase("all");
+        this.hasOffsetsAsVersions = sink.traits().hasOffsetsAsVersions();
     }
 
     @Override
@@ -114,8 +118,15 @@ final class LiveEvidenceSource implements EvidenceSource {
     }
 
     @Override
-    public List<OffsetRange> ranges(String topic) {
-        return sink.reader().ranges(List.of(topic));
+    public boolean hasOffsetsAsVersions() {
+        return hasOffsetsAsVersions;
+    }
+
+    @Override
+    public List<OffsetRange> ranges(List<String> furtherTopics) {
+        Set<String> topics = new HashSet<>(sink.topics());
+        topics.addAll(furtherTopics);
+        return sink.reader().ranges(topics);
     }
 
     @Override
@@ -126,7 +137,7 @@ final class LiveEvidenceSource implements EvidenceSource {
     }
 
     @Override
-    public void progress(long done, long total) {
-        sink.cluster().report().progress("Checking", done, total);
+    public void progress(String activity, long done, long total) {
+        sink.cluster().report().progress(activity, done, total);
     }
 }

@@ -64,21 +64,7 @@ public record RecordEvidence(
         boolean overwrites;
 
         /** {@link LaterRecordSearch} sets this to the later record that this record would undo. */
-        Optional<Later> later = Optional.empty();
-    }
-
-    /**
-     * A later record that writes the same row, document or resource.
-     *
-     * @param position is empty if Kafka has removed the records that followed, so that any of them may have written it
-     * @param unread whether the sink has yet to read the later record
-     */
-    record Later(Optional<RecordPosition> position, boolean unread) {
-        @Override
-        public String toString() {
-            return position.map(known -> "the later record " + known + " writes the same key")
-                    .orElse("records that followed it have expired, and may have written the same key");
-        }
+        Optional<LaterRecord> later = Optional.empty();
     }
 
     /** The database's clock may differ this much from the clock of the operator who dismissed a record. */
@@ -245,12 +231,16 @@ public record RecordEvidence(
         return Optional.of(target.reason()).filter(reason -> shows(Finding.INVALID));
     }
 
-    /**
-     * Returns whether the record's document is absent, so that its state depends on whether a later record deletes the
-     * document.
-     */
-    boolean mayBeDeletedLater() {
-        return shows(Finding.ABSENT_OR_DELETED) && state() == RecordState.NOT_APPLIED;
+    /** Returns whether the target would take the record although a later one has written or deleted its document. */
+    boolean mayPassVersionCheck() {
+        return shows(Finding.ABSENT_OR_DELETED) || shows(Finding.REPLACEABLE);
+    }
+
+    /** Returns whether the record's state depends on whether a later record has deleted or replaced its document. */
+    boolean dependsOnLaterRecord() {
+        return mayPassVersionCheck()
+                && (state() == RecordState.NOT_APPLIED
+                        || (shows(Finding.REPLACEABLE) && state() == RecordState.NOT_READ_YET));
     }
 
     /** Returns whether the record's row has no version, or was deleted by a later record that has left none. */
@@ -287,7 +277,15 @@ public record RecordEvidence(
     /** Returns whether the target would show nothing even if the record had had its effect. */
     boolean targetIsSilent() {
         return switch (target.finding()) {
-            case APPLIED, OTHER_CONTENT, SUPERSEDED, IN_DOUBT, NOT_APPLIED, ABSENT, ABSENT_OR_DELETED, DELETED -> false;
+            case APPLIED,
+                    OTHER_CONTENT,
+                    REPLACEABLE,
+                    SUPERSEDED,
+                    IN_DOUBT,
+                    NOT_APPLIED,
+                    ABSENT,
+                    ABSENT_OR_DELETED,
+                    DELETED -> false;
             case INVALID, FILTERED -> consumer().isEmpty();
             case UNCOVERED, REPEATABLE, OVERWRITES, UNPROTECTED, TOO_OLD, STOPS_TASK -> true;
         };

@@ -3,6 +3,8 @@ package io.effectivelyonce.cli.evidence;
 import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Says which subcommand repairs a record, and which risk of writing the record from the CLI the operator must accept
@@ -16,6 +18,13 @@ public record RepairAdvice(RecordEvidence record) {
         if (record.wouldBeDropped() || record.shows(Finding.FILTERED) || record.shows(Finding.INVALID)) {
             return Optional.empty();
         }
+        // --force accepts every risk of the record, so one of them must not hide the other.
+        String risks = Stream.concat(riskByItself().stream(), riskOfUndoing().stream())
+                .collect(Collectors.joining(". Also, "));
+        return risks.isEmpty() ? Optional.empty() : Optional.of(risks);
+    }
+
+    private Optional<String> riskByItself() {
         if (record.shows(Finding.IN_DOUBT) || record.mayBeDelivered()) {
             return Optional.of(record.sink().source().deliveryKind().doubt()
                     + (record.shows(Finding.IN_DOUBT) ? "; see 'unknown list'" : ", as its dead letter says"));
@@ -23,16 +32,24 @@ public record RepairAdvice(RecordEvidence record) {
         if (record.shows(Finding.UNPROTECTED) || record.shows(Finding.TOO_OLD) || record.shows(Finding.STOPS_TASK)) {
             return Optional.of(MAY_REPEAT + record.target().reason());
         }
-        return riskOfUndoing().or(this::riskBeforeItIsRead).or(this::riskOfSecondEffect);
+        return riskBeforeItIsRead().or(this::riskOfSecondEffect);
     }
 
     private Optional<String> riskOfUndoing() {
-        String advice =
-                ". Compare both events with preview. If the later event replaces everything that this one writes, "
-                        + (record.isOpen() ? "dismiss" : "don't write")
-                        + " this one. If this one is still needed, as a payment is, add --force, and then correct the newer"
-                        + " values that it has overwritten";
-        return record.context().later.map(later -> "it may undo a later event of its key: " + later + advice);
+        return record.context()
+                .later
+                .map(later -> "it may undo a later event of its key: " + later + ". Compare both events with preview. "
+                        + adviceOn(later) + ", add --force, and then correct the newer values that it has overwritten");
+    }
+
+    /** If the order is unknown, this record may well be the newer one, which a dismissal would lose. */
+    private String adviceOn(LaterRecord later) {
+        if (later.order() == LaterRecord.Order.UNKNOWN) {
+            return "If this one is the newer event, or is still needed";
+        }
+        return "If the later event replaces everything that this one writes, "
+                + (record.isOpen() ? "dismiss" : "don't write")
+                + " this one. If this one is still needed, as a payment is";
     }
 
     private Optional<String> riskBeforeItIsRead() {
@@ -105,9 +122,8 @@ public record RepairAdvice(RecordEvidence record) {
         if (isLostByIndex()) {
             return Optional.of(
                     "go on only if nobody has deleted documents on purpose. An index refuses a deleted one for the"
-                            + " time of its index.gc_deletes: wait that long, or lower it meanwhile. The replay repairs a restored"
-                            + " index. To write only this record, run: effectively-once reapply " + connector
-                            + " --record " + record.position());
+                            + " time of its index.gc_deletes: wait that long, or lower it meanwhile. The replay is for a"
+                            + " restored index, and needs --force if the sink deletes documents");
         }
         if (record.isMissing() && record.invalid().isPresent()) {
             return Optional.of(
@@ -147,6 +163,15 @@ public record RepairAdvice(RecordEvidence record) {
             command = (record.invalid().isPresent() ? "dead-letters dismiss" : "reapply") + arguments;
         }
         return Optional.ofNullable(command).map(line -> "effectively-once " + line);
+    }
+
+    /** Returns the remedy for another cause than the one that {@link #remedy} assumes, with that cause. */
+    public Optional<String> alternative(String connector) {
+        if (!isLostByIndex()) {
+            return Optional.empty();
+        }
+        return Optional.of("if only single documents are missing, run: effectively-once reapply " + connector
+                + " --record " + record.position());
     }
 
     /** Returns whether an index lacks a write that the sink has passed, as it does after a restore from a snapshot. */

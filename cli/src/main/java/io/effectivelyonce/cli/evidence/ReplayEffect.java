@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.sink.inspect.Finding;
+import java.util.Set;
 
 /**
  * The effect that a record would have if the connector's tasks read it from its topic now, together with the records
@@ -43,6 +44,10 @@ public enum ReplayEffect {
         UNSAFE
     }
 
+    /** With these findings, a sink that records its events would write a record. */
+    private static final Set<Finding> UNCLAIMED =
+            Set.of(Finding.NOT_APPLIED, Finding.UNCOVERED, Finding.ABSENT, Finding.UNPROTECTED);
+
     final Verdict verdict;
 
     /** This text completes the sentence "The records would …" in a plan. */
@@ -61,7 +66,13 @@ public enum ReplayEffect {
         this.jsonText = jsonText;
     }
 
+    /** An effect that is a risk by itself is returned as it is, so a plan must also ask {@link #undoesLater}. */
     public static ReplayEffect of(RecordEvidence record) {
+        ReplayEffect effect = byItself(record);
+        return effect.verdict == Verdict.SAFE && undoesLater(record) ? UNDO : effect;
+    }
+
+    private static ReplayEffect byItself(RecordEvidence record) {
         return switch (record.asRead().finding()) {
             case APPLIED, OTHER_CONTENT, SUPERSEDED, DELETED -> DUPLICATE;
             case FILTERED -> FILTERED;
@@ -69,7 +80,7 @@ public enum ReplayEffect {
             case STOPS_TASK -> record.isUnread() ? INVALID : STOP;
             case INVALID -> record.isUnread() ? INVALID : ofInvalid(record);
             case IN_DOUBT -> record.isUnread() ? FIRST : IN_DOUBT;
-            case NOT_APPLIED, UNCOVERED, ABSENT, ABSENT_OR_DELETED, REPEATABLE, OVERWRITES, UNPROTECTED ->
+            case NOT_APPLIED, UNCOVERED, ABSENT, ABSENT_OR_DELETED, REPLACEABLE, REPEATABLE, OVERWRITES, UNPROTECTED ->
                 ofWritten(record);
         };
     }
@@ -95,12 +106,8 @@ public enum ReplayEffect {
             case UNPROTECTED -> record.isPassed() ? REPEAT : UNCOMMITTED;
             // Nothing bounds how long the sink takes, so the key window may end before the request is sent.
             case REPEATABLE -> record.asRead().protectedUntil().isPresent() ? RESENT_WITH_KEY : ofVersioned(record);
-            case OVERWRITES, ABSENT_OR_DELETED -> record.isUnread() ? FIRST : OVERWRITE;
-            default ->
-                record.context().later.filter(later -> !later.unread()).isPresent()
-                                && record.state() != RecordState.CANNOT_KNOW
-                        ? UNDO
-                        : ofUnclaimed(record);
+            case OVERWRITES, ABSENT_OR_DELETED, REPLACEABLE -> record.isUnread() ? FIRST : OVERWRITE;
+            default -> ofUnclaimed(record);
         };
     }
 
@@ -128,16 +135,24 @@ public enum ReplayEffect {
     }
 
     /**
-     * Returns whether the record may undo a later one. Tasks write in order, so they undo only a record that they drop
-     * as a duplicate.
+     * Returns whether the sink would write the record after it has read later ones, and would drop those as duplicates.
+     * Tasks write in order, so only then can they undo an event.
      */
-    static boolean mayUndoLater(RecordEvidence record) {
-        ReplayEffect effect = of(record);
+    static boolean isWrittenLate(RecordEvidence record) {
         return record.consumer().isPresent()
+                && UNCLAIMED.contains(record.asRead().finding())
                 && record.invalid().isEmpty()
-                && (effect == TRIED_AGAIN || effect == FIRST)
                 && (record.state() != RecordState.NOT_READ_YET
                         || !record.decisions().isEmpty());
+    }
+
+    /** Returns whether a record that the sink would write is known to have had no effect yet. */
+    static boolean isCertainlyFirst(RecordEvidence record) {
+        return byItself(record).verdict == Verdict.SAFE && record.state() != RecordState.CANNOT_KNOW;
+    }
+
+    static boolean undoesLater(RecordEvidence record) {
+        return record.context().later.filter(later -> !later.unread()).isPresent() && isWrittenLate(record);
     }
 
     /**

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * Counts the records that a sink would read, by their state and by their {@link ReplayEffect}. The worst effect gives
- * the verdict.
+ * the verdict. A record that would undo a later event besides another harm is counted under both.
  */
 public final class ReplayPlan {
     private final Map<RecordState, Long> states = new EnumMap<>(RecordState.class);
@@ -22,6 +22,13 @@ public final class ReplayPlan {
             effect = ReplayEffect.OVERWRITE;
         }
         states.merge(record.state(), 1L, Long::sum);
+        count(effect, record);
+        if (effect != ReplayEffect.UNDO && ReplayEffect.undoesLater(record)) {
+            count(ReplayEffect.UNDO, record);
+        }
+    }
+
+    private void count(ReplayEffect effect, RecordEvidence record) {
         effects.merge(effect, 1L, Long::sum);
         examples.putIfAbsent(effect, record);
     }

@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
+import io.effectivelyonce.cli.evidence.Candidate.Among;
 import io.effectivelyonce.cli.evidence.RecordEvidence.Context;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Gathers the {@link RecordEvidence} for records of one sink. The sink's offsets, decisions and dead letters are read
@@ -32,10 +34,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * letter by then. Not thread-safe.
  */
 public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions decisions, DeadLetterQueue queue) {
-    /**
-     * This many offsets are read between two searches for later records, which bounds the memory of the records that
-     * wait for one.
-     */
+    /** After this many offsets, a read checks whether too many records wait for the search for later records. */
     private static final int SLICE = 50_000;
 
     /** Prepares for checking any records of the sink. */
@@ -83,27 +82,42 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
 
     /** Returns the evidence for each record, in the order of the records. */
     public List<RecordEvidence> assess(List<ConsumerRecord<byte[], byte[]>> records) {
+        return assess(records, partition -> true);
+    }
+
+    /**
+     * Returns the evidence like {@link #assess}, but seeks the later records only in this partition. That is quicker,
+     * and errs only by calling a record missing.
+     */
+    public List<RecordEvidence> assessWithin(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+        return assess(records, partition::equals);
+    }
+
+    private List<RecordEvidence> assess(
+            List<ConsumerRecord<byte[], byte[]>> records, Predicate<TopicPartition> isSearched) {
         List<RecordEvidence> all = gather(records);
         SharedIdComparison ids = new SharedIdComparison();
         all.stream()
                 .sorted(Comparator.comparing(SharedIdComparison::comesLast)
                         .thenComparing(SharedIdComparison::followsItsClaim))
                 .forEach(ids::compare);
-        LaterRecordSearch search = new LaterRecordSearch(this);
-        all.stream().filter(RecordEvidence::mayBeDeletedLater).forEach(search::add);
-        search.finish(Set.of());
+        LaterRecordSearch search = new LaterRecordSearch(this, record -> false);
+        all.stream().filter(RecordEvidence::dependsOnLaterRecord).forEach(record -> search.add(record, Among.ALL));
+        search.finishIn(isSearched);
         return all;
     }
 
     /**
-     * Adds to each record's evidence the later record that it would undo if the CLI wrote all of these records, in this
-     * order.
+     * Adds to each record's evidence the later record that it would undo if the CLI wrote all of these records. The CLI
+     * must write those of a partition in offset order.
      */
     public void prepareWriting(List<RecordEvidence> records) {
         UnversionedRow.lookUp(records, source, Set.of(UnversionedRow.OVERWRITTEN, UnversionedRow.INSERTED));
-        LaterRecordSearch search = new LaterRecordSearch(this);
-        records.forEach(search::add);
-        search.finish(records.stream().map(RecordEvidence::position).collect(Collectors.toSet()));
+        Set<RecordPosition> written =
+                records.stream().map(RecordEvidence::position).collect(Collectors.toSet());
+        LaterRecordSearch search = new LaterRecordSearch(this, record -> written.contains(record.position()));
+        records.forEach(record -> search.add(record, Among.ALL));
+        search.finish();
     }
 
     /** Returns the evidence for the record as if it had this corrected value. */
@@ -182,7 +196,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * later records comes out of order, and without its value. The action must not read from Kafka.
      */
     public void read(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
-        read(ranges, RecordEvidence::mayBeDeletedLater, record -> false, action);
+        read(ranges, record -> false, action);
     }
 
     /**
@@ -191,34 +205,60 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      */
     public ReplayPlan planReading(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
         ReplayPlan plan = new ReplayPlan();
+        // Without claims, an absent row comes back only for a while, because the sink repeats its later delete too.
+        Set<UnversionedRow> harmful = source.consumer().isPresent()
+                ? Set.of(UnversionedRow.OVERWRITTEN, UnversionedRow.INSERTED)
+                : Set.of(UnversionedRow.OVERWRITTEN);
+        LaterRecordSearch search = new LaterRecordSearch(
+                this,
+                record -> ReplayEffect.isWrittenLate(record)
+                        && ReplayEffect.isCertainlyFirst(record)
+                        && ranges.stream().anyMatch(range -> range.contains(record.position())));
         read(
                 ranges,
-                // An absent row comes back only for a while, because the sink reads its later delete again too.
-                batch -> UnversionedRow.lookUp(batch, source, Set.of(UnversionedRow.OVERWRITTEN)),
-                each -> each.mayBeDeletedLater() || ReplayEffect.mayUndoLater(each),
+                batch -> UnversionedRow.lookUp(batch, source, harmful),
+                search,
+                record -> addToReplaySearch(record, search),
                 record -> false,
                 action.andThen(plan::add));
         return plan;
     }
 
-    /** @param postpone gets each record whose id is new to this read, and returns true if the caller judges it later */
-    void read(
-            List<OffsetRange> ranges,
-            Predicate<RecordEvidence> needsLater,
-            Predicate<RecordEvidence> postpone,
-            Consumer<RecordEvidence> action) {
-        read(ranges, batch -> {}, needsLater, postpone, action);
+    /**
+     * A record that may have had its effect can undo only a later one with a claim. Otherwise the sink's ids have
+     * changed, and it applies that one again too.
+     */
+    private static boolean addToReplaySearch(RecordEvidence record, LaterRecordSearch search) {
+        if (ReplayEffect.isWrittenLate(record)) {
+            return search.add(record, ReplayEffect.isCertainlyFirst(record) ? Among.ALL : Among.CLAIMED);
+        }
+        return record.dependsOnLaterRecord() && search.add(record, Among.ALL);
     }
 
-    /** @param complete adds to the evidence of a batch of records, before any of them is judged */
+    /** @param postpone gets each record whose id is new to this read, and returns true if the caller judges it later */
+    void read(List<OffsetRange> ranges, Predicate<RecordEvidence> postpone, Consumer<RecordEvidence> action) {
+        LaterRecordSearch search = new LaterRecordSearch(this, record -> false);
+        read(
+                ranges,
+                batch -> {},
+                search,
+                record -> record.dependsOnLaterRecord() && search.add(record, Among.ALL),
+                postpone,
+                action);
+    }
+
+    /**
+     * @param complete adds to the evidence of a batch of records, before any of them is judged
+     * @param addToSearch returns true if it has added the record to the search
+     */
     private void read(
             List<OffsetRange> ranges,
             Consumer<List<RecordEvidence>> complete,
-            Predicate<RecordEvidence> needsLater,
+            LaterRecordSearch search,
+            Predicate<RecordEvidence> addToSearch,
             Predicate<RecordEvidence> postpone,
             Consumer<RecordEvidence> action) {
         SharedIdComparison ids = new SharedIdComparison();
-        LaterRecordSearch search = new LaterRecordSearch(this);
         List<RecordEvidence> last = new ArrayList<>();
         Consumer<RecordEvidence> step = record -> {
             if (SharedIdComparison.comesLast(record)) {
@@ -229,7 +269,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
                 return;
             }
             ids.compare(record);
-            if (!needsLater.test(record) || !search.add(record)) {
+            if (!addToSearch.test(record)) {
                 action.accept(record);
             }
         };
@@ -243,13 +283,14 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
                     complete.accept(gathered);
                     gathered.forEach(step);
                 });
-                if (search.size() >= SLICE / 2 || slice.until() == range.until()) {
-                    search.finish(Set.of()).forEach(action);
+                if (search.isFull()) {
+                    search.finish().forEach(action);
                 }
                 done += slice.size();
-                source.progress(done, total);
+                source.progress("Checking", done, total);
             }
         }
+        search.finish().forEach(action);
         last.forEach(ids::compare);
         last.forEach(action);
     }
@@ -267,7 +308,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * record if the index has exactly that correction under the record's version.
      */
     private RecordEvidence withCorrectionOfCopy(RecordEvidence record) {
-        if (!record.shows(Finding.OTHER_CONTENT)) {
+        if (!record.shows(Finding.OTHER_CONTENT) && !record.shows(Finding.REPLACEABLE)) {
             return record;
         }
         return decisions

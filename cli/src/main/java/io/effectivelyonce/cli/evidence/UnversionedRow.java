@@ -17,6 +17,10 @@ enum UnversionedRow {
     /** The row is absent and no delete is remembered, so the record brings it back if a later record has deleted it. */
     INSERTED;
 
+    /** With these findings, a table's sink writes a record, at least if the operator forces it. */
+    private static final Set<Finding> MAY_BE_WRITTEN =
+            Set.of(Finding.REPEATABLE, Finding.NOT_APPLIED, Finding.UNPROTECTED, Finding.TOO_OLD, Finding.STOPS_TASK);
+
     /**
      * Adds the state of its row to the evidence of each record that the sink would write again. Only plans ask for
      * that, because it costs a query of the target.
@@ -25,7 +29,7 @@ enum UnversionedRow {
      */
     static void lookUp(List<RecordEvidence> records, EvidenceSource source, Set<UnversionedRow> harmful) {
         List<RecordEvidence> written = records.stream()
-                .filter(record -> record.shows(Finding.REPEATABLE) || record.shows(Finding.NOT_APPLIED))
+                .filter(record -> MAY_BE_WRITTEN.contains(record.target().finding()))
                 .filter(record -> !record.isUnread())
                 .toList();
         List<RowVersion> rows = source.rowVersions(

@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.event.UuidParser;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -92,7 +93,10 @@ public final class EventSearch {
         }
     }
 
-    /** Returns the selected records of a topic. A key or an id matches if any of the sinks decodes the record to it. */
+    /**
+     * Returns the selected records of a topic, in offset order within each partition. A key or an id matches if any of
+     * the sinks decodes the record to it.
+     */
     public List<ConsumerRecord<byte[], byte[]>> in(String topic, TopicReader reader, List<RecordInspector> sinks) {
         if (keys.isEmpty() && ids.isEmpty()) {
             List<OffsetRange> all = reader.ranges(List.of(topic));
@@ -102,6 +106,10 @@ public final class EventSearch {
                     .filter(position -> all.stream()
                             .noneMatch(range ->
                                     range.partition().equals(position.partition()) && position.offset() < range.from()))
+                    // A repair writes the records in this order, and must not end with an older event of a row.
+                    .sorted(Comparator.comparingInt((RecordPosition position) ->
+                                    position.partition().partition())
+                            .thenComparingLong(RecordPosition::offset))
                     .map(reader::at)
                     .toList();
         }

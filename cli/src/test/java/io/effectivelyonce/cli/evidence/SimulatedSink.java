@@ -376,7 +376,7 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
     }
 
     @Override
-    public List<OffsetRange> ranges(String name) {
+    public List<OffsetRange> ranges(List<String> furtherTopics) {
         return List.of(all());
     }
 

@@ -9,6 +9,8 @@ public enum Finding {
     APPLIED,
     /** The target has the record's version with other contents, so the record would be dropped. */
     OTHER_CONTENT,
+    /** The target has the record's version with other contents, which the record would replace. */
+    REPLACEABLE,
     /** The target has a newer version than the record's. */
     SUPERSEDED,
     /** The sink's table has no row for the event id, although the table covers the record's time. */

@@ -34,6 +34,22 @@ public record IndexDefinition(Map<String, Object> json) {
                 || setting("derived_source.enabled").anyMatch("true"::equals);
     }
 
+    /** Returns whether the mapping certainly keeps this top-level field in {@code _source}, with all of its parts. */
+    public boolean storesField(String field) {
+        String top = field.split("\\.", 2)[0];
+        return values("mappings._source.enabled").noneMatch(Boolean.FALSE::equals)
+                && patterns("includes").findAny().isEmpty()
+                && patterns("excludes")
+                        .map(pattern -> pattern.split("\\.", 2)[0])
+                        .noneMatch(first -> first.contains("*") || first.equals(top));
+    }
+
+    private Stream<String> patterns(String list) {
+        return values("mappings._source." + list)
+                .flatMap(value -> value instanceof List<?> patterns ? patterns.stream() : Stream.of(value))
+                .map(Object::toString);
+    }
+
     /** Returns the names of the default pipelines and the final pipelines. */
     public List<String> ingestPipelines() {
         return Stream.concat(setting("default_pipeline"), setting("final_pipeline"))
@@ -44,10 +60,14 @@ public record IndexDefinition(Map<String, Object> json) {
 
     /** Returns the value that each index has for a setting. The name is given without its prefix {@code index.}. */
     private Stream<String> setting(String name) {
+        return values("settings.index." + name).map(Object::toString);
+    }
+
+    private Stream<Object> values(String path) {
         Stream<Object> values = json.values().stream();
-        for (String part : ("settings.index." + name).split("\\.", -1)) {
+        for (String part : path.split("\\.", -1)) {
             values = values.flatMap(value -> Stream.ofNullable(value instanceof Map<?, ?> map ? map.get(part) : null));
         }
-        return values.map(Object::toString);
+        return values;
     }
 }

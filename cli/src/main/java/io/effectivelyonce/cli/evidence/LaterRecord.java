@@ -1,0 +1,48 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import java.util.Optional;
+
+/**
+ * A record that writes the same row, document or resource as another one, and is or may be the later of the two.
+ *
+ * @param position is empty if Kafka has removed the records that followed, so that any of them may have written it
+ * @param unread whether the sink has yet to read the later record
+ */
+record LaterRecord(Optional<RecordPosition> position, Order order, boolean unread) {
+    static final LaterRecord EXPIRED = new LaterRecord(Optional.empty(), Order.LATER, false);
+
+    /** Where a record stands in relation to another one. Offsets order only the records of one partition. */
+    enum Order {
+        NOT_LATER,
+        UNKNOWN,
+        LATER
+    }
+
+    /** Returns whether the sink has read this record, which is then more than a possibility. */
+    boolean isRead() {
+        return position.isPresent() && !unread;
+    }
+
+    boolean tellsMoreThan(LaterRecord other) {
+        return rank() > other.rank();
+    }
+
+    private int rank() {
+        if (isRead()) {
+            return order == Order.LATER ? 3 : 2;
+        }
+        return unread ? 0 : 1;
+    }
+
+    @Override
+    public String toString() {
+        if (position.isEmpty()) {
+            return "records that followed it have expired, and may have written the same key";
+        }
+        return order == Order.LATER
+                ? "the later record " + position.get() + " writes the same key"
+                : "the record " + position.get()
+                        + " of another partition writes the same key, and their order is unknown";
+    }
+}
