@@ -36,6 +36,7 @@ jobs:
           - --no-transactions --source polling
           - --no-transactions --resume-at-slot
           - --no-transactions --shop mysql
+          - --repairs
     steps:
       - uses: actions/checkout@v7
         with:

@@ -33,6 +33,8 @@ import picocli.CommandLine.Spec;
         description =
                 "Runs a shop on real servers with two workers, causes the faults of a schedule that depends on a seed, and compares every table,"
                         + " topic, index, claim and dead letter with the shop's own database.",
+        footer =
+                "%nbin/chaos --repairs [--seed S] [--runs N] compares the plans of repairs with their outcomes instead.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every count is 0, no sink has failed, every kind of fault had an effect, and every control has come to harm",
