@@ -29,7 +29,8 @@ public final class EventSearch {
     @Option(
             names = "--key",
             paramLabel = "KEY",
-            description = "Records with this key. For a struct, give its values separated by commas. Repeatable.")
+            description =
+                    "Records with this key. For a key with fields, give their values in the record's order, separated by commas. Repeatable.")
     Set<String> keys = new HashSet<>();
 
     @Option(
@@ -137,8 +138,7 @@ public final class EventSearch {
     }
 
     private boolean hasKey(ConsumerRecord<byte[], byte[]> record, List<RecordInspector> sinks) {
-        return keys.contains(Texts.of(record.key()))
-                || sinks.stream().flatMap(sink -> sink.key(record).stream()).anyMatch(keys::contains);
+        return keys.contains(Texts.of(record.key())) || sinks.stream().anyMatch(sink -> sink.hasKey(record, keys));
     }
 
     private boolean hasId(ConsumerRecord<byte[], byte[]> record, List<RecordInspector> sinks) {
