@@ -95,7 +95,7 @@ final class ColumnWidener {
                     table.sql(),
                     shape.type().name(),
                     type,
-                    statement(table, new Widening(column.name(), type)));
+                    evolver.printedWideningSql(table, column.name(), type));
         }
     }
 
@@ -110,7 +110,9 @@ final class ColumnWidener {
             throws SQLException, DatabaseException {
         for (RowChange change : changes) {
             if (!fits(table, change) && !isStale(table, change)) {
-                alter(name, table, needed(table, change).orElseThrow());
+                Widening widening = needed(table, change).orElseThrow();
+                warnOfDeletedKeys(table, change, widening);
+                alter(name, table, widening);
                 return true;
             }
         }
@@ -124,9 +126,28 @@ final class ColumnWidener {
                 && stale.add(change);
     }
 
+    private void warnOfDeletedKeys(TableDefinition table, RowChange change, Widening widening) throws SQLException {
+        int position = change.keyNames().indexOf(widening.column());
+        if (position < 0 || access.deletedRows().isEmpty()) {
+            return;
+        }
+        DeletedRowsTable deletedRows = access.deletedRows().get();
+        Optional<String> remedy = access.readAndRollBack(() -> deletedRows.exists(access.connection())
+                ? deletedRows.remedyForNewKeyType(table, widening.column(), position, widening.type())
+                : Optional.empty());
+        if (remedy.isPresent()) {
+            config.encoder()
+                    .warnOnce(
+                            "Key column " + ColumnValue.quoted(widening.column()) + " of table " + table.sql(),
+                            "with the type " + widening.type()
+                                    + ", the versions of the rows that were deleted so far are"
+                                    + " no longer found, so an old event can restore such a row. " + remedy.get());
+        }
+    }
+
     private void alter(TableName name, TableDefinition table, Widening widening)
             throws SQLException, DatabaseException {
-        String statement = statement(table, widening);
+        String statement = evolver.widenColumnSql(table, widening.column(), widening.type());
         if (outOfRange.contains(statement)) {
             throw tooManyDigits(name, widening);
         }
@@ -149,7 +170,8 @@ final class ColumnWidener {
                 boolean quotesRow = failure.kind() == DatabaseException.Kind.RECORD;
                 obstacle = (quotesRow ? failure : SqlStateClassifier.beforeAnyRecord(access.kind(), "widening it", e))
                         .getMessage();
-                if (byHand.equals(statement) && failure.kind() != DatabaseException.Kind.ENVIRONMENT) {
+                boolean isPlain = byHand.equals(evolver.printedWideningSql(table, widening.column(), widening.type()));
+                if (isPlain && failure.kind() != DatabaseException.Kind.ENVIRONMENT) {
                     remedy = "remove that obstacle; the sink then tries again, or you run: ";
                 }
             }
@@ -165,9 +187,5 @@ final class ColumnWidener {
         return new RecordException("column " + ColumnValue.quoted(widening.column()) + " of table " + table
                 + " needs the type " + widening.type() + " for the record's number, and a stored number is too large"
                 + " for that type; change the column to text, or correct the stored number and restart the task");
-    }
-
-    private String statement(TableDefinition table, Widening widening) {
-        return evolver.widenColumnSql(table, widening.column(), widening.type());
     }
 }

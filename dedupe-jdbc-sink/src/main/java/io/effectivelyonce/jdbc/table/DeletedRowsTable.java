@@ -68,6 +68,17 @@ public abstract class DeletedRowsTable extends OwnTable {
     /** Stores the versions with which rows were deleted. Each row may occur only once. */
     public abstract void saveVersions(List<EncodedChange> deleted) throws SQLException;
 
+    /**
+     * Returns what an operator should do if the table has entries that won't be found after a key column has got this
+     * type. Returns empty if there are none.
+     *
+     * @param position the column's position in the key, from 0
+     */
+    protected Optional<String> remedyForNewKeyType(TableDefinition table, String column, int position, String type)
+            throws SQLException {
+        return Optional.empty();
+    }
+
     @Override
     protected String loss() {
         return "is missing, although this consumer has written before: with an empty table, old"

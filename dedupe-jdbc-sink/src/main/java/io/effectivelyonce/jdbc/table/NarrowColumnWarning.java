@@ -36,7 +36,7 @@ final class NarrowColumnWarning {
                                     + " of table " + table.sql(),
                             "its type " + shape.type().name()
                                     + " changes or refuses a value of the field. If that isn't intended, run: "
-                                    + access.evolver().widenColumnSql(table, column.name(), type));
+                                    + access.evolver().printedWideningSql(table, column.name(), type));
         });
     }
 

@@ -60,13 +60,22 @@ public abstract class SchemaEvolver {
     protected abstract String widenColumnSql(TableDefinition table, String column, String type);
 
     /**
+     * Returns that statement as an operator runs it. The operator's session may have another time zone than UTC, in
+     * which the sink converts times.
+     */
+    protected abstract String printedWideningSql(TableDefinition table, String column, String type);
+
+    /** Returns whether the result of changing the column to this type can depend on the session's time zone. */
+    protected static boolean convertsTimes(TableDefinition table, String column, String type) {
+        return table.column(column).type().name().contains("timestamp") || type.contains("timestamp");
+    }
+
+    /**
      * Returns the SQL with which an operator widens a column, which also recreates views or foreign keys that block the
      * change.
      */
-    protected String manualWideningSql(Connection connection, TableDefinition table, String column, String type)
-            throws SQLException {
-        return widenColumnSql(table, column, type);
-    }
+    protected abstract String manualWideningSql(
+            Connection connection, TableDefinition table, String column, String type) throws SQLException;
 
     /** Runs a statement with the time zone set to UTC, because a change of type may convert timestamps. */
     protected void executeInUtc(Connection connection, String sql) throws SQLException {

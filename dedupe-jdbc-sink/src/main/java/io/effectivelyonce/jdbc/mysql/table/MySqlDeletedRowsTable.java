@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.mysql.table;
 
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.encoding.JsonEncoder;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -116,6 +118,19 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
             runner.update(sql.add(
                     ") ON DUPLICATE KEY UPDATE version = greatest(version, VALUES(version)), deleted_at = now(6)"));
         }
+    }
+
+    /** A whole number has the same encoding as its text. The hashes can't be converted in SQL. */
+    @Override
+    protected Optional<String> remedyForNewKeyType(TableDefinition table, String column, int position, String type)
+            throws SQLException {
+        MySqlType before = (MySqlType) table.column(column).type();
+        boolean changesEncoding = before.family() != MySqlType.Family.INTEGER
+                && before.family() != MySqlType.Family.OTHER
+                && before.family() != before.changedTo(type).family();
+        return changesEncoding && runner.query(select(table).add("<> '' LIMIT 1"), row -> {}) > 0
+                ? Optional.of("After a replay or a re-drive of older events, look for extra rows with verify --rows.")
+                : Optional.empty();
     }
 
     private BoundSql select(TableDefinition table) throws SQLException {

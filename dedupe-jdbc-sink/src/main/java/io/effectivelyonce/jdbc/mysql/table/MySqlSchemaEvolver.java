@@ -31,6 +31,12 @@ final class MySqlSchemaEvolver extends SchemaEvolver {
     private static final String MODES =
             "SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION'";
 
+    private static final String IN_UTC = "SET time_zone = '+00:00'";
+
+    /** Matches a column's attributes up to a literal default. No quote precedes it, so it isn't part of a comment. */
+    private static final Pattern LITERAL_DEFAULT =
+            Pattern.compile("^([^']*? DEFAULT )('(?:[^']|'')*+'|0x\\p{XDigit}+)");
+
     MySqlSchemaEvolver(ConnectionFactory connections, TableConfig config, ColumnTypeRules rules) {
         super(connections, config, rules, IdentifierSyntax.MYSQL);
     }
@@ -69,8 +75,17 @@ final class MySqlSchemaEvolver extends SchemaEvolver {
         if (type.contains(" COLLATE ")) {
             attributes = attributes.replaceFirst("^( CHARACTER SET \\w+)?( COLLATE \\w+)?", "");
         }
+        if (type.startsWith("long")) {
+            // MySQL takes the default of a text or a blob only as an expression.
+            attributes = LITERAL_DEFAULT.matcher(attributes).replaceFirst("$1($2)");
+        }
         return "ALTER TABLE " + table.sql() + " MODIFY " + BoundSql.quoted(column) + " " + type
                 + NOW.matcher(attributes).replaceAll("$1 CURRENT_TIMESTAMP(6)");
+    }
+
+    @Override
+    protected String printedWideningSql(TableDefinition table, String column, String type) {
+        return (convertsTimes(table, column, type) ? IN_UTC + "; " : "") + widenColumnSql(table, column, type);
     }
 
     /** The columns at both ends of a foreign key must have one type, so the keys are dropped for the change. */
@@ -81,6 +96,9 @@ final class MySqlSchemaEvolver extends SchemaEvolver {
         List<String> statements = new ArrayList<>();
         if (linked.columns().stream().anyMatch(each -> hasZeroDate(each.table()))) {
             statements.add(MODES);
+        }
+        if (convertsTimes(table, column, type)) {
+            statements.add(IN_UTC);
         }
         statements.addAll(linked.dropForeignKeysSql());
         linked.columns().forEach(each -> statements.add(widenColumnSql(each.table(), each.name(), type)));

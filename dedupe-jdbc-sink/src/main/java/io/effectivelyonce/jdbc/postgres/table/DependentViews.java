@@ -49,7 +49,7 @@ final class DependentViews {
                             coalesce('COLUMN ' || view || '.' || quote_ident(attname), kind || ' ' || view), description)
                         FROM pg_description LEFT JOIN pg_attribute ON attrelid = objoid AND attnum = objsubid
                         WHERE classoid = 'pg_class'::regclass AND objoid = v.oid) AS step)
-            SELECT 'BEGIN; ' || string_agg(sql, '; ' ORDER BY depth, place, sql) || '; COMMIT' FROM steps
+            SELECT string_agg(sql, '; ' ORDER BY depth, place, sql) FROM steps
             HAVING EXISTS (TABLE views) AND (SELECT count(*) FROM base) = 1
                 AND NOT EXISTS (SELECT FROM views v JOIN pg_rewrite ON ev_class = v.oid AND rulename <> '_RETURN')
                 AND NOT EXISTS (SELECT FROM views v JOIN pg_attribute ON attrelid = v.oid AND (atthasdef OR attacl IS NOT NULL))""";
@@ -57,8 +57,8 @@ final class DependentViews {
     private DependentViews() {}
 
     /**
-     * Returns a transaction that drops the views, changes the column's type and recreates the views, or empty if no
-     * view uses the column. The caller rolls back.
+     * Returns the statements that drop the views, change the column's type and recreate the views, or empty if no view
+     * uses the column. The caller rolls back.
      */
     static Optional<String> changeTypeScript(Connection connection, TableDefinition table, String column, String type)
             throws SQLException {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -35,6 +36,10 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
     private static final Map<String, Integer> BITS = Map.of("int2", 16, "int4", 32, "int8", 64);
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,999})(\\.\\d{1,999})?");
     private static final Pattern NOT_FINITE = Pattern.compile("NaN|NAN|-?Infinity|(POSI|NEGA)TIVE_INFINITY");
+
+    /** Matches the types that only lack length or digits if a value doesn't fit. An array's type has an underscore. */
+    private static final Pattern LIMITED = Pattern.compile("(_?)(varchar|bpchar|time|timetz|timestamp|timestamptz)");
+
     private static final Pattern FRACTION = Pattern.compile("\\.(\\d{0,5}[1-9])");
 
     /**
@@ -112,6 +117,12 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
                 || column.generated()
                 || holds((PostgresType) column.type(), column.modifier(), value.schema(), value.value())) {
             return Optional.empty();
+        }
+        Matcher limited = LIMITED.matcher(column.type().name());
+        if (limited.matches()) {
+            // The field's type could give the stored values another meaning, as a time zone does.
+            String unlimited = limited.group(2).endsWith("char") ? "text" : limited.group(2);
+            return Optional.of(limited.group(1).isEmpty() ? unlimited : unlimited + "[]");
         }
         String type = ColumnTypeMapper.of(value.schema());
         String element = type.replace("[]", "");

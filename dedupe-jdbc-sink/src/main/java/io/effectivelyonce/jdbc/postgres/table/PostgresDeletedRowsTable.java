@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
@@ -104,6 +105,24 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
         return "INSERT INTO " + guardTable.sql() + " AS g (table_name, row_key, version) SELECT " + rows
                 + " ORDER BY 2 ON CONFLICT (table_name, row_key) DO UPDATE SET version = EXCLUDED.version, deleted_at = now()"
                 + " WHERE g.version < EXCLUDED.version";
+    }
+
+    /** In JSON, all numbers have one form, and so have all texts. A date or a time has the form of its type. */
+    @Override
+    protected Optional<String> remedyForNewKeyType(TableDefinition table, String column, int position, String type)
+            throws SQLException {
+        String before = table.column(column).type().name();
+        boolean changesForm = type.equals("text")
+                ? before.matches("int\\d|float\\d|numeric|bool")
+                : before.equals("date") || type.equals("interval");
+        String any = "SELECT quote_literal(table_name) FROM " + name.sql() + " WHERE table_name = ? LIMIT 1";
+        Optional<String> literal = changesForm ? Sql.text(connection, any, table.sql()) : Optional.empty();
+        // A timestamp with a time zone is stored as its time in UTC.
+        String converted = "to_jsonb((row_key ->> " + position + ")::" + type.replace("timestamptz", "timestamp") + ")";
+        return literal.map(tableName -> "After the change, run: INSERT INTO " + name.sql()
+                + " (table_name, row_key, version) SELECT table_name, jsonb_set(row_key, '{" + position + "}', "
+                + converted
+                + "), version FROM " + name.sql() + " WHERE table_name = " + tableName + " ON CONFLICT DO NOTHING");
     }
 
     private static List<String> keyAndVersion(EncodedChange row) {

@@ -15,6 +15,7 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.Waiting;
 import java.math.BigDecimal;
@@ -28,6 +29,7 @@ import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -365,6 +367,125 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
                 statement.execute();
                 assertThat(orders()).containsExactly("7 " + value);
             }
+        }
+    }
+
+    /**
+     * @param stored the column's values in SQL, separated by bars
+     * @param shown the expression that gives the same text for a stored value before and after the widening
+     */
+    private record Widening(String before, String stored, Object sent, String after, String shown) {}
+
+    private static List<Widening> widenings() {
+        Object moment = AbstractMySqlValuesIT.debezium("time.MicroTimestamp", 1_000_001L);
+        Object late = AbstractMySqlValuesIT.debezium("time.MicroTimestamp", 5_000_000_000_000_000L);
+        String number = "cast(v AS decimal(65,30))";
+        String time = "cast(v AS datetime(6))";
+        String characters = "hex(convert(v USING utf8mb4))";
+        String floats = "48.137154|3.4028234e38|1.17549435e-38";
+        String moments = "'1970-01-01 00:00:01'|'2038-01-19 03:14:07'";
+        String text = "x".repeat(800);
+        return List.of(
+                new Widening("tinyint", "-128|127", 300, "bigint", number),
+                new Widening("int unsigned", "0|4294967295", -1, "bigint", number),
+                new Widening("int NOT NULL DEFAULT 5", "-2147483648|2147483647", "A-1", "longtext", number),
+                new Widening("bigint", "-9223372036854775808|9223372036854775807", decimal("0.5"), "decimal", number),
+                new Widening("decimal(30,20)", "-9999999999.99999999999999999999", 1L << 40, "decimal", number),
+                new Widening("decimal(30,20)", "-9999999999.99999999999999999999", "A-1", "longtext", number),
+                new Widening("bit(9)", "0|511", 512, "bit", "v + 0"),
+                new Widening("bit(9) DEFAULT 1", "0|65|511", "A-1", "longtext", "v + 0"),
+                new Widening("year", "1901|2155", "A-1", "longtext", "v + 0"),
+                new Widening("float", floats, 0.123456789012, "double", "cast(v AS double)"),
+                new Widening("float", floats, "A-1", "longtext", "cast(v AS double)"),
+                new Widening(
+                        "double", "0.30000000000000004|1.7976931348623157e308", "A-1", "longtext", "cast(v AS double)"),
+                new Widening("date", "'0001-01-01'|'9999-12-31'", moment, "datetime", time),
+                new Widening("datetime", "'0001-01-01'|'9999-12-31 23:59:59'", moment, "datetime", time),
+                new Widening("timestamp NULL", moments, moment, "timestamp", time),
+                new Widening("timestamp NULL", moments, late, "datetime", time),
+                new Widening(
+                        "time",
+                        "'-838:59:59'|'838:59:59'",
+                        AbstractMySqlValuesIT.debezium("time.MicroTime", 1L),
+                        "time",
+                        "cast(v AS time(6))"),
+                new Widening("char(3)", "''|'😀😀😀'", "long", "varchar", characters),
+                new Widening(
+                        "varchar(255) NOT NULL DEFAULT 'it''s' COMMENT 'a DEFAULT ''b'' c'",
+                        "'a  '|repeat('😀', 255)",
+                        text,
+                        "longtext",
+                        characters),
+                new Widening("varchar(3) CHARACTER SET latin1", "'ÿ€'", "Łź", "varchar", characters),
+                new Widening("tinytext", "repeat('x', 255)", text, "longtext", characters),
+                new Widening("enum('2', '1', '')", "'1'|''", "c", "varchar", characters),
+                new Widening("set('a', 'b') DEFAULT 'a'", "''|'a,b'", "c", "longtext", characters),
+                new Widening("binary(3)", "x'00'|x'ffffff'", new byte[4], "varbinary", "hex(v)"),
+                new Widening("varbinary(3) DEFAULT 0xff", "x''|x'00ff00'", new byte[800], "longblob", "hex(v)"),
+                new Widening("tinyblob", "repeat(x'ff', 255)", new byte[800], "longblob", "hex(v)"));
+    }
+
+    @Test
+    void wideningKeepsStoredExtremes() {
+        SourceRows source = new SourceRows("orders");
+        SoftAssertions softly = new SoftAssertions();
+        for (Widening widening : widenings()) {
+            db.run("DROP TABLE IF EXISTS orders; CREATE TABLE orders (id int AUTO_INCREMENT PRIMARY KEY, v "
+                    + widening.before() + ", kafka_offset bigint) CHARSET utf8mb4;"
+                    + " INSERT INTO orders (v) VALUES (" + widening.stored().replace("|", "), (") + ")");
+            String stored = "SELECT " + widening.shown() + " FROM orders WHERE id < 99 ORDER BY id";
+            List<String> before = db.rows(stored);
+
+            try (SinkTaskHarness task = copy("orders")
+                    .set("offsets.mode", "none")
+                    .set("retry.timeout.ms", "20000")
+                    .start()) {
+                softly.assertThatCode(() -> task.write(source.put(99, "v", widening.sent())))
+                        .as(widening.before())
+                        .doesNotThrowAnyException();
+                softly.assertThat(task.deadLetters()).as(widening.before()).isEmpty();
+            }
+
+            softly.assertThat(db.rows("SHOW CREATE TABLE orders").get(0))
+                    .as(widening.before())
+                    .contains("`v` " + widening.after());
+            softly.assertThat(db.rows(stored))
+                    .as("%s to %s", widening.before(), widening.after())
+                    .isEqualTo(before);
+        }
+        softly.assertAll();
+    }
+
+    @Test
+    void printsWideningThatKeepsTimesInAnyZone() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, at timestamp NULL, kafka_offset bigint);"
+                + " INSERT INTO orders (id, at) VALUES (1, '2024-07-01')");
+        Object late = AbstractMySqlValuesIT.debezium("time.MicroTimestamp", 5_000_000_000_000_000L);
+
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task =
+                        copy("orders").set("auto.evolve", "false").start()) {
+            task.put(new SourceRows("orders").put(2, "at", late));
+            Waiting.await().until(() -> log.text().contains("datetime(6)"));
+            db.run("SET time_zone = '+02:00'");
+            db.run(log.text().replaceFirst("(?s).*?widen it with: (.*?datetime\\(6\\)).*", "$1"));
+            task.awaitOutcomes();
+        }
+        assertThat(db.rows("SELECT hour(at) FROM orders WHERE id = 1")).containsExactly("0");
+    }
+
+    @Test
+    void warnsOfDeletedKeysAfterWideningDate() {
+        db.run("CREATE TABLE orders (id date PRIMARY KEY, n int, kafka_offset bigint)");
+        SinkRecords topic = SinkRecords.topic("orders");
+        Object row = new SourceRows("orders").put(1, "n", 1).value();
+
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = copy("orders").start()) {
+            task.write(topic.key(struct("id", "2024-07-01")).value(null));
+            task.write(topic.key(struct("id", AbstractMySqlValuesIT.debezium("time.MicroTimestamp", 1L)))
+                    .value(row));
+            assertThat(log.text()).containsOnlyOnce("can restore");
         }
     }
 }
