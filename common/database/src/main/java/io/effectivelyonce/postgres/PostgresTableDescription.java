@@ -101,7 +101,10 @@ public final class PostgresTableDescription {
                 cast_to.typname AS cast_name,
                 greatest(a.atttypmod, limited.typtypmod) AS modifier,
                 own.attnotnull AS not_null,
-                t.typnotnull AS domain_not_null,
+                (WITH RECURSIVE domains AS (SELECT t.typbasetype, t.typnotnull
+                        UNION ALL SELECT under.typbasetype, under.typnotnull
+                            FROM domains JOIN pg_type under ON under.oid = domains.typbasetype)
+                    SELECT bool_or(typnotnull) FROM domains) AS domain_not_null,
                 CASE WHEN own.attidentity = '' THEN coalesce(pg_get_expr(adbin, adrelid), '')
                     ELSE coalesce((SELECT format('nextval(%L::regclass)', objid::regclass) FROM pg_depend
                                    WHERE refclassid = 'pg_class'::regclass AND classid = refclassid AND deptype = 'i'

@@ -15,7 +15,7 @@ final class OtherSinkKeys {
     private static final String RENAME =
             "use " + TableModeOptions.TABLE_NAME_FORMAT + ", or a transform that renames topics";
     private static final String CONVERT = "times are written with the type and precision of the column; convert others"
-            + " with the transform TimestampConverter";
+            + " with the transform TimestampConverter and its replace.null.with.default=false";
     private static final String RETRIES = "writes are retried until " + RetryConfig.TIMEOUT + " has passed";
     private static final String QUOTING = "use " + TableModeOptions.QUOTE + "=always or never";
 
@@ -30,14 +30,14 @@ final class OtherSinkKeys {
             .refused("table.naming.strategy", RENAME)
             .refused(
                     "column.naming.strategy",
-                    "use the transform ReplaceField, which renames fields",
+                    "rename fields with the transform ReplaceField and its replace.null.with.default=false",
                     "io.debezium.connector.jdbc.naming.defaultcolumnnamingstrategy")
             .refused("table.name.normalize", RENAME, "false")
             .refused("topics.to.tables.mapping", RENAME)
             .checked("field.include.list", sameAs(TableModeOptions.FIELDS_WHITELIST, ""))
             .refused(
                     "field.exclude.list",
-                    "use " + TableModeOptions.FIELDS_WHITELIST + ", or the transform ReplaceField")
+                    "use " + TableModeOptions.FIELDS_WHITELIST + ", which lists the other fields without their topics")
             .refused("truncate.enabled", "tables are never truncated", "false")
             .refused(
                     "schema.evolution",

@@ -4,7 +4,9 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.config.TransformedTopicNames;
 import io.effectivelyonce.sink.filter.TypeCondition;
+import io.effectivelyonce.sink.json.NulBehavior;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.List;
@@ -25,7 +27,9 @@ import java.util.Set;
  * @param evolve whether a missing column is added
  * @param onMissingRow what happens to an update that finds no row; empty to ignore it
  * @param unavailable the placeholder for a value that the source connector did not receive; empty if there is none
+ * @param onNul what happens to the character NUL in the columns outside of the key
  * @param topics the topics with which records reach the sink; empty if unknown
+ * @param topicNames gives a topic the name with which its records reach the sink
  * @param replica whether foreign keys and triggers are switched off, if the role may do that
  * @param transactionPerEvent when an event gets a transaction of its own
  */
@@ -41,8 +45,10 @@ public record TableConfig(
         boolean evolve,
         Optional<Reaction> onMissingRow,
         String unavailable,
+        NulBehavior onNul,
         NamedValueEncoder encoder,
         List<String> topics,
+        TransformedTopicNames topicNames,
         boolean replica,
         TransactionPerEvent transactionPerEvent) {
 

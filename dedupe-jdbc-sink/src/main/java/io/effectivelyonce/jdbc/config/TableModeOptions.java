@@ -8,6 +8,7 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.sink.config.TransformedTopicNames;
 import io.effectivelyonce.sink.filter.TypeCondition;
+import io.effectivelyonce.sink.json.NulBehavior;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class TableModeOptions {
             AUTO_EVOLVE,
             REPLICATION_ROLE,
             ON_MISSING_ROW,
+            NulBehavior.OPTION,
             DELETE_ENABLED,
             DELETE_WHEN_FROM,
             DELETE_WHEN_IN,
@@ -102,11 +104,12 @@ public final class TableModeOptions {
                 "Name of the table, in which ${topic} is replaced with the topic. Dots separate schema and table, including dots"
                         + " in the topic; quote the topic if it is a single name, as in app.\"${topic}\". If a topic has more"
                         + " parts, such as Debezium's prefix.schema.table, only the last ones are used, as many as fit."
-                        + " On MySQL and MariaDB only the last one is, so a topic never chooses a database.");
+                        + " On MySQL and MariaDB only the last one is, so a topic never chooses a database."
+                        + " ${topic.table} is always the topic's last part, so name a schema as in archive.${topic.table}.");
         group.list(
                 FIELDS_WHITELIST,
                 Importance.MEDIUM,
-                "The fields of the value that are written in addition to the key. If this"
+                "The fields of the value that are written in addition to the key, without a topic before their names. If this"
                         + " is empty, all fields are written, and each field needs a column.");
         group.choice(
                 QUOTE,
@@ -142,6 +145,13 @@ public final class TableModeOptions {
                 Importance.MEDIUM,
                 "What happens to an update that finds no row. reject: the record is invalid. fail: the task stops at it."
                         + " ignore: it is skipped and counted as applied, as other sinks do.");
+        group.choice(
+                NulBehavior.OPTION,
+                NulBehavior.KEEP,
+                Importance.LOW,
+                "What happens to the character NUL (U+0000) in text, also within arrays and JSON. keep: it stays, so the"
+                        + " record is invalid on PostgreSQL. replace: it becomes U+FFFD. It always stays in the row's key,"
+                        + " the event id, and the names of JSON members.");
         group.flag(
                 DELETE_ENABLED,
                 Importance.MEDIUM,
@@ -161,7 +171,9 @@ public final class TableModeOptions {
                 DELETE_WHEN_IN,
                 Importance.LOW,
                 "The types of event that delete their row, in addition to tombstones, such as"
-                        + " OrderDeleted. For a field such as __deleted, list the value true.");
+                        + " OrderDeleted. For a field such as __deleted, list the value true. If the key or the version comes"
+                        + " from the value, only these events delete, and a tombstone is ignored. Debezium's transform that adds"
+                        + " __deleted needs replace.null.with.default=false, or it replaces nulls with their columns' defaults.");
         group.choice(
                 DELETE_MODE,
                 List.of("hard", "soft"),
@@ -220,8 +232,10 @@ public final class TableModeOptions {
                 options.getBoolean(AUTO_EVOLVE),
                 JdbcSinkConfig.reaction(options.text(ON_MISSING_ROW)),
                 options.text(UnavailableValue.OPTION),
+                options.getChoice(NulBehavior.OPTION, NulBehavior.class),
                 ValueOptions.encoder(options),
                 TransformedTopicNames.in(options.configured()),
+                new TransformedTopicNames(options.configured()),
                 options.is(REPLICATION_ROLE, "replica"),
                 options.getChoice(TransactionPerEvent.OPTION, TransactionPerEvent.class));
     }

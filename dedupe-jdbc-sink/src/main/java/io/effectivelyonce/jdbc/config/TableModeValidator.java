@@ -15,7 +15,9 @@ import static io.effectivelyonce.jdbc.config.TableModeOptions.VERSION_FROM;
 
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.config.TransformedTopicNames;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Checks the rules between the options of table mode, and that a configuration has either table mode or statements. */
@@ -29,6 +31,7 @@ final class TableModeValidator {
             checkKey(values, rules);
             checkDeletes(values, rules);
             checkVersions(values, rules);
+            checkFields(values, rules);
             rules.parse(TABLE_NAME_FORMAT, format -> {
                 TableModeOptions.tables(values).of("topic");
                 TransformedTopicNames.in(values.configured()).forEach(TableModeOptions.tables(values)::of);
@@ -66,6 +69,21 @@ final class TableModeValidator {
         rules.ifEquals(PK_MODE, "record_header").requires(PK_FIELDS, "name the headers that make the key");
         if (fields.stream().distinct().count() < fields.size()) {
             rules.refuse(PK_FIELDS, "names a field twice");
+        }
+    }
+
+    /** Debezium's sink lists fields as {@code topic:field}. No field has such a name, so only keys would be written. */
+    private static void checkFields(OptionValues values, OptionRules rules) {
+        List<String> topics = new ArrayList<>(RawOptions.list(values.configured(), "topics"));
+        topics.addAll(TransformedTopicNames.in(values.configured()));
+        for (String field : values.getList(TableModeOptions.FIELDS_WHITELIST)) {
+            if (topics.stream().anyMatch(topic -> field.startsWith(topic + ":"))) {
+                rules.refuse(
+                        TableModeOptions.FIELDS_WHITELIST,
+                        "has " + field + ", which would never be written; list each field without the topic, and use"
+                                + " a connector for each topic that needs a list of its own");
+                return;
+            }
         }
     }
 

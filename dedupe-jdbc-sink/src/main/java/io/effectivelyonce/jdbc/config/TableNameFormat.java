@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Maps topics to tables, with a name that may contain {@code ${topic}} or {@code ${topic.table}}. Dots separate schema
@@ -16,6 +18,8 @@ import java.util.Optional;
  * such as Debezium's {@code prefix.schema.table}, only the last ones are used.
  */
 public final class TableNameFormat {
+    private static final Logger LOG = LoggerFactory.getLogger(TableNameFormat.class);
+
     private static final String TOPIC = "${topic}";
     private static final int SCHEMA_AND_TABLE = 2;
 
@@ -81,6 +85,27 @@ public final class TableNameFormat {
                 .findFirst();
     }
 
+    /** Returns the problem that {@link #of} would report if one of these topics had the table of a known topic. */
+    public Optional<String> collision(TableName table, List<String> otherTopics) {
+        String own = topicOf(table).orElseThrow();
+        for (String other : otherTopics) {
+            TableNameFormat ofBoth = new TableNameFormat(format, quoted, database, syntax);
+            try {
+                if (!ofBoth.of(other).equals(table)) {
+                    continue;
+                }
+            } catch (IllegalArgumentException withoutTable) {
+                continue;
+            }
+            try {
+                ofBoth.of(own);
+            } catch (IllegalArgumentException collision) {
+                return Optional.of(collision.getMessage());
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Returns the table that the topic would have with underscores for its dots, if that is a valid name. */
     public Optional<TableName> withUnderscores(String topic) {
         try {
@@ -111,11 +136,36 @@ public final class TableNameFormat {
             rest = rest.substring(dot + 1);
             parts = parts(topic, rest);
         }
+        if (!rest.equals(topic)) {
+            warnIfSchemaIsDropped(topic, parts);
+        }
         TableName named = new TableName(List.copyOf(parts), syntax);
         TableName table = named.asStored();
         boolean hasWholeTopic = format.contains(TOPIC) && rest.equals(topic) && table.equals(named);
         requireOneTopic(topic, table, !constant() && !hasWholeTopic);
         return table;
+    }
+
+    /**
+     * If the format's schema has the name of the database, that name is read as the database, and the schema comes from
+     * the topic. Correcting that would move the tables of running sinks.
+     */
+    private void warnIfSchemaIsDropped(String topic, List<String> table) {
+        List<String> withoutDots = parts(topic, "table");
+        String schema = withoutDots.get(0);
+        if (withoutDots.size() == SCHEMA_AND_TABLE
+                && database.equals(Optional.of(schema))
+                && !table.get(0).equals(schema)) {
+            LOG.warn(
+                    "{} '{}' gives table {} for topic {}, because {} is also the name of the database. If it is meant as a"
+                            + " schema, move the table there and set it to {}.",
+                    TableModeOptions.TABLE_NAME_FORMAT,
+                    format,
+                    String.join(".", table),
+                    topic,
+                    schema,
+                    format.replace(TOPIC, "${topic.table}"));
+        }
     }
 
     /**

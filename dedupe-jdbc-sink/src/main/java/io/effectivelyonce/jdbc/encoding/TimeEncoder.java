@@ -11,6 +11,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
@@ -85,7 +86,7 @@ public final class TimeEncoder {
                 + ':'
                 + whole / 60 % 60
                 + ':'
-                + seconds[1].add(BigDecimal.valueOf(whole % 60));
+                + seconds[1].add(BigDecimal.valueOf(whole % 60)).toPlainString();
     }
 
     private static String interval(Struct parts) {
@@ -109,7 +110,7 @@ public final class TimeEncoder {
 
     private static String day(LocalDate date) {
         int year = date.getYear() > 0 ? date.getYear() : 1 - date.getYear();
-        return String.format("%04d-%02d-%02d", year, date.getMonthValue(), date.getDayOfMonth());
+        return String.format(Locale.ROOT, "%04d-%02d-%02d", year, date.getMonthValue(), date.getDayOfMonth());
     }
 
     private static String era(LocalDate date) {

@@ -5,6 +5,7 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -34,6 +35,7 @@ record ColumnMapping(List<String> keyNames, List<String> fieldNames, List<Target
         config.guard().ifPresent(guard -> reserved.add(guard.column()));
         config.deletes().flatMap(TableConfig.Deletes::flag).ifPresent(reserved::add);
 
+        warnIfNoneIsListed(config, fields);
         Set<String> used = new HashSet<>();
         List<Target> targets = new ArrayList<>(fields.size());
         for (int i = 0; i < fields.size(); i++) {
@@ -56,6 +58,16 @@ record ColumnMapping(List<String> keyNames, List<String> fieldNames, List<Target
             }
         }
         return new ColumnMapping(keyNames, names(fields), targets);
+    }
+
+    private static void warnIfNoneIsListed(TableConfig config, List<ColumnValue> fields) {
+        if (!config.fields().isEmpty() && !fields.isEmpty() && Collections.disjoint(config.fields(), names(fields))) {
+            config.encoder()
+                    .warnOnce(
+                            TableModeOptions.FIELDS_WHITELIST,
+                            "it names no field of a record, so only that record's key is written. List the fields"
+                                    + " under the names that they have after all transforms, and without a topic.");
+        }
     }
 
     /** Returns whether the sink writes Kafka offsets into this column. */

@@ -32,6 +32,7 @@ public final class RowChangeConverter {
     private final UnavailableValue unavailable;
     private final Optional<TypeMatcher> deletions;
     private final SourceWarnings sourceWarnings = new SourceWarnings();
+    private final IgnoredTombstones ignoredTombstones = new IgnoredTombstones();
     private boolean warned;
 
     /** The mapping of the previous record, which usually fits the next one too. */
@@ -59,7 +60,11 @@ public final class RowChangeConverter {
             return Optional.empty();
         }
         if (repeatsDeletion(record)) {
+            ignoredTombstones.warnUnlessExpected(record);
             return Optional.empty();
+        }
+        if (deletion && record.value() != null) {
+            ignoredTombstones.noteDeleteEvent(record);
         }
         List<ColumnValue> key = keyExtractor.of(record);
         checkKey(key);
@@ -163,7 +168,7 @@ public final class RowChangeConverter {
 
     private SelectedValue available(SinkRecord record, String name, SelectedValue value) {
         if (!unavailable.is(value.value())) {
-            return value;
+            return config.onNul().apply(value);
         }
         if (config.mode() == TableConfig.InsertMode.INSERT) {
             throw new RecordException("column " + ColumnValue.quoted(name)

@@ -44,7 +44,7 @@ final class CaseInsensitiveKeyWarning {
         return remedies.isEmpty()
                 ? Optional.empty()
                 : Optional.of("The key of table " + table.sql()
-                        + "  treats texts as equal that differ in case, accents or trailing spaces. If the source changes only"
+                        + " treats texts as equal that differ in case, accents or trailing spaces. If the source changes only"
                         + " the spelling of a key, the row can get lost, because Kafka keeps no order between the two spellings."
                         + " If the table is a copy, make its key exact, and the columns that refer to it: "
                         + String.join("; ", remedies));

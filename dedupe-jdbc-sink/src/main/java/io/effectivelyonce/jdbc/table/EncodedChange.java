@@ -1,14 +1,17 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.apache.kafka.connect.data.Schema;
 
 /**
  * A change of a row whose values have been encoded as text for the types of the table's columns.
@@ -57,7 +60,8 @@ public record EncodedChange(
                 kept.add(column.name());
             } else if (shape != null && !shape.generated()) {
                 names.add(column.name());
-                textValues.add(text(column, shape.type(), encoder));
+                textValues.add(text(
+                        change.fromSourceTable() ? withFlagAsNumber(column, shape) : column, shape.type(), encoder));
             }
         }
         List<String> key = new ArrayList<>(change.key().size());
@@ -83,6 +87,13 @@ public record EncodedChange(
     /** Encodes only the key of a change, which is enough to find or delete its row. */
     public static EncodedChange keyOf(RowChange change, TableDefinition definition, NamedValueEncoder encoder) {
         return of(0, change, List.of(), definition, encoder);
+    }
+
+    /** Debezium sends a flag of MySQL as a number after a snapshot, and as a boolean after DDL that says BOOLEAN. */
+    private static ColumnValue withFlagAsNumber(ColumnValue column, ColumnShape shape) {
+        return column.value().value() instanceof Boolean flag && shape.type().keyType() == KeyType.NUMBER
+                ? new ColumnValue(column.name(), SelectedValue.of(Schema.INT32_SCHEMA, flag ? 1 : 0))
+                : column;
     }
 
     /** The default header converter reads 007 and 7 as one number, but they are two keys of a text column. */

@@ -43,7 +43,8 @@ final class NewColumnValidator {
     private static void checkName(ColumnTypeRules rules, String column) {
         Optional<String> problem = rules.nameProblem(column);
         if (problem.isPresent()) {
-            throw new RecordException(problem.get() + ". Rename the field with the transform ReplaceField, or name"
+            throw new RecordException(problem.get() + ". Rename the field with the transform ReplaceField and its"
+                    + " replace.null.with.default=false, or name"
                     + " the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
         }
     }

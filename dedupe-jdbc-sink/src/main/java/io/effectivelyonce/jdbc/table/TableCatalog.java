@@ -36,6 +36,12 @@ public interface TableCatalog {
         return Optional.empty();
     }
 
+    /** Returns a warning if row security makes the server skip the role's deletions without an error. */
+    default Optional<String> hiddenDeletesWarning(TableDefinition table, TableConfig.Deletes deletes)
+            throws SQLException {
+        return Optional.empty();
+    }
+
     /** Returns false if the role certainly can't add columns to the table. */
     boolean mayAlter(TableName table) throws SQLException;
 

@@ -135,7 +135,16 @@ public final class TableDefinitions {
                                     .orElse(""));
                 }
                 inexactKeys.warn(definition(table), change);
+                warnOfHiddenDeletes(definition(table));
             }
+        }
+    }
+
+    private void warnOfHiddenDeletes(TableDefinition table) throws SQLException {
+        if (config.deletes().isPresent() && !table.countsRows()) {
+            access.readAndRollBack(() -> access.catalog()
+                            .hiddenDeletesWarning(table, config.deletes().get()))
+                    .ifPresent(warning -> config.encoder().warnOnce("Table " + table.sql(), warning));
         }
     }
 
@@ -152,7 +161,8 @@ public final class TableDefinitions {
                             ? "table " + table
                                     + " does not exist, and records without a schema don't define its columns; "
                                     + remedy + "create it, or let the converter read schemas (with JsonConverter:"
-                                    + " value.converter.schemas.enable=true)"
+                                    + " value.converter.schemas.enable=true). A key with fields needs a schema from"
+                                    + " key.converter too"
                             : "table " + table + " does not exist; " + remedy + "create it, correct "
                                     + TableModeOptions.TABLE_NAME_FORMAT + ", or set " + TableModeOptions.AUTO_CREATE
                                     + "=true, which needs records with a schema");
@@ -237,11 +247,9 @@ public final class TableDefinitions {
      * if columns may be added later.
      */
     private boolean describesTable(RowChange change) {
-        return change.deletion()
-                ? config.evolve()
-                        && change.key().stream()
-                                .allMatch(column -> column.value().schema() != null)
-                : change.hasSchema();
+        boolean describesKey =
+                change.key().stream().allMatch(column -> column.value().schema() != null);
+        return describesKey && (change.deletion() ? config.evolve() : change.hasSchema());
     }
 
     /** A field of a record for which the table has no column. */

@@ -16,9 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks during validation that the target tables and the role's privileges fit the configuration. */
 public final class TableValidator {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TableValidator.class);
 
     private final TableConfig config;
     private final TableModeContext access;
@@ -149,6 +153,15 @@ public final class TableValidator {
                         privilege,
                         table);
             }
+        }
+        boolean insertsDeletions =
+                config.deletes().isPresent() && !hard && config.guard().isPresent();
+        if (insertsDeletions && config.mode() == InsertMode.UPDATE && !catalog.isGranted("INSERT", table)) {
+            LOG.warn(
+                    "A soft delete that finds no row inserts one, to store its version, so the task would stop there. Run:"
+                            + " GRANT INSERT ON {} TO {}",
+                    table.sql(),
+                    access.kind().database().grantee(access.connection()));
         }
         if (hard && !catalog.isGranted("DELETE", table)) {
             reportPrivilege(

@@ -44,11 +44,18 @@ public final class TableWriter {
 
     private final TableRestrictions restrictions;
     private final SchemaChangeDetector versions;
+    private final SharedTableWarning sharedTables;
 
     private final Map<String, Integer> exclusiveFor = new HashMap<>();
     private int conflicts;
 
+    /** Creates a writer that knows only the topics of its own task. */
     public TableWriter(TableModeContext access) {
+        this(access, List::of);
+    }
+
+    public TableWriter(TableModeContext access, SharedTableWarning.WrittenTopics writtenTopics) {
+        this.sharedTables = new SharedTableWarning(access, writtenTopics);
         this.access = access;
         this.config = access.config();
         this.definitions = new TableDefinitions(access);
@@ -89,6 +96,7 @@ public final class TableWriter {
             definitions.prepare(changes);
             versions.read(changes);
             restrictions.read(changes);
+            sharedTables.check(changes);
         } catch (SQLException e) {
             throw SqlStateClassifier.ofOwnSql(access.kind(), "checking that the tables fit", e);
         }

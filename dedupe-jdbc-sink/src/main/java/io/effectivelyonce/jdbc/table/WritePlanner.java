@@ -14,12 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides which write each change needs and which outcome it has, as if the previous changes had already been written.
  * One planner handles the changes that have the same table and the same key columns.
  */
 public final class WritePlanner {
+    private static final Logger LOG = LoggerFactory.getLogger(WritePlanner.class);
+
     /** A planned write, with the change that it comes from and a key that identifies its row. */
     public record Step(EncodedChange row, Object key, RowWrite write) {
         public boolean hasFormOf(Step other) {
@@ -85,6 +89,7 @@ public final class WritePlanner {
         RowState state = current(initial);
         Optional<Outcome> late = outcomeIfLate(row, state);
         if (late.isPresent()) {
+            warnIfNewerThanDeletion(row, state);
             return late.get();
         }
         if (row.deletion()) {
@@ -126,6 +131,21 @@ public final class WritePlanner {
             return Optional.empty();
         }
         return Optional.of(row.version().getAsLong() == floor.getAsLong() ? Outcome.DUPLICATE : Outcome.STALE);
+    }
+
+    /** The record that has inserted the row again may have been rejected, and then this update is lost. */
+    private static void warnIfNewerThanDeletion(EncodedChange late, RowState state) {
+        long version = late.version().orElseThrow();
+        if (!state.exists() && version > state.floor().orElseThrow()) {
+            LOG.warn(
+                    "Table {}: the update with version {} counts as stale, because it lacks the value of column {}, and its"
+                            + " row was deleted with version {}. That is right if the source has sent an old update again."
+                            + " If a dead letter inserts that row, re-drive it, and take a new snapshot of the source table.",
+                    late.definition().sql(),
+                    version,
+                    ColumnValue.quoted(late.kept().get(0)),
+                    state.floor().getAsLong());
+        }
     }
 
     private static Kind upsert(EncodedChange row, RowState state) {

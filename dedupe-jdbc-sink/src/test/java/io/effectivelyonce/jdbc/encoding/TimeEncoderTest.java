@@ -71,4 +71,10 @@ class TimeEncoderTest {
         return TimeEncoder.of(
                 SchemaBuilder.int64().name("io.debezium.time." + type).build(), count);
     }
+
+    @Test
+    void writesNanosecondsWithoutExponent() {
+        assertThat(encode("NanoDuration", 5_400_000_000_000L)).isEqualTo("1:30:0.000000000");
+        assertThat(encode("NanoDuration", 1)).isEqualTo("0:0:0.000000001");
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.List;
@@ -156,5 +157,43 @@ class TableValidatorIT {
         assertThat(captured.set("topics", "rep.public.orders").problems()).isEmpty();
         assertThat(onlyProblem(captured.set("topics", "rep.public.people"), "table.name.format"))
                 .contains("table public.people does not exist");
+    }
+
+    @Test
+    void findsKeyOfViewOverIdentityColumn() {
+        postgres.run("ALTER TABLE orders ALTER id ADD GENERATED ALWAYS AS IDENTITY; CREATE VIEW seen AS TABLE orders");
+
+        assertThat(guarded().set("table.name.format", "seen").problems()).isEmpty();
+    }
+
+    private static JdbcSinkProperties updatesWithoutInsert(String table) {
+        String role = postgres.name();
+        postgres.run(
+                "CREATE ROLE " + role + " LOGIN PASSWORD 'secret'; GRANT SELECT, UPDATE ON " + table + " TO " + role);
+        return guarded()
+                .set("table.name.format", table)
+                .set("insert.mode", "update")
+                .set("delete.mode", "soft")
+                .set("dedupe.mode", "none")
+                .set("offsets.mode", "none")
+                .set("connection.user", role)
+                .set("connection.password", "secret");
+    }
+
+    @Test
+    void namesMissingPrivilegeOnView() {
+        postgres.run("CREATE VIEW seen AS TABLE orders");
+
+        assertThat(updatesWithoutInsert("seen").problems().toString())
+                .contains("permission denied")
+                .doesNotContain("unique index");
+    }
+
+    @Test
+    void warnsOfSoftDeletesWithoutInsert() {
+        JdbcSinkProperties setup = updatesWithoutInsert("orders");
+
+        assertThat(LogCapture.during(() -> assertThat(setup.problems()).isEmpty()))
+                .contains("GRANT INSERT ON");
     }
 }

@@ -13,7 +13,9 @@ import io.effectivelyonce.jdbc.table.RowWrite.Kind;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.config.TransformedTopicNames;
 import io.effectivelyonce.sink.filter.TypeCondition;
+import io.effectivelyonce.sink.json.NulBehavior;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,8 +59,10 @@ class WritePlannerTest {
                         false,
                         Optional.of(RecordException.Reaction.REJECT),
                         "",
+                        NulBehavior.KEEP,
                         new NamedValueEncoder(false),
                         List.of(),
+                        new TransformedTopicNames(Map.of()),
                         false,
                         TransactionPerEvent.AUTO),
                 steps);

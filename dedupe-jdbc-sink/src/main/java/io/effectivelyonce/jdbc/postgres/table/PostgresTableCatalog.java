@@ -3,7 +3,9 @@ package io.effectivelyonce.jdbc.postgres.table;
 import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
 
 import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
@@ -58,6 +60,19 @@ final class PostgresTableCatalog implements TableCatalog {
             + ", relkind <> 'r' OR NOT EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid)"
             + RowOrder.FROM_TABLE + " JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)";
 
+    /** Finds the current role if row security applies to it, and no policy allows it the command. Role 0 is PUBLIC. */
+    private static final String ROLE_WITHOUT_POLICY = """
+            SELECT quote_ident(current_user) FROM to_regclass(?) AS target
+            WHERE row_security_active(target) AND NOT EXISTS (
+                SELECT FROM pg_policy, unnest(polroles) AS grantee
+                WHERE polrelid = target AND polpermissive
+                    AND polcmd::text IN ('*', CASE ? WHEN 'DELETE' THEN 'd' ELSE 'w' END)
+                    AND CASE grantee WHEN 0 THEN true ELSE pg_has_role(grantee, 'USAGE') END)""";
+
+    /** These failures of the probe for a view's key say nothing about that key. */
+    private static final Set<FailureCause> INCONCLUSIVE =
+            Set.of(FailureCause.LOCK_TIMEOUT, FailureCause.STATEMENT_TIMEOUT, FailureCause.NO_PRIVILEGE);
+
     /** Matches the defaults whose values depend on the order in which rows are inserted. */
     private static final Pattern ORDERED_DEFAULT =
             Pattern.compile("\\b(nextval|clock_timestamp|timeofday|uuidv7|uuid_generate_v1(mc)?)\\(");
@@ -102,7 +117,18 @@ final class PostgresTableCatalog implements TableCatalog {
     public Optional<String> replicaProblem(TableConfig config) throws SQLException {
         return switchesOffTriggers
                 ? Optional.empty()
-                : PostgresTriggersAndCascades.read(connection, config).problem();
+                : PostgresTriggersAndCascades.readWithoutSwitchingOff(connection, config)
+                        .problem();
+    }
+
+    @Override
+    public Optional<String> hiddenDeletesWarning(TableDefinition table, TableConfig.Deletes deletes)
+            throws SQLException {
+        String command = deletes.flag().isPresent() ? "UPDATE" : "DELETE";
+        return Sql.text(connection, ROLE_WITHOUT_POLICY, table.sql(), command)
+                .map(role -> "it has row security, and no policy allows " + command + " to the role " + role
+                        + ", so the server skips the sink's deletions without an error. Run: CREATE POLICY sink_deletes ON "
+                        + table.sql() + " FOR " + command + " TO " + role + " USING (true)");
     }
 
     @Override
@@ -237,11 +263,11 @@ final class PostgresTableCatalog implements TableCatalog {
         try {
             Sql.run(
                     connection,
-                    "EXPLAIN INSERT INTO " + definition.sql() + " (" + names + ") VALUES (" + values + ") ON CONFLICT ("
-                            + names + ") DO NOTHING");
+                    "EXPLAIN INSERT INTO " + definition.sql() + " (" + names + ") OVERRIDING SYSTEM VALUE VALUES ("
+                            + values + ") ON CONFLICT (" + names + ") DO NOTHING");
             return definition.with(key);
         } catch (SQLException e) {
-            if (connection.isClosed()) {
+            if (connection.isClosed() || INCONCLUSIVE.contains(SqlStateClassifier.causeOf(database.kind(), e))) {
                 throw e;
             }
             return definition;

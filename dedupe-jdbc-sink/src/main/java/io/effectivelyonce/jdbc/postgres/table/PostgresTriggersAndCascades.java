@@ -20,6 +20,7 @@ import java.util.Optional;
  */
 public final class PostgresTriggersAndCascades {
     private static final String REPLICA = "SET LOCAL session_replication_role = replica";
+    private static final String IS_REPLICA = "SELECT current_setting('session_replication_role') = 'replica'";
 
     /**
      * Tries the setting and ignores a refusal. The catalog can't tell whether it is allowed, because it doesn't list
@@ -87,19 +88,34 @@ public final class PostgresTriggersAndCascades {
         PostgresTriggersAndCascades rules = new PostgresTriggersAndCascades(config);
         if (config.replica() || config.deletes().isPresent()) {
             rules.readRole(connection);
+            rules.switchOffIfWanted(connection);
             rules.readActive(connection);
         }
         return rules;
     }
 
+    /**
+     * Reads them for a session that writes without switching them off. It goes on doing so even if the role has got the
+     * privilege since. The caller rolls back.
+     */
+    static PostgresTriggersAndCascades readWithoutSwitchingOff(Connection connection, TableConfig config)
+            throws SQLException {
+        PostgresTriggersAndCascades rules = new PostgresTriggersAndCascades(config);
+        rules.readRole(connection);
+        rules.readActive(connection);
+        return rules;
+    }
+
     private void readRole(Connection connection) throws SQLException {
-        String isReplica = "SELECT current_setting('session_replication_role') = 'replica'";
         role = Catalog.currentRole(connection);
         login = Sql.text(connection, "SELECT quote_ident(session_user)").orElseThrow();
-        off = Catalog.isTrue(connection, isReplica);
+        off = Catalog.isTrue(connection, IS_REPLICA);
+    }
+
+    private void switchOffIfWanted(Connection connection) throws SQLException {
         if (config.replica() && !off) {
             trySwitchingOff(connection);
-            switchesOff = Catalog.isTrue(connection, isReplica);
+            switchesOff = Catalog.isTrue(connection, IS_REPLICA);
             off = switchesOff;
         }
     }

@@ -304,4 +304,159 @@ class FollowedTableIT {
             assertThatThrownBy(() -> task.write(record)).hasMessageContaining("value.converter.schemas.enable=true");
         }
     }
+
+    @Test
+    void replacesNulInValuesButNotInKeys() {
+        Schema json = SchemaBuilder.string().name("io.debezium.data.Json").build();
+        Schema list = SchemaBuilder.array(Schema.STRING_SCHEMA).build();
+        Schema map = SchemaBuilder.map(Schema.STRING_SCHEMA, list).build();
+        postgres.run("CREATE TABLE people (id text PRIMARY KEY)");
+        SinkRecord inText = next(1, "name", Schema.STRING_SCHEMA, "A\0nn \\u0000", "tags", list, List.of("a\0"));
+        next(1, "doc", json, "{\"a\": \"x\\u0000y \\\\u0000\"}", "more", map, Map.of("k", List.of("\0v")));
+        SinkRecord inName = next(2, "doc", json, "{\"a\\u0000\": 1}");
+        SinkRecord inKey =
+                SinkRecords.topic(TOPIC).offset(3).key(Map.of("id", "3\0")).value(inText.value());
+        log.add(inKey);
+
+        assertThat(write(follower(), List.of(inText))).containsExactly(inText);
+        assertThat(write(follower().set("behavior.on.nul.character", "replace"), log))
+                .containsExactlyInAnyOrder(inName, inKey);
+        assertThat(postgres.rows("SELECT concat_ws(' ', id, name, tags, doc ->> 'a', more) FROM people"))
+                .containsExactly("1 A?nn \\u0000 {a?} x?y \\u0000 {\"k\": [\"?v\"]}".replace('?', '\uFFFD'));
+    }
+
+    @Test
+    void takesFlagsAsNumbersAndAsBooleans() {
+        next(1, "a", Schema.INT16_SCHEMA, (short) 0, "b", Schema.BOOLEAN_SCHEMA, false);
+        next(2, "a", Schema.BOOLEAN_SCHEMA, true, "b", Schema.INT16_SCHEMA, (short) 1);
+
+        assertThat(write(follower(), log)).isEmpty();
+        assertThat(postgres.rows("SELECT a, b FROM people ORDER BY id")).containsExactly("0 f", "1 t");
+    }
+
+    @Test
+    void refusesFieldsThatBeginWithTopic() {
+        assertThat(follower()
+                        .set("fields.whitelist", TOPIC + ":name")
+                        .problems()
+                        .toString())
+                .contains("fields.whitelist", "without the topic");
+        assertThat(follower().set("fields.whitelist", "dc:title").problems()).isEmpty();
+    }
+
+    @Test
+    void warnsIfNoFieldIsListed() {
+        person(1, "Ann", "text");
+
+        assertThat(LogCapture.during(() -> write(follower().set("fields.whitelist", "name"), log)))
+                .doesNotContain("names no field");
+        assertThat(LogCapture.during(() -> write(follower().set("fields.whitelist", "people:name"), log)))
+                .containsOnlyOnce("names no field");
+    }
+
+    @Test
+    void warnsOfIgnoredUpdateAfterDelete() {
+        person(1, "Ann", "text");
+        SinkRecord beforeDelete = person(1, "Anne", UNAVAILABLE);
+        next(1);
+        write(follower(), log);
+        SinkRecord afterDelete = person(1, "Anna", UNAVAILABLE);
+
+        assertThat(LogCapture.during(() -> write(follower(), List.of(beforeDelete, afterDelete))))
+                .containsOnlyOnce("was deleted with version 2")
+                .contains("the update with version 3");
+    }
+
+    @Test
+    void warnsOfTombstoneWithoutDeleteEvent() {
+        JdbcSinkProperties setup = follower()
+                .set("version.from", "value.version")
+                .set("delete.when.from", "value.type")
+                .set("delete.when.in", "Deleted");
+        next(1, "version", Schema.INT32_SCHEMA, 1, "type", Schema.STRING_SCHEMA, "Created");
+        next(2, "version", Schema.INT32_SCHEMA, 2, "type", Schema.STRING_SCHEMA, "Deleted");
+        next(2);
+        next(1);
+
+        assertThat(LogCapture.during(() -> write(setup, log)))
+                .containsOnlyOnce("Ignored the tombstone")
+                .contains("Ignored the tombstone at topic " + TOPIC + ", partition 0, offset 3");
+    }
+
+    @Test
+    void namesKeyConverterForKeyWithoutSchema() {
+        SinkRecord record = SinkRecords.topic(TOPIC)
+                .key(Map.of("id", 1))
+                .value(person(1, "Ann", "text").value());
+
+        try (SinkTaskHarness task = follower().start()) {
+            assertThat(task.awaitFailureAt(record)).hasMessageContaining("key.converter");
+        }
+    }
+
+    @Test
+    void warnsOfSchemaThatIsTakenForDatabase() {
+        postgres.run("CREATE SCHEMA " + postgres.name());
+        person(1, "Ann", "text");
+
+        assertThat(LogCapture.during(() ->
+                        write(follower().set("table.name.format", postgres.name() + ".${topic}"), log)))
+                .contains("set it to " + postgres.name() + ".${topic.table}");
+        assertThat(LogCapture.during(() ->
+                        write(follower().set("table.name.format", postgres.name() + ".${topic.table}"), log)))
+                .doesNotContain("set it to");
+        assertThat(postgres.count(postgres.name() + ".people")).isOne();
+    }
+
+    @Test
+    void updatesRowWithoutFieldOfNestedDomain() {
+        postgres.run("CREATE DOMAIN a AS text NOT NULL; CREATE DOMAIN b AS a;"
+                + " CREATE TABLE people (id int PRIMARY KEY, name text, text text, code b);"
+                + " INSERT INTO people (id, code) VALUES (1, 'kept')");
+        person(1, "Ann", "text");
+
+        assertThat(write(follower(), log)).isEmpty();
+        assertThat(postgres.rows("SELECT name, code FROM people")).containsExactly("Ann kept");
+    }
+
+    private static JdbcSinkProperties followerAsRole() {
+        String role = postgres.name();
+        postgres.run("CREATE ROLE " + role + " LOGIN PASSWORD 'secret'; GRANT CREATE ON SCHEMA public TO " + role
+                + "; CREATE TABLE people (id int PRIMARY KEY, name text, text text, kafka_offset bigint);"
+                + " GRANT ALL ON people TO " + role);
+        return follower().set("connection.user", role).set("connection.password", "secret");
+    }
+
+    @Test
+    void warnsOfRowSecurityThatHidesDeletes() {
+        JdbcSinkProperties setup = followerAsRole();
+        postgres.run("""
+                ALTER TABLE people ENABLE ROW LEVEL SECURITY;
+                CREATE POLICY reads ON people FOR SELECT USING (true);
+                CREATE POLICY inserts ON people FOR INSERT WITH CHECK (true);
+                CREATE POLICY updates ON people FOR UPDATE USING (true);
+                CREATE POLICY others ON people FOR DELETE TO pg_monitor USING (true)""");
+        person(1, "Ann", "text");
+
+        String warning = LogCapture.during(() -> write(setup, log));
+        assertThat(warning).containsOnlyOnce("no policy allows DELETE");
+        postgres.run(warning.replaceFirst("(?s).*(CREATE POLICY .*? USING \\(true\\)).*", "$1"));
+        next(1);
+
+        assertThat(LogCapture.during(() -> write(setup, log))).doesNotContain("no policy");
+        assertThat(people()).isEmpty();
+    }
+
+    @Test
+    void firesNoCascadeAfterLateGrant() {
+        try (SinkTaskHarness task =
+                followerAsRole().set("session.replication.role", "replica").start()) {
+            task.write(person(1, "Ann", "text"), person(2, "Bob", "text"));
+            postgres.run("GRANT SET ON PARAMETER session_replication_role TO " + postgres.name()
+                    + "; ALTER TABLE people ADD parent int REFERENCES people ON DELETE CASCADE;"
+                    + " UPDATE people SET parent = 1 WHERE id = 2");
+            task.write(next(1), person(3, "Cid", "text"));
+        }
+        assertThat(people()).containsExactly("2 Bob text", "3 Cid text");
+    }
 }
