@@ -49,6 +49,8 @@ class DebeziumValuesTest {
         "time.Time, 36000000, 10:00:00.000",
         "time.MicroTime, 36000000001, 10:00:00.000001",
         "time.MicroTime, 86400000000, 24:00:00.000",
+        "time.MicroTime, 3020399000000, 838:59:59.000",
+        "time.MicroTime, -1, -00:00:00.000001",
         "time.NanoTime, 36000000000001, 10:00:00.000000001",
         "time.Date, -2147472692, 9999-12-31",
         "time.Date, -2147472691, 0001-01-01",

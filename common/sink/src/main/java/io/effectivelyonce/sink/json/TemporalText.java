@@ -30,7 +30,7 @@ final class TemporalText {
             "0001-01-01T00:00:00.000Z");
 
     private static final String MIDNIGHT = "00:00:00.000";
-    private static final long NANOS_OF_A_DAY = Duration.ofDays(1).toNanos();
+    private static final long NANOS_OF_AN_HOUR = Duration.ofHours(1).toNanos();
 
     private TemporalText() {}
 
@@ -88,8 +88,15 @@ final class TemporalText {
         return end < MIDNIGHT.length() ? text + MIDNIGHT.substring(end) : text.substring(0, end);
     }
 
-    /** Formats a time of day. PostgreSQL also has 24:00, which Java can't represent. */
+    /**
+     * Formats a time of day. PostgreSQL also has 24:00, and a time of MySQL can be negative or have hundreds of hours.
+     */
     private static String time(long nanosSinceMidnight) {
-        return nanosSinceMidnight == NANOS_OF_A_DAY ? "24:00:00.000" : clock(LocalTime.ofNanoOfDay(nanosSinceMidnight));
+        long hours = Math.abs(nanosSinceMidnight / NANOS_OF_AN_HOUR);
+        String withinHour = clock(LocalTime.ofNanoOfDay(Math.abs(nanosSinceMidnight % NANOS_OF_AN_HOUR)));
+        return (nanosSinceMidnight < 0 ? "-" : "")
+                + (hours < 10 ? "0" : "")
+                + hours
+                + withinHour.substring("00".length());
     }
 }
