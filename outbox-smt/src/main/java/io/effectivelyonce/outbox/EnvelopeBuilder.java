@@ -1,6 +1,7 @@
 package io.effectivelyonce.outbox;
 
 import io.effectivelyonce.outbox.cache.BoundedCache;
+import io.effectivelyonce.outbox.row.BinaryColumnWarning;
 import io.effectivelyonce.outbox.row.ColumnPlacement;
 import io.effectivelyonce.outbox.row.MissingColumnBehavior;
 import io.effectivelyonce.outbox.row.OutboxRow;
@@ -29,6 +30,7 @@ final class EnvelopeBuilder {
     private final MissingColumnBehavior missing;
     private final String versionColumn;
     private final BoundedCache<Shape, Schema> schemas = BoundedCache.ofSchemas();
+    private final BinaryColumnWarning bytes = new BinaryColumnWarning("value.converter");
 
     EnvelopeBuilder(List<ColumnPlacement> placements, MissingColumnBehavior missing, String versionColumn) {
         this.placements = placements;
@@ -43,9 +45,8 @@ final class EnvelopeBuilder {
         for (ColumnPlacement placement : placements) {
             if (missing.takes(row, placement)) {
                 String column = placement.column();
-                value.put(
-                        placement.alias(),
-                        ValueValidator.required(row, column, row.column(column)).value());
+                SchemaAndValue placed = ValueValidator.required(row, column, row.placed(column));
+                value.put(placement.alias(), bytes.checked(row, column, placed).value());
             }
         }
         return new SchemaAndValue(schema, value);

@@ -27,6 +27,7 @@ import io.effectivelyonce.outbox.message.LogicalMessageOutbox;
 import io.effectivelyonce.outbox.partition.ColumnPartitioner;
 import io.effectivelyonce.outbox.partition.EventPartitioner;
 import io.effectivelyonce.outbox.partition.HashPartitioner;
+import io.effectivelyonce.outbox.row.BinaryColumnWarning;
 import io.effectivelyonce.outbox.row.BinaryIds;
 import io.effectivelyonce.outbox.row.ColumnPlacement;
 import io.effectivelyonce.outbox.row.EventIdReader;
@@ -38,9 +39,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
 
 /** Creates the parts of the transform from the configuration. */
@@ -118,9 +121,28 @@ final class OutboxConfig {
             case QUARANTINE ->
                 new QuarantineHandler(
                         options.getString(BehaviorOptions.QUARANTINE_TOPIC),
-                        new InvalidRowReader(names, messages(), payload()),
+                        new InvalidRowReader(names, additionalColumns(), messages(), payload()),
+                        binaryIds(),
                         limits());
         };
+    }
+
+    /**
+     * The columns that events use besides those that every outbox has. The class RouterOptions of outbox-source has the
+     * same list, so a new option that names a column belongs there too.
+     */
+    private List<String> additionalColumns() {
+        Stream<String> named = Stream.of(
+                        OutboxOptions.EVENT_VERSION,
+                        OutboxOptions.EVENT_TIMESTAMP,
+                        OutboxOptions.EVENT_SCHEMA_VERSION,
+                        OutboxOptions.PARTITION_BY,
+                        OutboxOptions.SPREAD_HEADERS,
+                        OutboxOptions.TRACE_CONTEXT)
+                .map(options::getString)
+                .filter(Objects::nonNull);
+        return Stream.concat(named, placements.stream().map(ColumnPlacement::column))
+                .toList();
     }
 
     EventBuilder events() {
@@ -193,7 +215,8 @@ final class OutboxConfig {
 
     private List<HeaderWriter> headerParts() {
         List<HeaderWriter> parts = new ArrayList<>();
-        parts.add(new ColumnHeaders(placed(ColumnPlacement.Place.HEADER), missing));
+        parts.add(new ColumnHeaders(
+                placed(ColumnPlacement.Place.HEADER), missing, new BinaryColumnWarning("header.converter")));
         String spread = options.getString(OutboxOptions.SPREAD_HEADERS);
         if (spread != null) {
             parts.add(new JsonColumnHeaders(spread, HeaderNameValidator.all(options.values())));

@@ -1,8 +1,10 @@
 package io.effectivelyonce.outbox;
 
+import io.effectivelyonce.outbox.config.OutboxOptions;
 import io.effectivelyonce.outbox.json.JsonExpansion;
 import io.effectivelyonce.outbox.json.OversizedExpansionException;
 import io.effectivelyonce.outbox.json.UnusableJsonException;
+import io.effectivelyonce.outbox.row.BinaryColumnWarning;
 import io.effectivelyonce.outbox.row.OutboxRow;
 import io.effectivelyonce.outbox.row.RowIdentity;
 import io.effectivelyonce.outbox.row.TypeDescription;
@@ -16,7 +18,9 @@ final class PayloadConverter {
     private static final Logger LOGGER = LoggerFactory.getLogger(PayloadConverter.class);
 
     private final JsonExpansion expansion;
+    private final BinaryColumnWarning bytes = new BinaryColumnWarning("value.converter");
     private boolean warned;
+    private boolean warnedOfRounding;
     private boolean warnedOfNumber;
 
     /** @param expansion expands JSON text, or null if text is not expanded */
@@ -26,6 +30,7 @@ final class PayloadConverter {
 
     SchemaAndValue of(OutboxRow row) {
         SchemaAndValue payload = ValueValidator.required(row, row.names().payload(), row.payload());
+        bytes.checked(row, row.names().payload(), payload);
         if (payload.value() instanceof Long && !warnedOfNumber) {
             warnOfNumber(row);
         }
@@ -37,7 +42,11 @@ final class PayloadConverter {
             return payload;
         }
         try {
-            return expansion.expand(row.names().payload(), text);
+            SchemaAndValue expanded = expansion.expand(row.names().payload(), text);
+            if (!warnedOfRounding && expansion.hasRounded()) {
+                warnOfRounding(row);
+            }
+            return expanded;
         } catch (OversizedExpansionException e) {
             throw row.invalid(
                     row.names().payload(), "JSON that is small enough to be expanded with a schema", e.getMessage());
@@ -45,6 +54,17 @@ final class PayloadConverter {
             warnOnce(row, e.getMessage());
             return payload;
         }
+    }
+
+    private void warnOfRounding(OutboxRow row) {
+        warnedOfRounding = true;
+        LOGGER.warn(
+                "A number in the payload of the outbox row with event id {} in table {} was rounded to FLOAT64, and"
+                        + " further rows are not logged. To keep all digits, write such numbers as strings, or set"
+                        + " {}=schemaless, which leaves such a payload as text",
+                row.identity().eventId(),
+                row.identity().table(),
+                OutboxOptions.EXPANSION_FORM);
     }
 
     /** A change event doesn't tell an oid from a bigint, so this is only a warning. */

@@ -30,6 +30,12 @@ final class ProducerLimits {
     /** Three quarters of the producer's default limit, because the converter adds quotation marks and schemas. */
     static final long LARGE = 768 * 1024;
 
+    /** Just below the producer's default limit. */
+    private static final long NEARLY_FULL = 1_040_000;
+
+    /** Enough for the id, the type, the route and the version of an ordinary row. */
+    private static final long SMALL_COLUMNS = 1024;
+
     private final long maxBytes;
     private final Logger log;
     private final BoundedCache<String, AtomicInteger> highestPartitions = BoundedCache.withStringKeys();
@@ -47,6 +53,16 @@ final class ProducerLimits {
     /** Whether a key or value that is not part of an event may be sent. */
     boolean allows(Object value) {
         return maxBytes == OutboxOptions.UNLIMITED || ValueSize.of(value) <= maxBytes;
+    }
+
+    /**
+     * How many bytes may be added to a record of this size; negative if it may be too large already. Without a
+     * configured limit, a large record gets only a little more, because its converter may need the rest.
+     */
+    long roomBeside(long size) {
+        return maxBytes == OutboxOptions.UNLIMITED
+                ? Math.max(LARGE - size, Math.min(SMALL_COLUMNS, NEARLY_FULL - size))
+                : maxBytes - size;
     }
 
     <R extends ConnectRecord<R>> R checked(OutboxRow row, R event) {

@@ -77,7 +77,11 @@ public final class BehaviorOptions {
                                 ParsingValidator.of("a valid topic name", BehaviorOptions::requireTopic)),
                         Importance.MEDIUM,
                         "Topic for invalid rows. A record has the key and the payload that the event would have had,"
-                                + " as far as they can be read, and the reason in headers named outbox.fault.*.")
+                                + " as far as they can be read, and the reason in headers named outbox.fault.*."
+                                + " The headers outbox.row.COLUMN have the event's other columns as text. A column that would"
+                                + " make the record exceed " + OutboxOptions.MAX_BYTES
+                                + ", or 768 KiB if that is unset, is left out and"
+                                + " logged.")
                 .choice(
                         UPDATE,
                         OnUpdate.WARN,

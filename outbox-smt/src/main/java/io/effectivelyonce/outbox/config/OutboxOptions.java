@@ -165,7 +165,9 @@ public final class OutboxOptions {
                                 + " inferred schema. It stays text if an array mixes types, a number is out of range of"
                                 + " INT64 and FLOAT64, a name occurs twice, it is nested deeper than 200 levels, or it"
                                 + " is not valid JSON. Each object in an array gets the fields of all the others; the"
-                                + " row is invalid if that adds more than two million fields.")
+                                + " row is invalid if that adds more than two million fields. A number with a fraction"
+                                + " becomes a FLOAT64, which rounds it to about 16 digits, and the log names the first such row."
+                                + " " + EXPANSION_FORM + "=schemaless rounds nothing.")
                 .choice(
                         EXPANSION_FORM,
                         JsonExpansion.Form.SCHEMA,

@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox.config;
 
+import java.util.Locale;
 import java.util.Optional;
 
 /** Checks the broker's rules for topic names. */
@@ -22,7 +23,9 @@ public final class TopicNameValidator {
         return name.chars()
                 .filter(c -> !isLegal(c))
                 .mapToObj(c -> String.format(
-                        "a name with the character U+%04X; letters, digits, '.', '_' and '-' are allowed", c))
+                        Locale.ROOT,
+                        "a name with the character U+%04X; letters, digits, '.', '_' and '-' are allowed",
+                        c))
                 .findFirst();
     }
 

@@ -1,18 +1,22 @@
 package io.effectivelyonce.outbox.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
 /**
  * Expands JSON text to a value, either completely or not at all: the text is replaced only after both schema and value
- * are complete. Text that can't be expanded without loss stays as it is.
+ * are complete. Text that can't be expanded without loss stays as it is, except that the form with a schema rounds
+ * fractions.
  */
 public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJsonExpansion {
     /** The values of the option. */
@@ -32,6 +36,20 @@ public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJso
      * @throws OversizedExpansionException if the result would take too much memory
      */
     SchemaAndValue expand(String name, String text);
+
+    /** Whether the last expansion has rounded a number. */
+    default boolean hasRounded() {
+        return false;
+    }
+
+    /** Whether a converter writes the double as the number that these digits mean. */
+    static boolean isExact(double number, String digits) {
+        try {
+            return Double.isFinite(number) && BigDecimal.valueOf(number).compareTo(new BigDecimal(digits)) == 0;
+        } catch (NumberFormatException exponentOutOfRange) {
+            return false;
+        }
+    }
 
     /**
      * The maximum nesting depth. Connect and its converters process schemas and values recursively, and a few thousand
@@ -66,12 +84,17 @@ public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJso
 
     /** The object or array in the text. */
     static JsonNode parse(ObjectMapper json, String text) {
+        return parse(json, text, UnaryOperator.identity());
+    }
+
+    /** The same, read by a parser that wraps the mapper's own. */
+    static JsonNode parse(ObjectMapper json, String text, UnaryOperator<JsonParser> wrapper) {
         requireDocument(text);
-        try {
-            return json.readTree(text);
+        try (JsonParser parser = wrapper.apply(json.createParser(text))) {
+            return json.readTree(parser);
         } catch (NumberFormatException e) {
             throw new UnusableJsonException("the exponent of a number exceeds 32 bits");
-        } catch (JsonProcessingException e) {
+        } catch (IOException e) {
             throw new UnusableJsonException("the text is not a valid JSON document with unique names and at most "
                     + DEEPEST + " nesting levels");
         }

@@ -19,6 +19,7 @@ public final class SchemaJsonExpansion implements JsonExpansion {
     private final FieldNameAdjuster names;
     private final JsonShape.MixedNumbers mixedNumbers;
     private final ObjectMapper json = JsonExpansion.strict();
+    private boolean rounded;
 
     public SchemaJsonExpansion(
             JsonSchemaBuilder schemas, FieldNameAdjuster names, JsonShape.MixedNumbers mixedNumbers) {
@@ -29,12 +30,19 @@ public final class SchemaJsonExpansion implements JsonExpansion {
 
     @Override
     public SchemaAndValue expand(String name, String text) {
-        JsonNode document = JsonExpansion.parse(json, text);
+        rounded = false;
+        JsonNode document =
+                JsonExpansion.parse(json, text, parser -> new RoundingDetector(parser, () -> rounded = true));
         JsonShape shape = JsonShape.of(document, names, mixedNumbers);
         ExpansionLimits.checkPaths(shape);
         Schema schema = schemas.of(name, shape);
         ExpansionLimits.checkAddedFields(document, schema, names);
         return new SchemaAndValue(schema, value(document, schema));
+    }
+
+    @Override
+    public boolean hasRounded() {
+        return rounded;
     }
 
     private Object value(JsonNode node, Schema schema) {

@@ -1,11 +1,11 @@
 package io.effectivelyonce.outbox.message;
 
 import io.effectivelyonce.outbox.cache.BoundedCache;
+import io.effectivelyonce.outbox.json.JsonExpansion;
 import io.effectivelyonce.outbox.json.JsonObjectReader.Kind;
 import io.effectivelyonce.outbox.json.JsonObjectReader.Member;
 import io.effectivelyonce.outbox.row.InvalidRowException;
 import io.effectivelyonce.outbox.row.RowIdentity;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,18 +89,10 @@ final class MessageRowBuilder {
 
     private static Double fraction(RowIdentity identity, String column, String digits) {
         double number = Double.parseDouble(digits);
-        if (!isExact(number, digits)) {
+        if (!JsonExpansion.isExact(number, digits)) {
             throw new InvalidRowException(
                     identity, column, "a number that FLOAT64 can represent exactly", "one that would be rounded");
         }
         return number;
-    }
-
-    private static boolean isExact(double number, String digits) {
-        try {
-            return Double.isFinite(number) && BigDecimal.valueOf(number).compareTo(new BigDecimal(digits)) == 0;
-        } catch (NumberFormatException exponentOutOfRange) {
-            return false;
-        }
     }
 }

@@ -11,6 +11,7 @@ import org.apache.kafka.connect.data.Struct;
  */
 public final class ChangeEvent {
     private static final String ENVELOPE = ".Envelope";
+    private static final String POLLED_SOURCE = "io.effectivelyonce.source.Source";
 
     private final Struct envelope;
     private final String origin;
@@ -123,6 +124,12 @@ public final class ChangeEvent {
     public String connector() {
         Struct source = source();
         return source == null ? null : text(source, "connector");
+    }
+
+    /** Whether outbox-source has made the event. */
+    public boolean isPolled() {
+        Struct source = source();
+        return source != null && POLLED_SOURCE.equals(source.schema().name());
     }
 
     public RowIdentity identity(String eventId) {

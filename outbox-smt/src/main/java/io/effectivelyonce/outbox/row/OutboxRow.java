@@ -70,6 +70,14 @@ public final class OutboxRow {
         return new SchemaAndValue(schema(column), columns.get(column));
     }
 
+    /**
+     * A column that is placed in a header or the envelope, where a null stays null. The key and the payload keep their
+     * defaults, because a null would move the event to another partition or make it a tombstone.
+     */
+    public SchemaAndValue placed(String column) {
+        return schema(column).isOptional() ? new SchemaAndValue(schema(column), stored(column)) : column(column);
+    }
+
     public SchemaAndValue id() {
         return column(names.id());
     }

@@ -8,6 +8,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiPredicate;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.header.Header;
+import org.apache.kafka.connect.header.Headers;
+import org.apache.kafka.connect.source.SourceRecord;
 
 /**
  * The cases in which this transform deliberately differs from EventRouter, each with a predicate for the two results.
@@ -57,6 +61,14 @@ public record IntendedDifference(String name, BiPredicate<TransformResult, Trans
                                     || failed.cause().getMessage().contains("is not of type")
                                     || failed.cause().getMessage().contains("Unsupported field type"))),
             new IntendedDifference(
+                    "a placed null stays null",
+                    (theirs, ours) -> theirs instanceof TransformResult.Event event
+                            && ours instanceof TransformResult.Event withNull
+                            && !withNull.differencesTo(event).isEmpty()
+                            && withDefaults(withNull.record())
+                                    .differencesTo(event)
+                                    .isEmpty()),
+            new IntendedDifference(
                     "no bytes are an empty payload",
                     (theirs, ours) -> theirs instanceof TransformResult.Event event
                             && isEmpty(event.record().value())
@@ -65,6 +77,30 @@ public record IntendedDifference(String name, BiPredicate<TransformResult, Trans
 
     public boolean explains(TransformResult theirs, TransformResult ours) {
         return shape.test(theirs, ours);
+    }
+
+    /** The event with the defaults in place of the nulls in its headers and its envelope. */
+    private static TransformResult.Event withDefaults(SourceRecord event) {
+        Headers headers = new ConnectHeaders();
+        for (Header header : event.headers()) {
+            Object value = header.value() == null ? header.schema().defaultValue() : header.value();
+            headers.add(header.key(), value, header.schema());
+        }
+        Object value = event.value();
+        if (value instanceof Struct envelope) {
+            Struct filled = new Struct(envelope.schema());
+            envelope.schema().fields().forEach(field -> filled.put(field, envelope.get(field)));
+            value = filled;
+        }
+        return new TransformResult.Event(event.newRecord(
+                event.topic(),
+                event.kafkaPartition(),
+                event.keySchema(),
+                event.key(),
+                event.valueSchema(),
+                value,
+                event.timestamp(),
+                headers));
     }
 
     private static boolean failsWith(TransformResult outcome, String expected) {

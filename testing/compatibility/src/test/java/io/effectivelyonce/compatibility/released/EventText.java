@@ -54,6 +54,10 @@ final class EventText {
         lines.add("key " + data(event.keySchema(), event.key()));
         lines.add("value " + data(event.valueSchema(), event.value()));
         for (Header header : event.headers()) {
+            if (header.key().startsWith("outbox.row.")) {
+                // The first release lacked these headers of a quarantined row.
+                continue;
+            }
             boolean prose = header.key().equals("outbox.fault.reason");
             lines.add("header " + header.key() + (prose ? "" : " " + data(header.schema(), header.value())));
         }

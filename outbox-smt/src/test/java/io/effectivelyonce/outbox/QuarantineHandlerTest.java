@@ -1,0 +1,110 @@
+package io.effectivelyonce.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.outbox.testing.DebeziumRecords;
+import io.effectivelyonce.outbox.testing.RoutedEvents;
+import io.effectivelyonce.outbox.testing.Routers;
+import io.effectivelyonce.sink.testing.LogCapture;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The event of a quarantined row can be rebuilt from its record. */
+class QuarantineHandlerTest {
+    private final DebeziumRecords invalid = DebeziumRecords.row().with("aggregatetype", Schema.STRING_SCHEMA, "a/b");
+
+    @Test
+    void writesBinaryKeyAsText() {
+        invalid.with("aggregateid", Schema.BYTES_SCHEMA, ByteBuffer.wrap(new byte[] {0, -1}));
+
+        assertThat(quarantine("binary.id.handling.mode", "text").key()).isEqualTo("00ff");
+    }
+
+    @Test
+    void acceptsKeyWhoseTextIsTooLarge() {
+        invalid.with("aggregateid", Schema.BYTES_SCHEMA, new byte[600]);
+
+        assertThat(quarantine("binary.id.handling.mode", "text", "event.max.bytes", "1000")
+                        .key())
+                .isEqualTo(new byte[600]);
+    }
+
+    @Test
+    void keepsColumnsOfEvent() {
+        invalid.with("meta", Schema.STRING_SCHEMA, "{}")
+                .with("version", Schema.INT64_SCHEMA, 7L)
+                .with("at", Schema.STRING_SCHEMA, "2026-01-02T03:04:05Z")
+                .with("tenant", Schema.BYTES_SCHEMA, new byte[] {1, 2})
+                .with("tags", SchemaBuilder.array(Schema.STRING_SCHEMA).build(), List.of("a, b"))
+                .with(
+                        "discount",
+                        SchemaBuilder.int32().optional().defaultValue(10).build(),
+                        null)
+                .with("headers", Schema.STRING_SCHEMA, "[]")
+                .with("trace", Schema.STRING_SCHEMA, "00-1")
+                .with("secret", Schema.STRING_SCHEMA, "not for Kafka");
+
+        SourceRecord record = quarantine(
+                "table.field.event.key", "meta.order",
+                "table.field.event.version", "version",
+                "table.field.event.timestamp", "at",
+                "table.fields.additional.placement", "tenant:header,tags:envelope,discount:header,absent:header",
+                "event.headers.json.field", "headers",
+                "tracing.span.context.field", "trace");
+
+        assertThat(RoutedEvents.headers(record))
+                .filteredOn(header -> header.startsWith("outbox.row."))
+                .map(header -> header.substring("outbox.row.".length()))
+                .containsExactlyInAnyOrder(
+                        "id=" + DebeziumRecords.ID,
+                        "meta={}",
+                        "type=OrderPaid",
+                        "aggregatetype=a/b",
+                        "version=7",
+                        "at=2026-01-02T03:04:05Z",
+                        "tenant=0102",
+                        "tags=[\"a, b\"]",
+                        "discount=null",
+                        "headers=[]",
+                        "trace=00-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, 10, 1900", "-1, 10, 1100000", "-1, 900000, 200000"})
+    void omitsLargeColumn(String maxBytes, int payload, int note) {
+        invalid.with("payload", Schema.STRING_SCHEMA, "x".repeat(payload))
+                .with("note", Schema.STRING_SCHEMA, "x".repeat(note));
+
+        assertThat(RoutedEvents.headers(
+                        quarantine("event.max.bytes", maxBytes, "table.fields.additional.placement", "note:header")))
+                .contains("outbox.row.type=OrderPaid", "outbox.fault.omitted.columns=note")
+                .noneMatch(header -> header.startsWith("outbox.row.note"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, 2000", "-1, 1048000"})
+    void addsNothingToFullRecord(String maxBytes, int payload) {
+        invalid.with("payload", Schema.STRING_SCHEMA, "x".repeat(payload));
+
+        try (LogCapture log = new LogCapture()) {
+            assertThat(quarantine("event.max.bytes", maxBytes).headers()).hasSize(4);
+            assertThat(log.text()).contains("lacks the columns [id, aggregateid, type, aggregatetype]");
+        }
+    }
+
+    private SourceRecord quarantine(String... options) {
+        return Routers.route(
+                invalid,
+                Stream.concat(
+                                Stream.of("behavior.on.invalid.row", "quarantine", "quarantine.topic", "invalid"),
+                                Stream.of(options))
+                        .toArray(String[]::new));
+    }
+}
