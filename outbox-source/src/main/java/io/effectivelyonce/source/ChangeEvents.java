@@ -25,7 +25,7 @@ final class ChangeEvents {
 
     ChangeEvents(String connector, Outbox outbox) {
         OutboxTable<?> table = outbox.table();
-        topic = table.name().toString().replaceAll("[^\\w.]", "_");
+        topic = table.topic();
         SchemaBuilder row = SchemaBuilder.struct().name(topic + ".Value").optional();
         table.columns().forEach(column -> row.field(column.name(), column.schema()));
         envelope = SchemaBuilder.struct()

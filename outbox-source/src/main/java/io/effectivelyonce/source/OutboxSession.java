@@ -13,6 +13,7 @@ import io.effectivelyonce.source.table.Grants;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.ReadRows;
 import io.effectivelyonce.source.table.Retention;
+import io.effectivelyonce.source.table.RouterCheck;
 import io.effectivelyonce.source.table.Row;
 import io.effectivelyonce.source.table.StateTables;
 import io.effectivelyonce.source.table.StateTables.Note;
@@ -24,6 +25,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +60,7 @@ final class OutboxSession implements AutoCloseable {
     private Outbox outbox;
     private StateTables state;
     private ChangeEvents events;
+    private RouterCheck routerCheck;
     private List<String> definitionVersion;
     private Instant describedAt;
     private long primaryCheckedAt = System.nanoTime();
@@ -120,6 +123,7 @@ final class OutboxSession implements AutoCloseable {
      */
     void recover(Optional<BatchOffset> committed, boolean firstTask) throws SQLException {
         begin();
+        requireEvents();
         if (committed.isPresent()) {
             String batch = committed.get().batch();
             LOG.debug(
@@ -139,6 +143,14 @@ final class OutboxSession implements AutoCloseable {
         }
         connection.commit();
         logAdvice(firstTask);
+    }
+
+    private void requireEvents() {
+        Optional<String> failure = routerCheck.taskFailure();
+        if (failure.isPresent()) {
+            throw new ConnectException("The task publishes no row of "
+                    + outbox.table().name() + ", because its event would be lost. " + failure.get());
+        }
     }
 
     /** The queries behind the advice may be slow or forbidden, which must not keep the task from publishing. */
@@ -164,6 +176,7 @@ final class OutboxSession implements AutoCloseable {
         Outbox current = dialect.describe(connection, config);
         if (outbox == null || !current.table().equals(outbox.table())) {
             events = new ChangeEvents(config.name(), current);
+            routerCheck = new RouterCheck(current.table(), config);
         }
         outbox = current;
         state = current.state();
@@ -204,6 +217,8 @@ final class OutboxSession implements AutoCloseable {
                 outbox.digestColumns(),
                 rows.stream().takeWhile(row -> row.values().isPresent()).toList());
         if (next.size() > 0) {
+            // A migration may have removed a column. While no row waits, its next statement may still mend that.
+            requireEvents();
             state.add(connection, next.id(), next.rows());
         }
         // The commit of an idle poll has nothing to write, so it takes as long as the way to the server and back.

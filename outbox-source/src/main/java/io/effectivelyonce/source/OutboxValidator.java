@@ -7,16 +7,15 @@ import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.config.OptionException;
-import io.effectivelyonce.source.config.RouterOptions;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.config.SourceOptions;
 import io.effectivelyonce.source.table.Advice;
-import io.effectivelyonce.source.table.Column;
 import io.effectivelyonce.source.table.FrameworkOutboxWarning;
 import io.effectivelyonce.source.table.Grants;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.ReadRows;
+import io.effectivelyonce.source.table.RouterCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -27,7 +26,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigValue;
-import org.apache.kafka.connect.data.Schema;
 
 /** Checks a configuration against the database. It runs the task's own statements for no rows, and rolls them back. */
 final class OutboxValidator {
@@ -110,7 +108,7 @@ final class OutboxValidator {
                     .filter(FrameworkOutboxWarning::losesEvents)
                     .map(FrameworkOutboxWarning::warning);
         }
-        return problem.or(() -> config.router().flatMap(router -> transformProblem(table, router)));
+        return problem.or(() -> new RouterCheck(table, config).refusal());
     }
 
     /** Blames the option for what the server says of its SQL. No row is read, so the message has no values. */
@@ -126,52 +124,5 @@ final class OutboxValidator {
             }
             throw new OptionException(option, failure.getMessage());
         }
-    }
-
-    /** With a wrong column every row would go to the quarantine, and be marked. */
-    private static Optional<String> transformProblem(OutboxTable<?> table, RouterOptions router) {
-        try {
-            requireTextOrMode(column(table, router, RouterOptions.ID), router);
-            checkKey(table, router);
-            if (router.options().getOrDefault("route.topic.replacement", "$").contains("$")) {
-                column(table, router, RouterOptions.ROUTE);
-            }
-            return Optional.of(column(table, router, RouterOptions.PAYLOAD))
-                    .filter(Column::isLargeObject)
-                    .map(payload -> "column " + payload.name()
-                            + " has only the number of a large object; remove @Lob and make the column text or jsonb");
-        } catch (OptionException e) {
-            return Optional.of(e.getMessage());
-        }
-    }
-
-    private static void checkKey(OutboxTable<?> table, RouterOptions router) {
-        String key = router.column(RouterOptions.KEY);
-        Optional<? extends Column> column = table.column(key);
-        column.ifPresent(found -> requireTextOrMode(found, router));
-        if (column.isEmpty()
-                && !key.isEmpty()
-                && table.column(key.split("\\.", 2)[0]).isEmpty()) {
-            throw new OptionException(
-                    router.prefix() + RouterOptions.KEY,
-                    "the table has no column " + key + "; name one of " + String.join(", ", table.names())
-                            + ", or a field of a JSON column, such as " + router.column(RouterOptions.PAYLOAD)
-                            + ".orderId. If the option is empty, records have no key and lose their order");
-        }
-    }
-
-    /** The usual converters make bytes unreadable, and that shows only when the rows are marked already. */
-    private static void requireTextOrMode(Column column, RouterOptions router) {
-        String option = "binary.id.handling.mode";
-        if (column.schema().type() == Schema.Type.BYTES && !router.options().containsKey(option)) {
-            throw new OptionException(
-                    router.prefix() + option,
-                    "column " + column.name()
-                            + " is binary; choose text, which makes 16 bytes a UUID, or bytes if your converters take them");
-        }
-    }
-
-    private static Column column(OutboxTable<?> table, RouterOptions router, String option) {
-        return OutboxTable.find(table.columns(), router.prefix() + option, router.column(option));
     }
 }

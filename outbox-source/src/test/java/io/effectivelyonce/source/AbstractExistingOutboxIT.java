@@ -646,6 +646,53 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            bigint      | 0  | sent = 0                 | sent = length(type) + id
+            bigint      | 0  | sent is null or sent = 0 | sent = length(type) + id
+            bigint      | 0  | coalesce(sent, 0) = 0    | sent = length(type) + id
+            varchar(20) | '' | sent = ''                | sent = concat(type, id)
+            """)
+    void countsReplacedPlaceholderAsPublished(String type, String placeholder, String condition, String marking)
+            throws Exception {
+        run("create table outbox_event (id {serial} primary key, type text, sent " + type + ");"
+                + " insert into outbox_event (type, sent) values ('old', '77'), ('new', " + placeholder + ")");
+        String[] options = {"order.column", "id", "pending.condition", condition, "published.assignments", marking};
+
+        try (SourceHarness source = start(options)) {
+            assertThat(source.drain()).containsExactly("new");
+        }
+        assertThat(states(List.of("1", "2"), options)).containsExactly(MARKED, MARKED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sent, 1", "status, abs(1)"})
+    void keepsStatusThatReplacesZero(String column, String value) throws Exception {
+        run("create table outbox_event (id int primary key, " + column + " int);"
+                + " insert into outbox_event values (1, 1), (2, 2)");
+        String[] options = {
+            "order.column", "id", "pending.condition", column + " = 0", "published.assignments", column + " = " + value
+        };
+
+        assertThat(states(List.of("1", "2"), options)).containsExactly(MARKED, EXCLUDED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "table.field.additional.missing, error",
+        "table.fields.additional.placement, type:header:error",
+        "table.field.event.key, payload.error"
+    })
+    void keepsFailedRowIfOptionMentionsError(String option, String value) throws Exception {
+        run("""
+                create table outbox_event (id {serial} primary key, type text, payload text, error text, published_at {time});
+                insert into outbox_event (error, published_at) values ('broker down', '2020-01-01')""");
+
+        cleanUp("order.column", "id", "transforms.outbox.type", ROUTER, "transforms.outbox." + option, value);
+
+        assertThat(database.count("outbox_event")).isOne();
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void onlyAChangeThatReachesTheRecordPublishesARowAgain(boolean crash) throws Exception {
         run("""

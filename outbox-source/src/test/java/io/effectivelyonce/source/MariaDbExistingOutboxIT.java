@@ -1,8 +1,11 @@
 package io.effectivelyonce.source;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("compatibility")
@@ -12,5 +15,16 @@ class MariaDbExistingOutboxIT extends AbstractMySqlExistingOutboxIT {
 
     MariaDbExistingOutboxIT() {
         super(server);
+    }
+
+    @Test
+    void recognisesSequence() {
+        run("""
+                create sequence numbers;
+                create table outbox_event (id bigint primary key default next value for numbers, published_at {time})""");
+
+        assertThat(notes("order.column", "id", "transforms.outbox.type", ROUTER))
+                .noneMatch(note -> note.contains("out of order"))
+                .anyMatch(note -> note.contains("given out again"));
     }
 }

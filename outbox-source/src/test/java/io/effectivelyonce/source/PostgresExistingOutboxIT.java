@@ -221,4 +221,17 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
         assertThat(Files.readString(listener))
                 .containsIgnoringWhitespaces(PollingGuide.recipe("Spring Modulith", "java"));
     }
+
+    @Test
+    void findsCacheOfUnownedSequence() {
+        run("""
+                create sequence numbers cache 20;
+                create table outbox_event (id bigint primary key default nextval('numbers'), published_at timestamptz);
+                create index on outbox_event (id) where published_at is null""");
+
+        assertThat(advice("order.column", "id"))
+                .singleElement()
+                .satisfies(sql -> assertThat(sql).contains("ALTER SEQUENCE numbers CACHE 1"), postgres::run);
+        assertThat(advice("order.column", "id")).isEmpty();
+    }
 }

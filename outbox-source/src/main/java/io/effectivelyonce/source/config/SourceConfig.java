@@ -2,17 +2,22 @@ package io.effectivelyonce.source.config;
 
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.TableName;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A valid configuration; {@link SourceOptions} describes its parts.
  *
  * @param mayLackPublishedColumn whether that column is only the default, which a table with a status needn't have
+ * @param converters the classes in value.converter and header.converter; empty where the worker's converter applies
  */
 public record SourceConfig(
         String name,
@@ -25,6 +30,8 @@ public record SourceConfig(
         Optional<SqlFragment> assignments,
         Optional<String> dueColumn,
         Optional<RouterOptions> router,
+        List<Transform> transforms,
+        Map<String, String> converters,
         long retentionMs,
         Duration interval,
         int batchSize,
@@ -37,6 +44,7 @@ public record SourceConfig(
                 values, SourceOptions.INSTANCE.driverProperties(props), "outbox-source " + name);
 
         Optional<SqlFragment> condition = SqlFragment.of(values.text(SourceOptions.CONDITION));
+        List<Transform> transforms = Transform.allOf(values.configured());
         return new SourceConfig(
                 name,
                 connection,
@@ -47,7 +55,10 @@ public record SourceConfig(
                 condition,
                 SqlFragment.of(values.text(SourceOptions.ASSIGNMENTS)),
                 values.optional(SourceOptions.DUE),
-                RouterOptions.of(values.configured()),
+                RouterOptions.of(transforms),
+                transforms,
+                Stream.of("value.converter", "header.converter")
+                        .collect(Collectors.toMap(key -> key, key -> RawOptions.text(values.configured(), key))),
                 values.getLong(SourceOptions.RETENTION),
                 values.getDuration(SourceOptions.INTERVAL),
                 values.getInt(SourceOptions.BATCH_SIZE),

@@ -120,6 +120,14 @@ public record SqlFragment(String text) {
         return shape(column).equals("Cisnull");
     }
 
+    /** Whether the condition says only that the column has this literal, or perhaps null. */
+    public boolean isTestFor(String column, String literal) {
+        return shape(column).matches("(Cisnullor)?(C=L|L=C|coalesceC,L=L)(orCisnull)?")
+                && tokens().stream()
+                        .filter(token -> isLiteral(token) && !means(token, column))
+                        .allMatch(literal::equals);
+    }
+
     /** The columns that the assignments set, as they are written. */
     public List<String> targets() {
         return assignments().stream()

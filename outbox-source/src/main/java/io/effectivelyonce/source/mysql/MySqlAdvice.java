@@ -16,8 +16,13 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
     /**
      * Adding an AUTO_INCREMENT column stops inserts while it copies the table. The counter of uuid_short() rises as
      * well. It depends on the server, so the seconds come first, which keeps the order across a failover.
+     *
+     * <p>unix_timestamp() is the time at which the statement began, which may since have waited for the aggregate's
+     * lock, so the time until sysdate() is added. unix_timestamp(sysdate()) would be ambiguous in the hour that a
+     * session's time zone repeats in autumn.
      */
-    private static final String NUMBER = "unix_timestamp() * 100000000000000000000 + uuid_short()";
+    private static final String NUMBER =
+            "(unix_timestamp() + timestampdiff(second, now(), sysdate())) * 100000000000000000000 + uuid_short()";
 
     /**
      * With a binary log, MySQL refuses to add a column whose default differs for each row, so that is set afterwards.

@@ -158,7 +158,7 @@ public final class MySqlDialect implements Dialect {
                 MySqlTypeFamily.of(column.declared()),
                 !column.notNull(),
                 indexes.primaryKey().contains(name),
-                column.isAutoIncrement() || preset.contains("uuid_short()"),
+                column.isAutoIncrement() || preset.contains("uuid_short()") || preset.startsWith("nextval("),
                 !preset.matches("|0|b'0'")
                         || column.extra().contains("on update")
                         || triggers.stream().anyMatch(trigger -> maySet(trigger, name)),

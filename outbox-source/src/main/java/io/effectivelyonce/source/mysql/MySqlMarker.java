@@ -3,6 +3,8 @@ package io.effectivelyonce.source.mysql;
 import static java.util.stream.Collectors.joining;
 
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.source.config.OptionException;
+import io.effectivelyonce.source.config.SourceOptions;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.ReadRows;
 import io.effectivelyonce.source.table.RowMarker;
@@ -13,6 +15,8 @@ import java.util.List;
 
 /** Finds rows by their primary keys, a portion at a time. */
 final class MySqlMarker implements RowMarker {
+    private static final int SUBQUERY_ON_CHANGED_TABLE = 1093;
+
     private final OutboxTable<MySqlColumn> table;
     private final PrimaryKey key;
     private final String change;
@@ -37,7 +41,21 @@ final class MySqlMarker implements RowMarker {
 
     @Override
     public int mark(Connection connection, ReadRows rows) throws SQLException {
-        return PrimaryKey.change(connection, change + " WHERE ", asRead(rows));
+        // The statement for no rows is a trial, so it must contain the user's condition as the others do.
+        String where = rows.ids().isEmpty() ? " WHERE " + table.rows().pending() + " AND " : " WHERE ";
+        try {
+            return PrimaryKey.change(connection, change + where, asRead(rows));
+        } catch (SQLException e) {
+            if (e.getErrorCode() != SUBQUERY_ON_CHANGED_TABLE) {
+                throw e;
+            }
+            boolean inCondition = table.rows().conjuncts().stream().anyMatch(part -> part.mentions("select"));
+            throw new OptionException(
+                    inCondition ? SourceOptions.CONDITION : SourceOptions.ASSIGNMENTS,
+                    "the server can't mark or delete rows by a statement whose subquery reads the outbox (error 1093). In the"
+                            + " subquery, replace the table with a derived table that has the columns you need:"
+                            + " (select distinct COLUMNS from " + table.name().sql() + ")");
+        }
     }
 
     @Override

@@ -17,8 +17,14 @@ import java.util.StringJoiner;
 
 /** Advice in PostgreSQL's SQL. */
 final class PostgresAdvice implements TableAdvice {
-    private static final String CACHING_SEQUENCE = "SELECT seqrelid::regclass::text FROM pg_sequence"
-            + " WHERE seqrelid = pg_get_serial_sequence(?, ?)::regclass AND seqcache > 1";
+    /** The sequence of a column is the one that it owns, or one that its default calls. */
+    private static final String CACHING_SEQUENCE = """
+            SELECT seqrelid::regclass::text FROM pg_sequence, pg_attribute
+            WHERE attrelid = ?::text::regclass AND attname = ? AND seqcache > 1
+              AND (seqrelid = pg_get_serial_sequence(?, ?)::regclass
+                OR seqrelid IN (SELECT refobjid FROM pg_depend JOIN pg_attrdef d ON d.oid = objid
+                  WHERE classid = 'pg_attrdef'::regclass AND refclassid = 'pg_class'::regclass
+                    AND adrelid = attrelid AND adnum = attnum))""";
 
     /** The definitions of the indexes that begin with a column. */
     private static final String INDEXES = """
@@ -97,7 +103,13 @@ final class PostgresAdvice implements TableAdvice {
     @Override
     public List<String> onSpeedAndOrder(Connection connection) throws SQLException {
         List<String> advice = new ArrayList<>();
-        Sql.text(connection, CACHING_SEQUENCE, name, table.order().name())
+        Sql.text(
+                        connection,
+                        CACHING_SEQUENCE,
+                        name,
+                        table.order().name(),
+                        name,
+                        table.order().name())
                 .ifPresent(sequence -> advice.add("Each session takes its own range of "
                         + table.order().name()
                         + ", so events of one aggregate may be published out of order. " + REPEAT + " Run: "

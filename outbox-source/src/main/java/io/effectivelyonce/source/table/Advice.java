@@ -47,6 +47,7 @@ public final class Advice {
         FrameworkOutboxWarning.of(table, config)
                 .map(FrameworkOutboxWarning::warning)
                 .ifPresent(warnings::add);
+        warnings.addAll(new RouterCheck(table, config).warnings());
         warnings.addAll(UnconfiguredColumns.warnings(table, config));
         table.rows()
                 .mark()

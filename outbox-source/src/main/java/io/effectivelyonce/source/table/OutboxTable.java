@@ -106,6 +106,11 @@ public record OutboxTable<C extends Column>(
         return name.parts().get(0);
     }
 
+    /** The topic of the change events, before any transform. */
+    public String topic() {
+        return name.toString().replaceAll("[^\\w.]", "_");
+    }
+
     public List<C> key() {
         return columns.stream().filter(Column::inKey).toList();
     }

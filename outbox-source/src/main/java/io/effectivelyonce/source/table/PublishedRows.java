@@ -43,23 +43,38 @@ public final class PublishedRows {
     }
 
     /**
-     * A time, a null, a default or a counter is no status. Nor is a computed value that only takes the place of a null.
+     * A time, a null, a default or a counter is no status. Nor is a computed value that only replaces a placeholder.
      */
     private Optional<SqlFragment> statusOf(Column column) {
         return rows.assignments()
                 .flatMap(all -> all.valueOf(column.name()))
                 .filter(value -> !column.isTimestamp() && !value.text().matches("(?i)null|default"))
                 .filter(value -> !value.mentions(column.name()))
-                .filter(value -> value.dependsOnlyOn(List.of()) || !isFilled(column));
+                .filter(value ->
+                        value.dependsOnlyOn(List.of()) || filled(column).isEmpty());
     }
 
-    /** Whether pending rows have a null in the column, which the source replaces. */
-    private boolean isFilled(Column column) {
-        return rows.conjuncts().stream().anyMatch(part -> part.isNullTestOf(column.name()))
-                && rows.assignments()
-                        .flatMap(all -> all.valueOf(column.name()))
-                        .filter(value -> !value.text().equalsIgnoreCase("null"))
-                        .isPresent();
+    /**
+     * The condition that the source has replaced the placeholder which pending rows have in the column: null, 0 or an
+     * empty text. Empty if the column has no placeholder.
+     */
+    private Optional<String> filled(Column column) {
+        Optional<SqlFragment> value = rows.assignments().flatMap(all -> all.valueOf(column.name()));
+        if (value.isEmpty() || value.get().text().equalsIgnoreCase("null")) {
+            return Optional.empty();
+        }
+        // In a status, 0 is one value among others, of which some mean a failure.
+        boolean isStatus = UnconfiguredColumns.looksLikeProgress(column);
+        for (SqlFragment part : rows.conjuncts()) {
+            if (part.isNullTestOf(column.name())) {
+                return Optional.of(column.sql() + " IS NOT NULL");
+            } else if (!isStatus && part.isTestFor(column.name(), "0")) {
+                return Optional.of(column.sql() + " > 0");
+            } else if (!isStatus && part.isTestFor(column.name(), "''")) {
+                return Optional.of(column.sql() + " <> ''");
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -75,7 +90,7 @@ public final class PublishedRows {
                             ? mark.sql() + AFTER_PLACEHOLDERS + " AND " + mark.sql() + BEFORE_TOMORROW
                             : "NOT (" + mark.isUnmarked() + ")")
                     .ifPresent(parts::add);
-            columns.stream().filter(this::isFilled).forEach(column -> parts.add(column.sql() + " IS NOT NULL"));
+            columns.forEach(column -> filled(column).ifPresent(parts::add));
             rows.conjuncts().stream().filter(this::outlastsTheMark).forEach(part -> parts.add("(" + part.text() + ")"));
             return parts.isEmpty() ? "true" : String.join(" AND ", parts);
         });
