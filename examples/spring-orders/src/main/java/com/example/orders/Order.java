@@ -16,6 +16,9 @@ import java.util.UUID;
 @Entity
 @Table(name = "orders")
 class Order {
+    /** Each event contains all lines, and an event that is too large for Kafka would stop the whole outbox. */
+    static final int MAX_LINES = 100;
+
     @Id
     @GeneratedValue
     private UUID id;
@@ -52,6 +55,9 @@ class Order {
     OrderLine addLine(String product, int quantity, BigDecimal price) {
         if (isPaid()) {
             throw new OrderConflictException("The order is paid, so no line can be added.");
+        }
+        if (lines.size() >= MAX_LINES) {
+            throw new OrderConflictException("An order can have at most " + MAX_LINES + " lines.");
         }
         OrderLine line = new OrderLine(this, product, quantity, price);
         lines.add(line);

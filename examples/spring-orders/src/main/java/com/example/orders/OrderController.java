@@ -8,6 +8,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Positive;
+import jakarta.validation.constraints.Size;
 import java.math.BigDecimal;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
@@ -27,7 +28,7 @@ class OrderController {
     record NewOrder(@NotBlank @Email String customer) {}
 
     record NewLine(
-            @NotBlank String product,
+            @NotBlank @Size(max = 200) String product,
             @Positive @Max(1000) int quantity,
 
             @NotNull @Positive @Digits(integer = 6, fraction = 2)

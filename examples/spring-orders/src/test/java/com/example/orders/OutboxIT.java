@@ -3,6 +3,7 @@ package com.example.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.validation.Validator;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.UUID;
@@ -97,6 +98,22 @@ class OutboxIT {
         });
 
         assertThat(events()).containsExactly("1 OrderCreated");
+    }
+
+    @Test
+    void limitsLinesOfOrder() {
+        for (int i = 0; i < Order.MAX_LINES; i++) {
+            service.addLine(id, "lamp", 1, BigDecimal.TEN);
+        }
+
+        assertThatThrownBy(() -> service.addLine(id, "lamp", 1, BigDecimal.TEN))
+                .isInstanceOf(OrderConflictException.class);
+    }
+
+    @Test
+    void limitsNameOfProduct(@Autowired Validator validator) {
+        assertThat(validator.validate(new OrderController.NewLine("x".repeat(201), 1, BigDecimal.TEN)))
+                .hasSize(1);
     }
 
     @Test
