@@ -6,6 +6,7 @@ grant select, insert, update, delete, create, trigger on business.* to connect;
 grant select, insert, update, delete, create on shop.* to connect;
 
 -- Only for Debezium, which takes a snapshot and then reads the binary log.
+-- On Amazon RDS and Aurora, turn the snapshot's lock off instead of granting lock tables: see docs/reference/mysql-rules.md.
 grant reload, show databases, replication slave, replication client on *.* to connect;
 
 -- Only for sink-tables, which adds and widens columns.

@@ -8,6 +8,7 @@ import io.effectivelyonce.endtoend.Folder;
 import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.environment.MySqlSampleUser;
 import io.effectivelyonce.endtoend.support.EarlierEvents;
+import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.endtoend.support.RawTopic;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.Prerequisites;
@@ -16,11 +17,17 @@ import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.server.ManagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.junit.jupiter.api.AfterAll;
@@ -112,6 +119,63 @@ class MySqlOnlineChangeIT {
 
         RawTopic topic = new RawTopic(stack.kafka().bootstrapServers(), "outbox.event.kiosk");
         assertThat(EarlierEvents.outOfOrder(topic.records(EarlierEvents.COUNT))).isEmpty();
+        stack.connect().rest().delete(source);
+    }
+
+    /**
+     * The user may take no lock, as on Amazon RDS, and the application inserts until the snapshot has begun to arrive.
+     */
+    @Test
+    void losesNoRowInSnapshotWithoutLock() throws Exception {
+        String source = "source-managed";
+        Database managed = stack.mysql().database("managed");
+        managed.run(
+                CHECKOUT.text("mysql/shop.sql"),
+                "create user unlocked identified by 'only-for-this-test'; grant select on managed.* to unlocked;"
+                        + " grant show databases, replication slave, replication client on *.* to unlocked");
+        Map<String, String> config = CHECKOUT.config("mysql/source-outbox");
+        config.replaceAll((option, value) -> value.replace("shop", "managed"));
+        config.putAll(Map.of("database.user", "unlocked", "database.password", "only-for-this-test"));
+        config.put("transforms.outbox.route.topic.replacement", source);
+        PageConfig.blocks("reference/mysql-rules.md#Debezium's snapshot", "properties")
+                .get(0)
+                .lines()
+                .map(line -> line.split("=", 2))
+                .forEach(option -> config.put(option[0], option[1]));
+        stack.kafka().createTopic(source, 1);
+        RawTopic topic = new RawTopic(stack.kafka().bootstrapServers(), source);
+        String insert = "insert into outbox (aggregatetype, aggregateid, type, version, payload)"
+                + " values ('order', %s, 'Paid', 1, '{}')";
+
+        AtomicBoolean arrived = new AtomicBoolean();
+        FutureTask<Void> application = new FutureTask<>(() -> {
+            try (Connection connection = managed.connection();
+                    Statement statement = connection.createStatement()) {
+                while (!arrived.get()) {
+                    statement.execute(insert.formatted("uuid()"));
+                }
+            }
+            return null;
+        });
+        new Thread(application).start();
+        try {
+            stack.connect().rest().put(source, config);
+            topic.records(1);
+        } finally {
+            arrived.set(true);
+        }
+        application.get();
+        managed.run(insert.formatted("'last'"));
+
+        Set<String> published = topic
+                .records(found -> !found.isEmpty()
+                        && RawTopic.text(found.get(found.size() - 1).key()).equals("last"))
+                .stream()
+                .map(record -> RawTopic.text(record.key()))
+                .collect(Collectors.toSet());
+        assertThat(managed.rows("select aggregateid from outbox"))
+                .filteredOn(key -> !published.contains(key))
+                .isEmpty();
         stack.connect().rest().delete(source);
     }
 
