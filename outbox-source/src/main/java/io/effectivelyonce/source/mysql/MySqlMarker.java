@@ -2,6 +2,7 @@ package io.effectivelyonce.source.mysql;
 
 import static java.util.stream.Collectors.joining;
 
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.config.OptionException;
 import io.effectivelyonce.source.config.SourceOptions;
@@ -15,7 +16,7 @@ import java.util.List;
 
 /** Finds rows by their primary keys, a portion at a time. */
 final class MySqlMarker implements RowMarker {
-    private static final int SUBQUERY_ON_CHANGED_TABLE = 1093;
+    private static final String SUBQUERY_ON_CHANGED_TABLE = "1093";
 
     private final OutboxTable<MySqlColumn> table;
     private final PrimaryKey key;
@@ -46,7 +47,7 @@ final class MySqlMarker implements RowMarker {
         try {
             return PrimaryKey.change(connection, change + where, asRead(rows));
         } catch (SQLException e) {
-            if (e.getErrorCode() != SUBQUERY_ON_CHANGED_TABLE) {
+            if (!DatabaseKind.MYSQL.database().errorOf(e).code().equals(SUBQUERY_ON_CHANGED_TABLE)) {
                 throw e;
             }
             boolean inCondition = table.rows().conjuncts().stream().anyMatch(part -> part.mentions("select"));
