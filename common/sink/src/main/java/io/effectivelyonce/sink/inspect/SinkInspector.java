@@ -62,13 +62,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
 
     protected abstract WriteSet writeSetOf(ConvertedRecord<E> read);
 
-    protected DetachedTask newTask(Map<String, String> props) {
-        throw new UnsupportedOperationException();
-    }
-
-    protected DetachedTask newTask(Map<String, String> props, TaskPurpose purpose) {
-        return newTask(props);
-    }
+    protected abstract DetachedTask newTask(Map<String, String> props, TaskPurpose purpose);
 
     /**
      * Refuses a {@link RestampedRecord} if its timestamp is needed only after the conversion, because of what the
