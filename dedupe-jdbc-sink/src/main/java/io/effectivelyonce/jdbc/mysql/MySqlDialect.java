@@ -79,7 +79,8 @@ public final class MySqlDialect implements Dialect {
         if (config.table().isEmpty()) {
             return new StatementChangeWriter(describe(connection), config);
         }
-        TableWriter tables = new TableWriter(tables(connection, others));
+        TableWriter tables =
+                new TableWriter(tables(connection, others), () -> OffsetsTable.topics(connection, offsetsTable()));
         tables.prepareGuardTable(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
         return new TableChangeWriter(tables, BlockedRows.UNKNOWN);
     }

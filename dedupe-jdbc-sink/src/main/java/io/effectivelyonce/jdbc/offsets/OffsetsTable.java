@@ -129,6 +129,17 @@ public abstract class OffsetsTable extends OwnTable {
                 + " WHERE consumer = ? AND topic = ? AND held.partition = ?";
     }
 
+    /** Returns the topics for which the consumer has an offset. Without an offsets table there are none. */
+    public static List<String> topics(Connection connection, Optional<OffsetsTable> table) throws SQLException {
+        if (table.isEmpty() || !table.get().exists(connection)) {
+            return List.of();
+        }
+        OffsetsConfig config = table.get().config;
+        String all =
+                "SELECT DISTINCT topic FROM " + config.table().sql() + " WHERE consumer = ? AND topic NOT LIKE '% (%'";
+        return Sql.texts(connection, all, config.consumer());
+    }
+
     /** Returns whether the table contains an offset of this consumer. */
     private boolean knowsConsumer(Connection connection) throws SQLException {
         String any = "SELECT 1 FROM " + config.table().sql() + " WHERE consumer = ? AND topic NOT LIKE '% (%' LIMIT 1";

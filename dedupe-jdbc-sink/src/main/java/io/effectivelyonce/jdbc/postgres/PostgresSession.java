@@ -89,8 +89,14 @@ final class PostgresSession extends JdbcSession {
         if (config.table().isPresent()) {
             TableConfig table = config.table().get();
             PostgresTriggersAndCascades rules = copyRules(connection, table);
-            TableWriter tables = new TableWriter(PostgresTableMode.on(
-                    connection, others, config, lockTimeout, !rules.settings().isEmpty()));
+            TableWriter tables = new TableWriter(
+                    PostgresTableMode.on(
+                            connection,
+                            others,
+                            config,
+                            lockTimeout,
+                            !rules.settings().isEmpty()),
+                    () -> OffsetsTable.topics(connection, offsets));
             tables.prepareGuardTable(connection, connectedBefore, OffsetsTable.traces(connection, offsets));
             settings.putAll(BY_INDEX);
             settings.putAll(rules.settings());
