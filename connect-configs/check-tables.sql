@@ -4,7 +4,8 @@
 --
 -- It prints what would harm the application or the copy, and nothing for sound tables. It reads only the catalogue and
 -- the connector's file, and any role can run it. The output is SQL: each finding is a comment, and a statement follows
--- if the cure changes just the catalogue. See docs/guides/change-data-capture.md#prepare-the-source.
+-- if the cure changes just the catalogue. A finding that begins with "Note" may remain.
+-- See docs/guides/change-data-capture.md#prepare-the-source.
 
 \set QUIET on
 \set ON_ERROR_STOP on
@@ -173,6 +174,22 @@ wanted as (
     from identities i join verdicts v using (root)
     where relkind <> 'f'),
 
+-- The role is null if the connector's file doesn't name an existing one, as with a config provider's placeholder.
+row_security as (
+    select tables.name, rolname as role, has_policy,
+        coalesce(rolsuper or rolbypassrls or (pg_has_role(r.oid, relowner, 'usage') and not relforcerowsecurity)
+                 or (shows_all and not is_restricted), false) as sees_all_rows
+    from tables
+        join pg_class c on c.oid = root and relrowsecurity
+        cross join config
+        left join pg_roles r on rolname = options ->> 'database.user'
+        cross join lateral (
+            select coalesce(bool_or(polpermissive), false) as has_policy, bool_or(not polpermissive) as is_restricted,
+                bool_or(polpermissive and pg_get_expr(polqual, polrelid) = 'true') as shows_all
+            from pg_policy, unnest(polroles) as grantee
+            where polrelid = root and polcmd in ('r', '*')
+                and case grantee when 0 then true else pg_has_role(r.oid, grantee, 'usage') end) as policies),
+
 -- The findings without a subject concern all tables, and come first.
 findings (subject, step, problem, cure) as (
     select '', 1, 'The server needs wal_level = logical, and a restart to apply it.', null
@@ -226,7 +243,15 @@ findings (subject, step, problem, cure) as (
     union all
     select name, 5, format('It has no primary key. Add one, or name columns that identify a row and are never null, as'
                            ' in message.key.columns=%s:COLUMN. Don''t publish the table meanwhile.', name), null
-    from tables where not has_key and not has_key_columns
+    from tables where not has_key and not has_key_columns and not is_partitioned
+    union all
+    select name, 5, 'It has no primary key, and a new partition gets no replica identity, so PostgreSQL would refuse'
+        ' updates and deletes there. Add a primary key. Don''t publish the table meanwhile.', null
+    from tables where not has_key and not has_key_columns and is_partitioned
+    union all
+    select name, 5, 'Note: It has no primary key, so PostgreSQL refuses updates and deletes in a new partition. Add a'
+        ' primary key, or give each new partition the replica identity full in the transaction that creates it.', null
+    from tables where not has_key and has_key_columns and is_partitioned
     union all
     select tables.name, 6, format('Its column %I is generated, so the copy would get stale values, and incremental'
                                   ' snapshots would skip the table. Add %s to column.exclude.list. Don''t publish the'
@@ -248,7 +273,14 @@ findings (subject, step, problem, cure) as (
         case when identity = 'f' and needs_generated and not has_generated
             then format('alter publication %I set (publish_generated_columns = stored); ', own.name) else '' end
             || format('alter table %s replica identity %s;', quoted, case identity when 'f' then 'full' else 'default' end)
-    from wanted w, own_publication own where identity <> relreplident)
+    from wanted w, own_publication own where identity <> relreplident
+    union all
+    select name, 9, case
+            when role is not null and not has_policy
+                then format('It has row security, so its snapshot would be empty. Give the role %I bypassrls.', role)
+            else 'Note: It has row security, so its snapshot has only the rows that Debezium''s role may see. Give that'
+                ' role bypassrls, unless it sees all rows.' end, null
+    from row_security where not sees_all_rows)
 
 -- An alter table waits for open transactions, and the application's statements would queue up behind it.
 select '-- ' || regexp_replace(concat(nullif(subject, '') || ': ', problem), '[\r\n]', ' ', 'g')

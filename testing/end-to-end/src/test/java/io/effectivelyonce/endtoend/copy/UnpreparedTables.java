@@ -35,6 +35,10 @@ final class UnpreparedTables {
             create unlogged table fleeting (id int primary key, n int);
             create table parent (id int primary key, n int);
             create table child () inherits (parent);
+            create table logs (id int not null, n int) partition by range (id);
+            create table logs_low partition of logs for values from (0) to (99);
+            create table secret (id int primary key, n int);
+            alter table secret enable row level security;
             create publication tables_publication""";
 
     /** Of these tables, the second one has followed the usual advice before an upgrade. */
@@ -70,6 +74,7 @@ final class UnpreparedTables {
     }
 
     void prepareAndCopy() throws IOException, SQLException {
+        assertFindingsThatNeedOtherOptions();
         String advice = check();
         assertFindings(advice);
         run(advice);
@@ -87,6 +92,28 @@ final class UnpreparedTables {
         awaitCopies();
         assertThat(check()).isEmpty();
         assertThat(samples.verify()).contains("public.keyless: all of it, because message.key.columns names its key");
+    }
+
+    /** The connector then doesn't list these tables, so that the check can end without a note. */
+    private void assertFindingsThatNeedOtherOptions() throws IOException, SQLException {
+        Map<String, String> options = Map.copyOf(samples.options);
+        samples.list("logs", "secret");
+        assertThat(check())
+                .containsPattern("public.logs: It has no primary key.*Add a primary key. Don't publish")
+                .contains("public.secret: Note: It has row security");
+
+        samples.options.putAll(Map.of("message.key.columns", "public.logs:id", "database.user", "visitor"));
+        samples.source.run("alter table logs replica identity full", "alter table logs_low replica identity full");
+        assertThat(check())
+                .containsOnlyOnce("public.logs")
+                .contains("public.logs: Note:", "its snapshot would be empty. Give the role visitor bypassrls");
+
+        samples.source.run("create policy some_rows on secret to visitor using (n > 0)");
+        assertThat(check()).contains("public.secret: Note:");
+        samples.source.run("create policy all_rows on secret for select using (true)");
+        assertThat(check()).doesNotContain("public.secret");
+        samples.options.clear();
+        samples.options.putAll(options);
     }
 
     private void assertFindings(String advice) {
