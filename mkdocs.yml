@@ -104,6 +104,7 @@ nav:
           - reference/jdbc-rules.md
           - reference/mysql-rules.md
           - reference/elasticsearch-rules.md
+          - reference/copied-values.md
           - reference/http-rules.md
           - reference/retries.md
       - Operations:
