@@ -3,7 +3,9 @@ package io.effectivelyonce.site;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.localstack.Prerequisites;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +31,12 @@ class ShellFunctionsIT {
               else echo "orders:1:$((30 - $#))"; fi
             }
             """;
+
+    @BeforeAll
+    static void requireJq() throws Exception {
+        Prerequisites.require(
+                new ProcessBuilder("sh", "-c", "command -v jq").start().waitFor() == 0, "jq is not installed");
+    }
 
     @Test
     void beginsAtTimeOrEnd() throws Exception {
