@@ -109,6 +109,16 @@ public final class ParameterPlace {
         return functionOf(withCast());
     }
 
+    /** Returns whether the parameter is anywhere between the parentheses of an IN. */
+    public boolean isWithinIn() {
+        for (Span span = around(bare); span != null; span = around(span)) {
+            if (all.has(span.from(), "IN")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether the parameter is the only element of its {@link #list}. */
     public boolean isAloneInList() {
         return all.has(withCast().from() - 1, "(", "[") && all.has(withCast().to(), ")", "]");

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.statement;
 
+import io.effectivelyonce.jdbc.sql.ParameterPlace;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.UnionStructs;
 import java.util.List;
@@ -10,10 +11,13 @@ import java.util.Set;
  * whereas the sink binds the whole list. So {@code sku not in (:skus)} would be true for every row.
  */
 public final class ListCheck {
+    private static final String PROBLEM =
+            "a list is bound as one value, and is not expanded into its elements as in Spring; ";
+
     private static final Set<String> SETS = Set.of("in", "not in", "array");
 
     private static final Set<String> VARIADIC_FUNCTIONS =
-            Set.of("greatest", "least", "concat", "concat_ws", "field", "elt", "make_set", "json_array", "row");
+            Set.of("greatest", "least", "concat", "concat_ws", "field", "elt", "make_set", "json_array");
 
     /** Tells whether a parameter's type can hold a list as one value. */
     public enum Holds {
@@ -30,20 +34,26 @@ public final class ListCheck {
      * @param advice shows the form that works on the database, without a full stop
      */
     public static ArgumentCheck of(StatementParameter parameter, Holds holds, String advice) {
-        String list = parameter.place().list();
-        String problem = "a list is bound as one value, and is not expanded into its elements as in Spring; " + advice;
-        if (SETS.contains(list) && holds == Holds.SINGLE_VALUES) {
+        ParameterPlace place = parameter.place();
+        boolean isInSet = SETS.contains(place.list());
+        if (isInSet && holds == Holds.SINGLE_VALUES) {
             return onList(() -> {
-                throw new RecordException(problem).withContext(parameter.toString());
+                throw new RecordException(PROBLEM + advice).withContext(parameter.toString());
             });
         }
-        boolean isAmongValues = VARIADIC_FUNCTIONS.contains(list)
-                || (list.equals("coalesce") && parameter.place().isAloneInList());
-        boolean isSuspect = holds == Holds.LISTS ? SETS.contains(list) : isAmongValues;
-        if (!isSuspect || parameter.place().hasCast()) {
-            return ArgumentCheck.NONE;
-        }
-        return onList(() -> parameter.warn(problem + ". If one value is meant, give the parameter a cast."));
+        boolean isSuspect = holds == Holds.LISTS ? isInSet : isAmongValues(place);
+        return isSuspect && !place.hasCast() ? onList(() -> warn(parameter, advice)) : ArgumentCheck.NONE;
+    }
+
+    private static boolean isAmongValues(ParameterPlace place) {
+        return VARIADIC_FUNCTIONS.contains(place.list())
+                || (place.list().equals("coalesce") && place.isAloneInList())
+                || (place.isWithinIn() && !place.isPlain());
+    }
+
+    public static void warn(StatementParameter parameter, String advice) {
+        parameter.warn(
+                PROBLEM + advice + ". If one value is meant, such as a JSON document, give the parameter a cast.");
     }
 
     private static ArgumentCheck onList(Runnable reaction) {

@@ -93,9 +93,7 @@ final class GuessedValueChecks {
             if (hasOffset(found)) {
                 warnOfTime();
             } else if (laterCast.isEmpty() && found.value() instanceof List) {
-                warn(
-                        "a list is bound as one text of JSON",
-                        "::jsonb for a document, or with a type such as ::text[] for an array");
+                ListCheck.warn(parameter, adviceForList(parameter.place()));
             } else if (laterCast.isEmpty() && isNumber(found.value())) {
                 warn(
                         "a number is treated as a text, as if 90 were greater than 100",

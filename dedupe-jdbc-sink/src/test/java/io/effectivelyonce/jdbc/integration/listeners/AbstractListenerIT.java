@@ -19,6 +19,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -118,6 +119,17 @@ abstract class AbstractListenerIT {
             assertThat(warningsIn(log.text())).as("preview of " + idiom.sql()).isEqualTo(result.warnings());
         } catch (RecordException e) {
             assertThat(result.rejections()).as(idiom.sql()).anyMatch(reason -> reason.contains(e.getMessage()));
+        }
+    }
+
+    @Test
+    void reportsWarningOfStartToCli() {
+        JdbcSinkProperties setup = statement(server.pick(
+                "update products set price = :n / 100, qty = :n / 10", "insert into totals (id, n) values (0, :n)"));
+        try (SinkInspector<?> inspector = inspector(setup)) {
+            assertThat(inspector.warnings())
+                    .hasSize(1)
+                    .isEqualTo(ofSink(setup, event(0, Map.of("n", 1))).warnings());
         }
     }
 
