@@ -195,7 +195,7 @@ record VersionGuard(List<Integer> key, int version) {
 
     /** A parameter is the same with and without a cast. */
     private static boolean isSameValue(Expression one, Expression other) {
-        return one.parameter().isPresent() && other.parameter().isPresent()
+        return (one.parameter().isPresent() && other.parameter().isPresent())
                 ? one.part(0, 1).sameAs(other.part(0, 1))
                 : one.sameAs(other);
     }

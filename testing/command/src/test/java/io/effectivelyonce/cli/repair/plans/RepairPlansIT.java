@@ -35,6 +35,9 @@ class RepairPlansIT extends AbstractSimulatedSinkIT {
     private static final Pattern WRITES_FIRST = Pattern.compile("for the first time");
     private static final Pattern WRITES_NOTHING = Pattern.compile("no second effect|be filtered|be ignored|be refused");
 
+    /** The default seed takes the first form. */
+    private static final long SEED_OF_FIRST_FORM = 22;
+
     private final Set<Event> applied = new HashSet<>();
     private final List<String> violations = new ArrayList<>();
     private Random random;
@@ -44,17 +47,19 @@ class RepairPlansIT extends AbstractSimulatedSinkIT {
     private record Repair(String line, JsonNode plan, boolean wasRefused, TargetState before) {}
 
     static LongStream seeds() {
-        long first = Long.getLong("seed", 0);
+        long first = Long.getLong("seed", 22);
         return LongStream.range(first, first + Integer.getInteger("runs", 10));
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void comparesPlansWithOutcomes(long seed) throws Exception {
+        long number = seed - SEED_OF_FIRST_FORM;
         // The first numbers of Random hardly differ between consecutive seeds.
-        random = new Random(new SplittableRandom(seed).nextLong());
-        form = SinkForm.ALL.get(Math.floorMod(seed, SinkForm.ALL.size()));
-        keys = Keys.values()[random.nextInt(form.has(Trait.NEEDS_KEY) ? 2 : Keys.values().length)];
+        random = new Random(new SplittableRandom(number).nextLong());
+        form = SinkForm.ALL.get(Math.floorMod(number, SinkForm.ALL.size()));
+        List<Keys> possible = form.has(Trait.NEEDS_KEY) ? List.of(Keys.TEXT, Keys.STRUCT) : List.of(Keys.values());
+        keys = possible.get(random.nextInt(possible.size()));
         history = new History(form, random, partitions);
         prepareSink();
 
