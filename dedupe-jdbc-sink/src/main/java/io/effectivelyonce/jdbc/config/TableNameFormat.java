@@ -87,23 +87,27 @@ public final class TableNameFormat {
 
     /** Returns the problem that {@link #of} would report if one of these topics had the table of a known topic. */
     public Optional<String> collision(TableName table, List<String> otherTopics) {
-        String own = topicOf(table).orElseThrow();
+        Optional<String> own = topicOf(table);
         for (String other : otherTopics) {
             TableNameFormat ofBoth = new TableNameFormat(format, quoted, database, syntax);
-            try {
-                if (!ofBoth.of(other).equals(table)) {
-                    continue;
+            // A topic without a valid table has no rows to overwrite.
+            if (own.isPresent() && ofBoth.problemOf(other).isEmpty()) {
+                Optional<String> collision = ofBoth.problemOf(own.get());
+                if (collision.isPresent()) {
+                    return collision;
                 }
-            } catch (IllegalArgumentException withoutTable) {
-                continue;
-            }
-            try {
-                ofBoth.of(own);
-            } catch (IllegalArgumentException collision) {
-                return Optional.of(collision.getMessage());
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<String> problemOf(String topic) {
+        try {
+            of(topic);
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
     }
 
     /** Returns the table that the topic would have with underscores for its dots, if that is a valid name. */

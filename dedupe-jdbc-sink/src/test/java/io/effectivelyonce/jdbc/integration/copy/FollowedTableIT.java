@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -458,5 +459,18 @@ class FollowedTableIT {
             task.write(next(1), person(3, "Cid", "text"));
         }
         assertThat(people()).containsExactly("2 Bob text", "3 Cid text");
+    }
+
+    @Test
+    void warnsOfTableThatAnotherTaskWrites() {
+        JdbcSinkProperties setup = follower().without("topics").set("topics.regex", ".*people");
+        SinkRecord ours = person(1, "Ann", "text");
+        SinkRecord theirs = SinkRecords.at(new TopicPartition("us.public.people", 0), ours);
+        write(setup, List.of(ours));
+
+        assertThat(LogCapture.during(() -> write(setup, List.of(ours)))).doesNotContain("overwrite each other");
+        assertThat(LogCapture.during(() -> write(setup, List.of(theirs))))
+                .containsOnlyOnce("overwrite each other")
+                .contains(TOPIC);
     }
 }
