@@ -115,11 +115,19 @@ public class UpgradeIT {
     private void upgradeAndReplay(Release release, String name) throws Exception {
         older.install(release.archive(checkout));
         try (EveryPlugin plugins = new EveryPlugin(pipeline, name);
-                UpgradedMails mails = new UpgradedMails(plugins, mailFolder)) {
+                UpgradedMails mails = new UpgradedMails(plugins, mailFolder);
+                UpgradedRequests requests = new UpgradedRequests(pipeline, plugins, name)) {
             older.worker().start();
             deploy(plugins, mails, release);
             List<String> unknown = mails.leaveTwoUnknown();
+            // The older releases lack options of today's samples.
+            if (release == Release.LAST) {
+                leaveInDoubt(requests);
+            }
             handOver(plugins, older, release.version(), newer, today);
+            if (release == Release.LAST) {
+                requests.assertSameRequests();
+            }
             plugins.awaitMarks();
             replay(plugins, mails);
             plugins.awaitMarksOfIndex();
@@ -147,6 +155,15 @@ public class UpgradeIT {
                     (released ? rest() : pipeline.rest()).put(connector.name(), connector.config());
                     (released ? upgraded : later).add(connector);
                 });
+    }
+
+    private void leaveInDoubt(UpgradedRequests requests) {
+        requests.publish();
+        for (Deployment sink : requests.sinks()) {
+            rest().put(sink.name(), sink.config());
+            upgraded.add(sink);
+        }
+        requests.awaitDoubtOfEachSink();
     }
 
     private void handOver(
