@@ -119,8 +119,8 @@ final class ConfigWarnings {
         if (table && deletesWithoutKey(config)) {
             warnings.add("a DELETE request has no body for " + IdempotencyOptions.BODY_FIELD
                     + ", so the sink repeats it without a key after a lost response, and " + DeliveryOptions.ON_UNKNOWN
-                    + " doesn't apply. If a second DELETE has a second effect at your receiver, send the deletes with"
-                    + " a connector that has no key; otherwise set " + IdempotencyOptions.HEADER
+                    + " doesn't apply. If a second DELETE has a second effect at your receiver, remove that option, so"
+                    + " that no request is repeated in silence; otherwise set " + IdempotencyOptions.HEADER
                     + " to end this warning");
         }
         EventIdOptions.placeholderWarning(values, DeliveryOptions.CONSUMER).ifPresent(warnings::add);

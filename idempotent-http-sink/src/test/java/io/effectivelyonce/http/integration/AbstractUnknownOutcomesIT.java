@@ -275,6 +275,9 @@ abstract class AbstractUnknownOutcomesIT {
         try (SinkTaskHarness task = start("fail", Map.of())) {
             assertThat(task.awaitFailureAt(mail)).hasMessageContaining("before you add an idempotency key");
         }
+        try (SinkTaskHarness task = start("skip", Map.of("idempotency.key.body.field", "key"))) {
+            assertThat(task.write(mail).count("unknown-total", "skip")).isOne();
+        }
 
         assertThat(receiver.done()).hasSize(1);
     }

@@ -33,20 +33,20 @@ class PlantedFaultsTest {
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '#', textBlock = """
-            a request after its lease has ended    # 18  # Deliveries       # request.sendBefore() - now > 0                       # true
+            a request after its lease has ended    # 72  # Deliveries       # request.sendBefore() - now > 0                       # true
             a key window from the last attempt     # 4   # Delivery         # doubt.map(Doubt::first).orElse(sent)                 # sent
-            a key window from the takeover         # 74  # Delivery         # asked - stored.age().toNanos()                       # asked
+            a key window from the takeover         # 87  # Delivery         # asked - stored.age().toNanos()                       # asked
             a lease that ends during the request   # 0   # HttpSinkConfig   # .plus(requestTimeout()).plus(RECORD_WITHIN)          # .dividedBy(10)
-            an expired claim that leaves no doubt  # 102 # DeliveryRow      # status == RequestStatus.SENDING || status == RequestStatus.UNKNOWN # status == RequestStatus.UNKNOWN
-            a claim that ignores a lease           # 45  # DeliveryRow      # isLeased(now) && !claim.equals(id)                   # false
+            an expired claim that leaves no doubt  # 104 # DeliveryRow      # status == RequestStatus.SENDING || status == RequestStatus.UNKNOWN # status == RequestStatus.UNKNOWN
+            a claim that ignores a lease           # 140 # DeliveryRow      # isLeased(now) && !claim.equals(id)                   # false
             a lost response that leaves no doubt   # 4   # RequestSender    # || none.failure() == Failure.CUT;                    # ;
-            a "no" before the settling time        # 5   # Reconciliation   # else if (settled)                                    # else if (true)
+            a "no" before the settling time        # 14  # Reconciliation   # else if (settled)                                    # else if (true)
             a maintenance page as an answer        # 9   # Reconciliation   # rules.onlyWithText()                                 # new ResponseRules(java.util.List.of(), null, null)
-            a status that counts without its body  # 9   # RequestSender    # ReceiverClient.hasBrokenOff(response)                # false
+            a status that counts without its body  # 19  # RequestSender    # ReceiverClient.hasBrokenOff(response)                # false
             a new body under an old key            # 16  # Delivery         # stored.body().or(() -> earlierBody)                  # Optional.empty()
             a doubt that a failover erases         # 138 # Delivery         # else if (given.attempt() > attempt)                  # else
-            a question that counts as an attempt   # 25  # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.attempted();
-            a PUT in doubt that is sent again      # 5   # RetryPolicy      # !recorded && delivery.request().isIdempotent()       # delivery.request().isIdempotent()
+            a question that counts as an attempt   # 145 # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.attempted();
+            a PUT in doubt that is sent again      # 13  # RetryPolicy      # !recorded && delivery.request().isIdempotent()       # delivery.request().isIdempotent()
             records of one key side by side        # 0   # DeliveryQueue    # if (waiting == null) {                               # if (waiting == null || waiting == none) {
             a late claim that ignores its answer   # 119 # LateClaimLog     # state.isConfirmed() && answer instanceof ClaimResponse.Given) # true)
             """)

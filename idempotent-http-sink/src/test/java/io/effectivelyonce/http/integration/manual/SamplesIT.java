@@ -163,7 +163,8 @@ class SamplesIT {
                 "request.body",
                 "{\"to\": \"warehouse\", \"html\": \"${template.html}\"}"));
         try (SinkTaskHarness second = start("sink-emails.json", copy)) {
-            assertThat(second.write(order).deadLetters().get(0).reason()).contains("probably delivered");
+            assertThat(second.write(order).deadLetters().get(0).reason())
+                    .containsSubsequence("probably delivered", "receiver first", "corrected", "idempotency.key.prefix");
         }
 
         copy.putAll(Map.of("idempotency.key.prefix", "warehouse-", "redrive.dead.letters", "true"));
