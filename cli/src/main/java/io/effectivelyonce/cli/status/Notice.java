@@ -11,7 +11,8 @@ import java.util.Set;
  * @param isAlwaysShown false for advice, which the text output has only with {@code --verbose}
  */
 public record Notice(Kind kind, String text, boolean urgent, boolean isAlwaysShown) {
-    private static final Set<Kind> ALWAYS_SHOWN = Set.of(Kind.LOST, Kind.DROPPED, Kind.NOT_PENDING, Kind.NOT_CHECKED);
+    private static final Set<Kind> ALWAYS_SHOWN =
+            Set.of(Kind.LOST, Kind.DROPPED, Kind.NOT_PENDING, Kind.NOT_CHECKED, Kind.WARNING);
 
     /**
      * The subjects of notices, in the order in which they are printed. Each names a line, a JSON member and a metric's
@@ -33,7 +34,8 @@ public record Notice(Kind kind, String text, boolean urgent, boolean isAlwaysSho
         COLLISION,
         QUEUE,
         NOT_PENDING,
-        NOT_CHECKED
+        NOT_CHECKED,
+        WARNING
     }
 
     Notice(Kind kind, String text, boolean urgent) {

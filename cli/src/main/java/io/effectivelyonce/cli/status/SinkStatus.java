@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.advice.TopicAdvice;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.deadletters.DroppedRecords;
 import io.effectivelyonce.cli.kafka.KafkaTransactions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
@@ -9,6 +10,7 @@ import io.effectivelyonce.cli.sink.Sink;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -53,6 +55,9 @@ final class SinkStatus {
         colliding.doubt().ifPresent(doubt -> status.add(Notice.Kind.COLLISION, doubt, false));
         DeadLetterRetention.of(sink, !open.areDeadLettersSettled && open.queued > 0)
                 .ifPresent(status::add);
+        if (works) {
+            reportWarnings(servers);
+        }
         status.advice.addAll(TopicAdvice.of(sink));
 
         if (sink.connector().is("STOPPED")) {
@@ -63,6 +68,18 @@ final class SinkStatus {
             return new Health(state, health.why(), health.remedy(), health.since());
         }
         return health;
+    }
+
+    /** A running connector isn't validated again, so its operator may never have seen the warnings of its start. */
+    private void reportWarnings(ConnectorServers servers) {
+        if (sink.connector().kind() == ConnectorKind.JDBC_SINK
+                && servers.unreachableStore().isEmpty()) {
+            sink.check(
+                            "the statements and the retention",
+                            () -> sink.inspector().warnings(),
+                            List.<String>of())
+                    .forEach(warning -> status.add(Notice.Kind.WARNING, warning, false));
+        }
     }
 
     /** Nothing shows whether a listener has worked in the sink's place, and a resumed sink would repeat that work. */

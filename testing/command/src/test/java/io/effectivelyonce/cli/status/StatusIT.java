@@ -86,6 +86,16 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
+    void showsWarningsOfStatements() throws Exception {
+        jdbcSink();
+        run("status " + configFile()).exits(0).hides("warning:");
+
+        sql("alter table NAME add price numeric");
+        set("statements.pay.sql=update NAME set price = price * (1 - :discount / 100)");
+        run("status " + configFile()).exits(0).prints("  warning: ", "discount::numeric");
+    }
+
+    @Test
     void doubtsEmptyTopicWithSimilarName() throws Exception {
         jdbcSink();
         pay(1);
