@@ -58,6 +58,7 @@ class OptionEditsTest {
             statements | event.id.from=key,header.id      | event.id.from=header.id,key            | OTHER_IDS
             statements |                                  | event.id.type=text                     | OTHER_IDS
             statements |                                  | dedupe.mode=none                       | OTHER_IDS
+            statements | dedupe.mode=none                 | dedupe.mode=table                      | LATE_CLAIMS
             statements | dedupe.consumer=shop             | dedupe.consumer=                       | OTHER_IDS
             statements |                                  | dedupe.table.name=app.processed_events | OTHER_IDS
             statements | dedupe.table.layout=daily        | event.time.from=value.at               | OTHER_IDS

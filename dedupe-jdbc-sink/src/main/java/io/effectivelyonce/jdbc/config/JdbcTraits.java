@@ -169,6 +169,14 @@ final class JdbcTraits extends SinkTraits {
                         DedupeOptions.CONSUMER,
                         DedupeOptions.TABLE),
                 new EditRule(Harm.OTHER_IDS, () -> hasClaims && storesTimes, RetentionOptions.TIME_FROM),
+                // Only under a new consumer name does the sink record where its claims begin.
+                new EditRule(
+                        Harm.LATE_CLAIMS,
+                        () -> !hasClaims
+                                && later.hasClaims
+                                && !later.hasVersions()
+                                && consumer().equals(later.consumer()),
+                        DedupeOptions.MODE),
                 // A table with a new name may be the old one, renamed, and so may have versions.
                 new EditRule(Harm.OTHER_VERSIONS, this::hasVersions, VERSION_FROM),
                 new EditRule(Harm.OTHER_TABLE, () -> !keepsTargets, TARGET_OPTIONS),
@@ -181,5 +189,9 @@ final class JdbcTraits extends SinkTraits {
                 new EditRule(Harm.OTHER_DELETES, () -> guardsDeletes && hasSameKeyFields, PK_FIELDS),
                 new EditRule(Harm.OTHER_DELETES, () -> deletesSoftly || guardsDeletes, DELETE_MODE),
                 new EditRule(Harm.OTHER_DATABASE, () -> true, DatabaseOptions.URL));
+    }
+
+    private String consumer() {
+        return values.optional(DedupeOptions.CONSUMER).orElse(values.text("name"));
     }
 }
