@@ -58,6 +58,7 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
                     .below("invalid", unreadable.filter(why -> !each.why().contains(why)))
                     .below("first", new RepairAdvice(each).precaution(sink.name()))
                     .below("next", new RepairAdvice(each).remedy(sink.name()));
+            new RepairAdvice(each).alternative(sink.name()).ifPresent(other -> row.below("or", other));
             rows.add(values ? sink.records().addValues(row, each.raw()) : row);
             each.id().ifPresent(otherIds::remove);
         }

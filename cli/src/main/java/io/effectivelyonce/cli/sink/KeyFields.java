@@ -32,7 +32,9 @@ final class KeyFields {
     static Map<String, String> byName(Object key) {
         Map<String, String> texts = new LinkedHashMap<>();
         if (key instanceof Struct struct) {
-            struct.schema().fields().forEach(field -> texts.put(field.name(), valueText(struct.get(field))));
+            struct.schema()
+                    .fields()
+                    .forEach(field -> texts.put(field.name(), valueText(struct.getWithoutDefault(field.name()))));
         } else if (key instanceof Map<?, ?> map) {
             map.forEach((name, value) -> texts.put(String.valueOf(name), valueText(value)));
         }

@@ -83,12 +83,6 @@ public final class RecordInspector {
                         .isPresent();
     }
 
-    /** Returns whether the converters and transforms can process the record. */
-    public boolean isReadable(ConsumerRecord<byte[], byte[]> raw) {
-        return RecordDecoder.unlessInvalid(() -> Optional.of(decoder.decode(raw)))
-                .isPresent();
-    }
-
     /**
      * Returns the decoded record, without its value if that can't be decoded. The result identifies the event, and must
      * not be written.

@@ -30,6 +30,11 @@ interface CopyReader extends AutoCloseable {
      */
     void find(List<Column> columns, List<List<String>> keys, BiConsumer<List<String>, TableRow> action);
 
+    /** Returns the value that the sink sends for this value of a column outside of the key, which may be null. */
+    default String sent(Column source, String value) {
+        return value;
+    }
+
     /** Returns why the copy may store other values in this column than it gets; empty if nothing is known to. */
     default Optional<String> rewriter(Column source) {
         return Optional.empty();

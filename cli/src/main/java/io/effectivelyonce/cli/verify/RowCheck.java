@@ -287,7 +287,8 @@ final class RowCheck {
 
     private List<ColumnPair> differences(RowPair rows) {
         return compared.stream()
-                .filter(column -> !column.kind().same(column.inSource(rows), column.inCopy(rows)))
+                .filter(column ->
+                        !column.kind().same(copy.sent(column.source(), column.inSource(rows)), column.inCopy(rows)))
                 .toList();
     }
 

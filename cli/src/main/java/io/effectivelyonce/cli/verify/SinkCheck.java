@@ -185,7 +185,8 @@ final class SinkCheck {
         long from = Math.min(period.from(), evidence.offsets().start(whole));
         for (long step = 1; from > whole.from(); step *= 2) {
             OffsetRange before = whole.notBefore(from - step).before(from);
-            for (RecordEvidence probe : evidence.assess(sink.reader().firstOfEach(List.of(before)))) {
+            for (RecordEvidence probe :
+                    evidence.assessWithin(whole.partition(), sink.reader().firstOfEach(List.of(before)))) {
                 if (!probe.isMissing() && probe.at().filter(since::isBefore).isEmpty()) {
                     return whole.notBefore(probe.position().offset() + 1);
                 }
@@ -295,8 +296,14 @@ final class SinkCheck {
         Map<String, String> values = new TreeMap<>();
         values.put("key", sink.records().printedKey(raw));
         values.put("value", sink.records().printedValue(raw));
-        String first = new RepairAdvice(record).precaution(sink.name()).orElse("");
-        String remedy = new RepairAdvice(record).remedy(sink.name()).orElse("");
-        return new Example(record.position().toString(), record.id().orElse(""), record.why(), first, remedy, values);
+        RepairAdvice advice = new RepairAdvice(record);
+        return new Example(
+                record.position().toString(),
+                record.id().orElse(""),
+                record.why(),
+                advice.precaution(sink.name()).orElse(""),
+                advice.remedy(sink.name()).orElse(""),
+                advice.alternative(sink.name()).orElse(""),
+                values);
     }
 }

@@ -475,11 +475,13 @@ final class SqlTable {
 
     /**
      * Returns the SQL for a column. A {@code timetz} is converted to UTC as Debezium does, because PostgreSQL treats
-     * the same time in two zones as unequal.
+     * the same time in two zones as unequal. That conversion would turn the end of the day into its beginning.
      */
     private String sql(String qualifier, Column column) {
         String quoted = qualifier + name.syntax().quoted(column.name());
-        return column.type().equals("timetz") ? "(" + quoted + " AT TIME ZONE 'UTC')::time" : quoted;
+        return column.type().equals("timetz")
+                ? "(CASE %1$s WHEN '24:00+00' THEN %1$s ELSE %1$s AT TIME ZONE 'UTC' END)::time".formatted(quoted)
+                : quoted;
     }
 
     private static String joined(List<Column> columns, Function<Column, String> text) {

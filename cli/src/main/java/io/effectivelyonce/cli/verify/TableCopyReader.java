@@ -11,6 +11,7 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.sink.json.NulBehavior;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class TableCopyReader implements CopyReader {
     private final List<Column> sourceKey;
     private final List<Column> key;
     private final Optional<Column> version;
+    private final NulBehavior onNul;
 
     TableCopyReader(FollowedTable followed, List<Column> sourceKey) {
         this.sink = followed.sink();
@@ -46,6 +48,7 @@ final class TableCopyReader implements CopyReader {
         this.sourceKey = sourceKey;
         this.key = sourceKey.stream().map(this::keyColumn).toList();
         this.version = table.column(sink.option("version.column"));
+        this.onNul = sink.settings().is(NulBehavior.OPTION, "replace") ? NulBehavior.REPLACE : NulBehavior.KEEP;
     }
 
     private static ConnectionConfig login(Sink sink) {
@@ -97,6 +100,14 @@ final class TableCopyReader implements CopyReader {
         // A column that reformats, rounds or pads the source's values decides how they are compared.
         boolean pads = kind == ValueKind.PADDED && source.kind() == ValueKind.TEXT;
         return Optional.of(kind == ValueKind.JSON || kind == ValueKind.FLOAT || pads ? kind : source.kind());
+    }
+
+    @Override
+    public String sent(Column source, String value) {
+        if (value == null) {
+            return null;
+        }
+        return source.kind() == ValueKind.JSON ? onNul.applyToJson(value) : onNul.apply(value);
     }
 
     @Override

@@ -32,18 +32,31 @@ final class Tally {
     }
 
     /**
-     * One record or row that {@code verify} prints with advice. The id and the precaution may be empty.
+     * One record or row that {@code verify} prints with advice. The id, the precaution and the alternative may be
+     * empty.
      *
      * @param precaution the check that an operator must make before following the remedy
+     * @param alternative the remedy for another cause, with that cause
      * @param values the contents of the record or row, which are printed only with {@code --values}
      */
-    record Example(String where, String id, String why, String precaution, String remedy, Map<String, String> values) {
+    record Example(
+            String where,
+            String id,
+            String why,
+            String precaution,
+            String remedy,
+            String alternative,
+            Map<String, String> values) {
+        Example(String where, String id, String why, String precaution, String remedy, Map<String, String> values) {
+            this(where, id, why, precaution, remedy, "", values);
+        }
+
         Example(String where, String id, String why, String precaution, String remedy) {
             this(where, id, why, precaution, remedy, Map.of());
         }
 
         Example withoutValues() {
-            return new Example(where, id, why, precaution, remedy);
+            return new Example(where, id, why, precaution, remedy, alternative, Map.of());
         }
     }
 
@@ -191,6 +204,9 @@ final class Tally {
                             .below("why", example.why())
                             .below("first", example.precaution().isEmpty() ? null : example.precaution())
                             .below("do", example.remedy());
+                    if (!example.alternative().isEmpty()) {
+                        row.below("or", example.alternative());
+                    }
                     return withValues ? row.below("values", example.values()) : row;
                 }));
     }

@@ -118,6 +118,25 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
+    void offersReapplyForOneMissingDocument() throws Exception {
+        searchSink();
+        send("a", "{\"v\":1}");
+        send("b", "{\"v\":1}");
+        deploy();
+        awaitOffset(2);
+        inIndex("PUT", "/_settings", "{\"index.gc_deletes\":\"0s\"}");
+        deleteDocument("b");
+        String reapply = "reapply " + name + " --record " + name + ":0:1";
+        String line = "\n  or: if only single documents are missing, run: effectively-once " + reapply + "\n";
+
+        run("verify NAME").exits(1).prints("restored index", "needs --force", "--from beginning" + line);
+        run("trace NAME --key b").prints(line);
+        run(reapply + " --execute").exits(0);
+
+        verify("NAME", 0, "applied=2");
+    }
+
+    @Test
     void comparesExtremeDocuments() throws Exception {
         searchSink();
         useQueue();

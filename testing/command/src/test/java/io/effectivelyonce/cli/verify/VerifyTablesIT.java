@@ -100,6 +100,20 @@ class VerifyTablesIT {
         }
     }
 
+    /** PostgreSQL's type json can hold an escaped NUL, but the copy's jsonb can't. */
+    @Test
+    void comparesValuesWhoseNulWasReplaced() throws Exception {
+        postgres.run("""
+                create schema app; create table app.orders (id int primary key, doc json);
+                create table orders (id int primary key, doc jsonb);
+                insert into app.orders values (1, '["x\\u0000y"]'); insert into orders values (1, '["x\\ufffdy"]')""");
+        String login = login(postgres.server().user(), postgres.server().password());
+        String replacing = login + "\nbehavior.on.nul.character=replace";
+        configure("postgresql.PostgresConnector", postgres.url(), login, "app", postgres.url(), replacing);
+
+        verify().exits(0).prints("1 correct");
+    }
+
     @Test
     void resolvesReferencesInPatterns() throws Exception {
         postgres.run("create table orders (id int primary key, secret text); insert into orders values (1)");
