@@ -1,0 +1,47 @@
+package io.effectivelyonce.endtoend.verify;
+
+import io.effectivelyonce.localstack.LocalStackBuilder;
+import io.effectivelyonce.localstack.database.DatabaseServer;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Damages a table and an index for each converter. */
+@Tag("slow")
+class DamagedCopiesIT extends AbstractDamagedCopyIT {
+    @Override
+    LocalStackBuilder addServers(LocalStackBuilder builder) {
+        return builder.postgres().elasticsearch(node -> node.line(ElasticsearchVersion.ELASTICSEARCH_7));
+    }
+
+    @Override
+    List<String> debeziumPlugins() {
+        return List.of("debezium-postgres");
+    }
+
+    /** Besides the composite keys, the seed chooses two others. */
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SAMPLE")
+    void findsDamageWithEachConverter(Format format) throws Exception {
+        List<KeyKind> keys = new ArrayList<>(KeyKind.OF_POSTGRES);
+        Collections.shuffle(keys, seeded());
+        findDamage(stack.postgres(), format, keys.subList(0, 2));
+    }
+
+    private void findDamage(DatabaseServer server, Format format, List<KeyKind> keys) throws Exception {
+        SourceTables source = new SourceTables(
+                server,
+                format,
+                Stream.concat(KeyKind.COMPOSITE.stream(), keys.stream()).toList());
+        findDamage(
+                source,
+                List.of(
+                        new TableCopy(source),
+                        new IndexCopy(source, stack.elasticsearch().url())));
+    }
+}

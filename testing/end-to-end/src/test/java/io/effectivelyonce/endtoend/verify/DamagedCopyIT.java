@@ -1,0 +1,25 @@
+package io.effectivelyonce.endtoend.verify;
+
+import io.effectivelyonce.localstack.LocalStackBuilder;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The quick part of {@link DamagedCopiesIT}: composite keys, whose fields this converter doesn't keep in order. */
+class DamagedCopyIT extends AbstractDamagedCopyIT {
+    @Override
+    LocalStackBuilder addServers(LocalStackBuilder builder) {
+        return builder.postgres();
+    }
+
+    @Override
+    List<String> debeziumPlugins() {
+        return List.of("debezium-postgres");
+    }
+
+    @Test
+    void findsDamageUnderCompositeKeys() throws Exception {
+        SourceTables source = new SourceTables(stack.postgres(), Format.JSON_WITHOUT_SCHEMAS, KeyKind.COMPOSITE);
+
+        findDamage(source, List.of(new TableCopy(source)));
+    }
+}
