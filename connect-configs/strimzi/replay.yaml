@@ -1,5 +1,6 @@
-# Sends sink-business back to the beginning of its topic: every event is delivered again, and none has its effect again.
-# Used by KafkaConnector sink-business while it is stopped: docs/reference/deployment.md#strimzi.
+# Use the CLI's replay instead of this file: docs/reference/deployment.md#strimzi. Strimzi can fail to remove its annotation
+# strimzi.io/connector-offsets, and then replays the topic again at the connector's next stop.
+# These offsets send sink-business back to the beginning of its topic, if its spec.alterOffsets names this ConfigMap.
 apiVersion: v1
 kind: ConfigMap
 metadata:

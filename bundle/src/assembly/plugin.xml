@@ -8,34 +8,41 @@
     <format>tar.gz</format>
   </formats>
   <baseDirectory>effectivelyonce-${project.artifactId}-${project.version}</baseDirectory>
+  <!-- Every entry has its mode, because a clone's umask may be 077, and a worker ignores a plugin that it can't read. -->
   <files>
     <file>
       <source>${project.root}/LICENSE</source>
       <outputDirectory>doc</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.root}/NOTICE</source>
       <outputDirectory>doc</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.basedir}/src/main/archive/README.md</source>
       <outputDirectory>doc</outputDirectory>
       <filtered>true</filtered>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.root}/docs/reference/${project.artifactId}.json</source>
       <outputDirectory>doc</outputDirectory>
       <destName>options.json</destName>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.basedir}/src/main/archive/manifest.json</source>
       <outputDirectory/>
       <filtered>true</filtered>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <!-- This copy links to the manual of the archive's commit. -->
       <source>${project.build.directory}/alerts.yml</source>
       <outputDirectory>etc/monitoring</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
   </files>
   <fileSets>
@@ -46,21 +53,39 @@
       <includes>
         <include>sbom.json</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/licences</directory>
       <outputDirectory>doc/licences</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/guide</directory>
       <outputDirectory>doc/guide</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.root}/connect-configs</directory>
       <outputDirectory>etc</outputDirectory>
       <excludes>
         <exclude>monitoring/alerts.yml</exclude>
+        <exclude>**/*.sh</exclude>
       </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.root}/connect-configs</directory>
+      <outputDirectory>etc</outputDirectory>
+      <includes>
+        <include>**/*.sh</include>
+      </includes>
+      <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
   <dependencySets>
@@ -68,6 +93,8 @@
       <outputDirectory>lib</outputDirectory>
       <scope>runtime</scope>
       <useTransitiveFiltering>true</useTransitiveFiltering>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </dependencySet>
   </dependencySets>
 </assembly>

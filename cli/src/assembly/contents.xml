@@ -15,15 +15,18 @@
     <file>
       <source>${project.root}/LICENSE</source>
       <outputDirectory>doc</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.root}/NOTICE</source>
       <outputDirectory>doc</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.root}/docs/operating/cli.md</source>
       <outputDirectory>doc</outputDirectory>
       <destName>command.md</destName>
+      <fileMode>0644</fileMode>
     </file>
   </files>
   <fileSets>
@@ -34,16 +37,22 @@
       <includes>
         <include>sbom.json</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/licences</directory>
       <outputDirectory>doc/licences</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <scope>runtime</scope>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </dependencySet>
   </dependencySets>
 </component>

@@ -111,7 +111,7 @@ abstract class AbstractOffsetVersionsIT {
         move.follow(PROCEDURE, 2);
         move.newTopic(topic).records(beforeSnapshot + source.rows(ROWS).size());
         sinks.forEach(move.newTopic(topic)::awaitReadBy);
-        copy.run(ClusterMove.block(PROCEDURE, "sql", 0));
+        copy.run(ClusterMove.block(PROCEDURE, "sql", 0), ClusterMove.block(PROCEDURE, "sql", 1));
         source.run("update orders set total = 60 where id = 3", "delete from orders where id = 4");
         assertCopied(name + "-v2");
     }

@@ -141,8 +141,10 @@ abstract class AbstractPipelineMoveIT {
         pipeline.shop().run("insert into outbox table deleted");
         pipeline.shop().run(EVENT_BEFORE_TAKEOVER);
         move.followFromColdStart("An unplanned failover", 1);
-        pipeline.shop().run(ClusterMove.block("An unplanned failover", "sql", 0));
-        pipeline.business().run(forEmails(ClusterMove.block("An unplanned failover", "sql", 1)));
+        for (String sql : PageConfig.blocks("runbook/failover.md#Remove outbox rows that a sink would repeat", "sql")) {
+            pipeline.shop().run(sql);
+        }
+        pipeline.business().run(forEmails(ClusterMove.block("An unplanned failover", "sql", 0)));
         move.followFromColdStart("Start the connectors", 0);
 
         placeOrders(4);

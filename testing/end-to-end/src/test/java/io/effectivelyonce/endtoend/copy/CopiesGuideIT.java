@@ -183,7 +183,8 @@ class CopiesGuideIT {
                                     .rows("select from orders where kafka_offset >= 0")
                                     .size()
                             == 192);
-            samples.copy.run(PageConfig.blocks(procedure, "sql").get(0));
+            List<String> removal = PageConfig.blocks(procedure, "sql");
+            samples.copy.run(removal.get(0), removal.get(1));
 
             samples.awaitCopied("orders", "n", "moved-orders-v2");
             samples.shell.paste(steps.get(3));

@@ -48,7 +48,8 @@ class StrimziCliIT {
                 .environment()
                 .put(
                         "EFFECTIVELY_ONCE_WORKER_CONFIG",
-                        work.resolve("worker.properties").toString());
+                        home.resolve("custom-config/kafka-connect.properties").toString());
+        container.environment().put("CLASSPATH", home.resolve("libs") + "/*");
 
         assertThat(container.start().waitFor(5, TimeUnit.MINUTES)).isTrue();
 

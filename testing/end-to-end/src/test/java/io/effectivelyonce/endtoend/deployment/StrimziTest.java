@@ -165,7 +165,6 @@ class StrimziTest {
                 .readTree(replay.at("/data/offsets.json").asText())
                 .path("offsets");
 
-        assertThat(sink.at("/spec/alterOffsets/fromConfigMap/name")).isEqualTo(replay.at("/metadata/name"));
         assertThat(offsets)
                 .hasSize(Integer.parseInt(
                         checkout.config(Connector.SOURCE_OUTBOX).get("topic.creation.default.partitions")));

@@ -72,7 +72,8 @@ class ClaimsRunbookIT extends Runbook {
         awaitInvoices(orders);
         // the sink has committed their offsets to Kafka
         awaitEnd("sink-business", Topic.ORDERS);
-        assertThat(pipeline.business().rows(page("If the sink stores no offsets", 0)))
+        assertThat(pipeline.business()
+                        .rows(page("If the sink stores no offsets", 0).replace("'2026-12-01 08:00:00+00:00'", "now()")))
                 .hasSize(1);
         lose(kept);
         assertThat(number("select count(*) from invoices where order_id like '" + prefix + "%'"))
