@@ -101,15 +101,27 @@ partitions_behind() {
   done
 }
 
-# set_generation SINK GENERATION: appends GENERATION to the consumer name, the index name and the keys' prefix
+# set_generation SINK GENERATION: appends GENERATION to the consumer name, the index names and the keys' prefix
 set_generation() {
   local config
   config=$(config_of "$1" | jq -e --arg suffix "-${2:?}" '
-    def append(key; default): .[key] = (.[key] // default | rtrimstr($suffix)) + $suffix;
+    def warn(text): . as $input | "Warning: \(text)\n" | stderr | $input;
+    def renamed: if endswith($suffix)
+      then warn("\(.) keeps its name. Unless you are repeating this step, choose another generation.")
+      else . + $suffix end;
+    def append(key; default): .[key] = (.[key] // default | renamed);
+    def append_to_map(key): if (.[key] // "") == "" then .
+      else .[key] |= ([splits(",") | gsub("^ +| +$"; "") | select(. != "") | renamed] | join(",")) end;
     if ."dedupe.consumer" then append("dedupe.consumer"; "") else . end |
     if ."delivery.consumer" then append("delivery.consumer"; "") else . end |
-    if ."connector.class" | test("Elasticsearch") then append("index.name.format"; "${topic}") else . end |
+    if ."connector.class" | test("Elasticsearch") | not then .
+    elif (."data.stream.type" // "" | ascii_downcase) | . != "" and . != "none" then append("data.stream.namespace"; "${topic}")
+    else append("index.name.format"; "${topic}") end |
+    append_to_map("topic.index.map") |
+    append_to_map("topic.to.external.resource.mapping") | append_to_map("topic.to.existing.resource.mapping") |
     if ."idempotency.key.header" // ."idempotency.key.body.field" // ."webhook.secrets"
-      then append("idempotency.key.prefix"; "key") else . end') &&
+      then append("idempotency.key.prefix"; "key")
+    elif ."credentials.file" then warn("if credentials.file has webhook.secrets, set a new idempotency.key.prefix yourself.")
+    else . end') &&
     connect PUT "/connectors/$1/config" "$config"
 }

@@ -64,6 +64,19 @@ class ShellFunctionsIT {
         assertThat(run("check_replay sink", sink.formatted("insert"))).isEqualTo("exit 0");
     }
 
+    @Test
+    void renamesEveryIndex() throws Exception {
+        String rename = "connect() { echo \"${3-$CONFIG}\"; }; set_generation sink v2";
+        String sink = "{'connector.class': 'VersionedElasticsearchSinkConnector', %s}";
+
+        assertThat(run(rename, sink.formatted("'topic.index.map': 'a:one, b:two-v2'")))
+                .contains("a:one-v2,b:two-v2", "${topic}-v2", "b:two-v2 keeps its name")
+                .endsWith("exit 0");
+        assertThat(run(rename, sink.formatted("'data.stream.type': 'logs'")))
+                .contains("\"data.stream.namespace\": \"${topic}-v2\"")
+                .doesNotContain("index.name.format");
+    }
+
     private static String run(String command, String config) throws Exception {
         ProcessBuilder bash =
                 new ProcessBuilder("bash", "-c", SERVERS + command, FUNCTIONS.toString()).redirectErrorStream(true);
