@@ -30,7 +30,8 @@ final class OtherSinkKeys {
             .refused("table.naming.strategy", RENAME)
             .refused(
                     "column.naming.strategy",
-                    "rename fields with the transform ReplaceField and its replace.null.with.default=false",
+                    "rename fields with the transform ReplaceField and its replace.null.with.default=false,"
+                            + " after unwrap if you have that transform",
                     "io.debezium.connector.jdbc.naming.defaultcolumnnamingstrategy")
             .refused("table.name.normalize", RENAME, "false")
             .refused("topics.to.tables.mapping", RENAME)
