@@ -242,6 +242,7 @@ class IdempotentHttpSinkConnectorTest {
                 header);
 
         assertThat(log.contains("a DELETE request has no body")).isEqualTo(warns);
+        assertThat(log.contains("remove idempotency.key.body.field,")).isEqualTo(warns);
     }
 
     private static String logWithTable(String... options) {

@@ -119,9 +119,9 @@ final class ConfigWarnings {
         if (table && deletesWithoutKey(config)) {
             warnings.add("a DELETE request has no body for " + IdempotencyOptions.BODY_FIELD
                     + ", so the sink repeats it without a key after a lost response, and " + DeliveryOptions.ON_UNKNOWN
-                    + " doesn't apply. If a second DELETE has a second effect at your receiver, remove that option, so"
-                    + " that no request is repeated in silence; otherwise set " + IdempotencyOptions.HEADER
-                    + " to end this warning");
+                    + " doesn't apply. If a second DELETE has a second effect at your receiver, remove "
+                    + IdempotencyOptions.BODY_FIELD + ", so that no request is repeated in silence; otherwise set "
+                    + IdempotencyOptions.HEADER + " to end this warning");
         }
         EventIdOptions.placeholderWarning(values, DeliveryOptions.CONSUMER).ifPresent(warnings::add);
         EventIdOptions.placeholderWarning(values, IdempotencyOptions.PREFIX).ifPresent(warnings::add);
