@@ -163,7 +163,7 @@ class StartPageIT {
         Files.writeString(folder.resolve("fixed.json"), payment.replace("42.50", "12.50"));
         new RawTopic(kafka, "readme-payments").awaitReadBy("payments");
 
-        String shown = blocks("README.md", "A repair", "What the demo prints")
+        String shown = blocks("README.md", "A repair", "The plugins")
                 .get(0)
                 .text()
                 .replace("payments:0", "readme-payments:0");
