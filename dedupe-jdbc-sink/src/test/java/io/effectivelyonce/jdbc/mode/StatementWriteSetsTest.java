@@ -197,7 +197,7 @@ class StatementWriteSetsTest {
         return !writeSet(sink(server, sql), "orders", "k", 0, 1).overwrites().isEmpty();
     }
 
-    /** Each statement runs for the events whose field {@code statement} names it. */
+    /** Each statement runs for the events whose field "statement" names it. */
     private static Map<String, String> sink(String server, String... statements) {
         Map<String, String> config = new HashMap<>(Map.of(
                 "name",
