@@ -20,7 +20,7 @@ final class MySqlArgumentChecks {
         ArgumentCheck check = ListCheck.of(
                         parameter,
                         type.name().matches("json|set") ? ListCheck.Holds.LISTS : ListCheck.Holds.SINGLE_VALUES,
-                        adviceForList(parameter.place()))
+                        adviceForList(parameter.place(), type))
                 .and(
                         type.family() == MySqlType.Family.TEXT
                                 ? ConvertedHeaderCheck.forText(parameter)
@@ -31,15 +31,24 @@ final class MySqlArgumentChecks {
         return storesTextAsBytes ? check.and(base64(parameter)) : check;
     }
 
-    private static String adviceForList(ParameterPlace place) {
+    /**
+     * The shorter json_contains is no advice, because it finds no date, no null and no number that is sent as a text.
+     * After NOT it would match all those rows.
+     */
+    private static String adviceForList(ParameterPlace place, MySqlType type) {
         String name = place.written();
-        String contains = "json_contains(" + name + ", json_array(COLUMN)) in place of COLUMN ";
-        String limits = ", and note that it heeds case and uses no index";
+        String table = "json_table(" + name + ", '$[*]' columns (element TYPE path '$'))";
+        String element = type.family() == MySqlType.Family.BYTES ? "unhex(replace(element, '-', ''))" : "element";
+        String meaning = type.family() == MySqlType.Family.BYTES
+                ? "text as TYPE if the elements are UUIDs"
+                : "the column's type and collation as TYPE";
+        String query = "(select " + element + " from " + table + " elements)";
         return switch (place.list()) {
-            case "in" -> "write " + contains + "in (" + name + ")" + limits;
-            case "not in" -> "write not " + contains + "not in (" + name + ")" + limits;
+            case "in" -> "write in " + query + ", with " + meaning;
+            // A null gives no elements, so every row would match.
+            case "not in" -> "write not in " + query + " and " + name + " is not null, with " + meaning;
             case "json_array" -> "write json_extract(" + name + ", '$') in place of json_array(" + name + ")";
-            default -> "read its elements from json_table(" + name + ", '$[*]' columns (element TYPE path '$'))";
+            default -> "read its elements from " + table;
         };
     }
 
