@@ -80,8 +80,14 @@ public final class ParameterPlace {
         return castOf(passedOn());
     }
 
-    /** Returns whether the parameter is anywhere in the left or the right operand of a division. */
+    /**
+     * Returns whether the parameter is anywhere in the left or the right operand of a division. A parameter that is
+     * only compared with a column there, as in the WHERE clause of a subquery, isn't divided.
+     */
     public boolean isInDivision() {
+        if (followsColumn(bare) || precedesColumn(bare) || isListedAfterColumn()) {
+            return false;
+        }
         for (Span span = bare; span != null; span = around(span)) {
             if (signsBefore(span).matches("/-?") || isDivided(span)) {
                 return true;
