@@ -107,6 +107,11 @@ public final class ParameterPlace {
         return wanted.contains(signsBefore(bare)) || wanted.contains(signsAfter(bare));
     }
 
+    /** Returns whether the parameter is compared by its order. Of a BETWEEN, the value and the lower bound count. */
+    public boolean isOrdered() {
+        return isBeside("<", "<=", ">", ">=") || all.has(bare.from() - 1, "BETWEEN") || all.has(bare.to(), "BETWEEN");
+    }
+
     /**
      * Returns the word before the list of which the parameter, with or without its cast, is one element: the name of a
      * function, {@code array}, {@code in} or {@code not in}. The word is empty if there is no such list.
@@ -185,7 +190,8 @@ public final class ParameterPlace {
         boolean isTyped = TYPED_BY_COLUMN.contains(signs) || all.has(span.from() - 1, "LIKE", "ILIKE");
         return isTyped
                 && isColumn(span.from() - Math.max(1, signs.length()) - 1)
-                && signsAfter(span).isEmpty();
+                && signsAfter(span).isEmpty()
+                && !all.has(span.to(), "BETWEEN");
     }
 
     private boolean precedesColumn(Span span) {

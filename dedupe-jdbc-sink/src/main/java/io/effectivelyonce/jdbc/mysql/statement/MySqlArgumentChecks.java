@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
 /** Chooses the checks for values that MySQL would treat otherwise than those of a Java application. */
 final class MySqlArgumentChecks {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
+    private static final Pattern TIME_OUTSIDE_UTC =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+ ?[+-](?![0:]+$)\\d\\d(:?\\d\\d)?");
 
     private MySqlArgumentChecks() {}
 
@@ -25,6 +28,10 @@ final class MySqlArgumentChecks {
                         type.family() == MySqlType.Family.TEXT
                                 ? ConvertedHeaderCheck.forText(parameter)
                                 : ConvertedHeaderCheck.forOtherType(parameter));
+        ParameterPlace place = parameter.place();
+        if (type.name().isEmpty() && place.isOrdered() && !place.isPlain()) {
+            return check.and(orderOfTexts(parameter));
+        }
         // A text that goes directly into a binary column is rejected when it is encoded.
         boolean storesTextAsBytes =
                 type.family() == MySqlType.Family.BYTES && binding.use() != MySqlParameter.Use.DIRECT;
@@ -49,6 +56,24 @@ final class MySqlArgumentChecks {
             case "not in" -> "write not in " + query + " and " + name + " is not null, with " + meaning;
             case "json_array" -> "write json_extract(" + name + ", '$') in place of json_array(" + name + ")";
             default -> "read its elements from " + table;
+        };
+    }
+
+    /** JSON has times as texts, and often amounts too, whereas a Java application sends them with their types. */
+    private static ArgumentCheck orderOfTexts(StatementParameter parameter) {
+        String cast = "cast(" + parameter.place().written() + " as ";
+        String otherwise = ", or " + cast + "char) only if you want a text.";
+        String ofNumber = "a number in a text is compared as a text, as if 90 were greater than 100. Write " + cast
+                + "decimal(65, 30))" + otherwise;
+        String ofTime = "a time is compared as a text, whatever its offset. Write " + cast + "datetime(6))" + otherwise;
+        return argument -> {
+            if (argument.value() instanceof String text) {
+                if (NUMBER.matcher(text).matches()) {
+                    parameter.warn(ofNumber);
+                } else if (TIME_OUTSIDE_UTC.matcher(text).matches()) {
+                    parameter.warn(ofTime);
+                }
+            }
         };
     }
 

@@ -84,7 +84,7 @@ final class GuessedValueChecks {
             this.parameter = parameter;
             this.laterCast = parameter.place().laterCast();
             this.isAppended = parameter.place().isBeside("||");
-            this.isOrdered = parameter.place().isBeside("<", "<=", ">", ">=");
+            this.isOrdered = parameter.place().isOrdered();
         }
 
         @Override
