@@ -17,7 +17,7 @@ public final class ListCheck {
     private static final Set<String> SETS = Set.of("in", "not in", "array");
 
     private static final Set<String> VARIADIC_FUNCTIONS =
-            Set.of("greatest", "least", "concat", "concat_ws", "field", "elt", "make_set", "json_array");
+            Set.of("greatest", "least", "concat", "concat_ws", "field", "find_in_set", "elt", "make_set", "json_array");
 
     /** Tells whether a parameter's type can hold a list as one value. */
     public enum Holds {
