@@ -68,7 +68,17 @@ public final class ZeroIds {
     }
 
     boolean hasLiteral() {
-        return values.stream().anyMatch(value -> value.has(0, "0", "'0'") && (value.size() == 1 || value.has(1, "AS")));
+        return values.stream().map(MySqlSyntax::unaliased).anyMatch(ZeroIds::canBeLiteral);
+    }
+
+    private static boolean canBeLiteral(Expression value) {
+        if (value.size() == 1) {
+            return value.has(0, "0", "'0'");
+        }
+        return MySqlSyntax.call(value)
+                .filter(call -> call.name().matches("coalesce|ifnull"))
+                .filter(call -> call.arguments().stream().anyMatch(ZeroIds::canBeLiteral))
+                .isPresent();
     }
 
     /** Returns the check for a 0 from a record, such as the id of an entity that Java hasn't saved yet. */
