@@ -30,11 +30,8 @@ final class ProducerLimits {
     /** Three quarters of the producer's default limit, because the converter adds quotation marks and schemas. */
     static final long LARGE = 768 * 1024;
 
-    /** Just below the producer's default limit. */
-    private static final long NEARLY_FULL = 1_040_000;
-
-    /** Enough for the id, the type, the route and the version of an ordinary row. */
-    private static final long SMALL_COLUMNS = 1024;
+    /** A size that every practical limit of a producer or topic allows. */
+    private static final long SMALL = 4 * 1024;
 
     private final long maxBytes;
     private final Logger log;
@@ -56,13 +53,11 @@ final class ProducerLimits {
     }
 
     /**
-     * How many bytes may be added to a record of this size; negative if it may be too large already. Without a
-     * configured limit, a large record gets only a little more, because its converter may need the rest.
+     * How many bytes can safely be added to a record of this size. The transform can't see the limits of the producer
+     * and the topic, and leaves half of its own limit to the converter.
      */
     long roomBeside(long size) {
-        return maxBytes == OutboxOptions.UNLIMITED
-                ? Math.max(LARGE - size, Math.min(SMALL_COLUMNS, NEARLY_FULL - size))
-                : maxBytes - size;
+        return Math.max(0, (maxBytes == OutboxOptions.UNLIMITED ? SMALL : maxBytes / 2) - size);
     }
 
     <R extends ConnectRecord<R>> R checked(OutboxRow row, R event) {

@@ -1,10 +1,13 @@
 package io.effectivelyonce.outbox;
 
+import io.effectivelyonce.outbox.config.OutboxOptions;
 import io.effectivelyonce.outbox.header.HeaderWriter;
 import io.effectivelyonce.outbox.row.BinaryIds;
 import io.effectivelyonce.outbox.row.InvalidRowException;
+import io.effectivelyonce.outbox.row.OutboxColumns;
 import io.effectivelyonce.outbox.row.ValueSize;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.connector.ConnectRecord;
@@ -18,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends invalid rows to a separate topic, in the same transaction as the events around them. Key and value have the
  * types that the event would have had, so that the connector's converters can write them. Headers have the other
- * columns from which the event can be rebuilt. A row that is too large for the topic stops the connector.
+ * columns from which the event can be rebuilt. A row that is too large for the topic stops the connector, so the
+ * columns never make a large record larger: they take the place of the reason, which the log has too.
  */
 record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKeys, ProducerLimits limits)
         implements InvalidRowHandler {
@@ -27,8 +31,11 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
     private static final String COLUMN = "outbox.row.";
     private static final String OMITTED = "outbox.fault.omitted.columns";
 
-    /** The most that Kafka needs for the lengths of a header's name and value. */
-    private static final int HEADER_OVERHEAD = 10;
+    private static final String REASON = "outbox.fault.reason";
+    private static final String SHORTEST_REASON = "See the log";
+
+    /** Kafka needs no more for the lengths of a header's name and value. */
+    private static final int HEADER_OVERHEAD = 6;
 
     @Override
     public <R extends ConnectRecord<R>> R handle(R record, InvalidRowException error) {
@@ -41,51 +48,80 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
         }
         LOGGER.error("Sent to {}: {}", topic, error.getMessage());
         Headers headers = record.headers().duplicate();
-        HeaderWriter.set(headers, "outbox.fault.reason", error.getMessage(), Schema.STRING_SCHEMA);
+        HeaderWriter.set(headers, REASON, error.getMessage(), Schema.STRING_SCHEMA);
         HeaderWriter.set(headers, "outbox.fault.table", error.table(), Schema.STRING_SCHEMA);
         HeaderWriter.set(headers, "outbox.fault.event.id", error.eventId(), Schema.STRING_SCHEMA);
         HeaderWriter.set(headers, "outbox.fault.column", error.column(), Schema.STRING_SCHEMA);
-        SchemaAndValue eventKey = binaryKeys.of(rows.names().standard().key(), key);
-        // The text of a binary key is twice as long, which must not stop the source.
-        if (limits.roomBeside(ValueSize.of(eventKey.value())) >= 0) {
-            key = eventKey;
-        }
-        addColumns(rows.columns(record), headers, ValueSize.of(key.value()) + ValueSize.of(value.value()), error);
-        return record.newRecord(
-                topic, null, key.schema(), key.value(), value.schema(), value.value(), record.timestamp(), headers);
-    }
-
-    /** Adds the columns for which the record has room, because a record that is too large would stop the source. */
-    private void addColumns(Map<String, String> columns, Headers headers, long keyAndValue, InvalidRowException error) {
-        long size = keyAndValue;
+        long size = ValueSize.of(key.value()) + ValueSize.of(value.value());
         for (Header header : headers) {
             size += sizeOf(header.key(), header.value());
         }
         long room = limits.roomBeside(size);
+        long reason = ValueSize.of(error.getMessage());
+
+        OutboxColumns names = rows.names().standard();
+        SchemaAndValue eventKey = binaryKeys.of(names.key(), key);
+        long keyText = eventKey.equals(key) ? 0 : ValueSize.of(eventKey.value());
+        if (keyText <= room + reason - SHORTEST_REASON.length()) {
+            key = eventKey;
+            room -= keyText;
+        }
+        Map<String, String> columns = new LinkedHashMap<>(rows.columns(record));
+        if (sizeOf(columns) > room) {
+            // The record has these two already.
+            columns.remove(names.id(), error.eventId());
+            columns.remove(names.key(), key.value() instanceof Number number ? number.toString() : key.value());
+        }
+        room -= addColumns(columns, headers, room + reason - SHORTEST_REASON.length(), error);
+        if (room < 0) {
+            HeaderWriter.set(headers, REASON, shortReason(error, reason + room), Schema.STRING_SCHEMA);
+        }
+        return record.newRecord(
+                topic, null, key.schema(), key.value(), value.schema(), value.value(), record.timestamp(), headers);
+    }
+
+    /** Adds the columns that fit into so many bytes, and returns how many bytes it has used. */
+    private long addColumns(Map<String, String> columns, Headers headers, long room, InvalidRowException error) {
+        long used = 0;
         List<String> omitted = new ArrayList<>();
         for (Map.Entry<String, String> column : columns.entrySet()) {
             long needed = sizeOf(COLUMN + column.getKey(), column.getValue());
-            if (needed <= room) {
+            if (used + needed <= room) {
                 HeaderWriter.set(headers, COLUMN + column.getKey(), column.getValue(), Schema.OPTIONAL_STRING_SCHEMA);
-                room -= needed;
+                used += needed;
             } else {
                 omitted.add(column.getKey());
             }
         }
         if (omitted.isEmpty()) {
-            return;
+            return used;
         }
         LOGGER.error(
-                "The record of event id {} in {} lacks the columns {}, which would make it too large. Copy them from"
-                        + " table {} before the row is deleted.",
+                "The record of event id {} in {} lacks the columns {}, which could make it too large. Copy them from"
+                        + " table {} before the row is deleted. If you set {}, a record can grow to half of that.",
                 error.eventId(),
                 topic,
                 omitted,
-                error.table());
+                error.table(),
+                OutboxOptions.MAX_BYTES);
         String names = String.join(",", omitted);
-        if (sizeOf(OMITTED, names) <= room) {
+        if (used + sizeOf(OMITTED, names) <= room) {
             HeaderWriter.set(headers, OMITTED, names, Schema.STRING_SCHEMA);
+            used += sizeOf(OMITTED, names);
         }
+        return used;
+    }
+
+    /** The reason without the table, the event id and the column, which have headers of their own. */
+    private static String shortReason(InvalidRowException error, long room) {
+        String reason = "should be " + error.expected() + ", found " + error.found();
+        return ValueSize.of(reason) <= room ? reason : SHORTEST_REASON;
+    }
+
+    private static long sizeOf(Map<String, String> columns) {
+        return columns.entrySet().stream()
+                .mapToLong(column -> sizeOf(COLUMN + column.getKey(), column.getValue()))
+                .sum();
     }
 
     private static long sizeOf(String header, Object value) {

@@ -89,14 +89,54 @@ class QuarantineHandlerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2000, 2000", "-1, 1048000"})
-    void addsNothingToFullRecord(String maxBytes, int payload) {
-        invalid.with("payload", Schema.STRING_SCHEMA, "x".repeat(payload));
+    @CsvSource({"2000, 1000", "2000, 2000", "-1, 4096", "-1, 100000", "-1, 1048000"})
+    void keepsSizeOfLargeRecord(String maxBytes, int payload) {
+        long faultHeaders = sizeOfHeaders(quarantine(), "outbox.fault.");
+        invalid.with("payload", Schema.STRING_SCHEMA, "x".repeat(payload)).with("version", Schema.INT64_SCHEMA, 7L);
+
+        for (int length = 0; length < 200; length += 7) {
+            invalid.with("note", Schema.STRING_SCHEMA, "x".repeat(length));
+            SourceRecord record = quarantine(
+                    "event.max.bytes", maxBytes,
+                    "table.field.event.version", "version",
+                    "table.fields.additional.placement", "note:header");
+
+            assertThat(sizeOfHeaders(record, "outbox.")).isLessThanOrEqualTo(faultHeaders);
+            assertThat(RoutedEvents.headers(record))
+                    .contains("outbox.row.type=OrderPaid", "outbox.row.aggregatetype=a/b", "outbox.row.version=7");
+        }
+    }
+
+    @Test
+    void shortensReasonOfLargeRecord() {
+        invalid.with("payload", Schema.STRING_SCHEMA, "x".repeat(5000));
 
         try (LogCapture log = new LogCapture()) {
-            assertThat(quarantine("event.max.bytes", maxBytes).headers()).hasSize(4);
-            assertThat(log.text()).contains("lacks the columns [id, aggregateid, type, aggregatetype]");
+            assertThat(RoutedEvents.header(quarantine(), "outbox.fault.reason"))
+                    .asString()
+                    .startsWith("should be a value that results in a valid topic name");
+            assertThat(log.text()).doesNotContain("lacks");
         }
+    }
+
+    @Test
+    void namesOmittedColumnUntilLimitIsSet() {
+        invalid.with("note", Schema.STRING_SCHEMA, "x".repeat(5000));
+        String placement = "table.fields.additional.placement";
+
+        assertThat(LogCapture.during(() -> quarantine(placement, "note:header")))
+                .contains("lacks the columns [note]", "event.max.bytes");
+        assertThat(RoutedEvents.header(
+                        quarantine(placement, "note:header", "event.max.bytes", "20000"), "outbox.row.note"))
+                .isEqualTo("x".repeat(5000));
+    }
+
+    /** The size in Kafka, where a short header needs two bytes for its lengths. */
+    private static long sizeOfHeaders(SourceRecord record, String prefix) {
+        return RoutedEvents.headers(record).stream()
+                .filter(header -> header.startsWith(prefix))
+                .mapToLong(header -> header.length() + (header.length() - header.indexOf('=') > 64 ? 2 : 1))
+                .sum();
     }
 
     private SourceRecord quarantine(String... options) {

@@ -78,10 +78,10 @@ public final class BehaviorOptions {
                         Importance.MEDIUM,
                         "Topic for invalid rows. A record has the key and the payload that the event would have had,"
                                 + " as far as they can be read, and the reason in headers named outbox.fault.*."
-                                + " The headers outbox.row.COLUMN have the event's other columns as text. A column that would"
-                                + " make the record exceed " + OutboxOptions.MAX_BYTES
-                                + ", or 768 KiB if that is unset, is left out and"
-                                + " logged.")
+                                + " The headers outbox.row.COLUMN have the event's other columns as text. They can make a"
+                                + " record grow to half of " + OutboxOptions.MAX_BYTES
+                                + ", or to 4 KiB if that is unset. Beyond that they shorten the reason, and a column that"
+                                + " still doesn't fit is left out and logged.")
                 .choice(
                         UPDATE,
                         OnUpdate.WARN,

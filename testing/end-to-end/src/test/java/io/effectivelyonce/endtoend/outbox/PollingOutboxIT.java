@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.header.Header;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -277,6 +278,41 @@ class PollingOutboxIT {
                 shop.rows("select id from outbox_event where type = 'faults'").get(0);
         awaitLog("the largest has key [" + id);
         awaitRows("select id from outbox_event where published_at is null", id);
+    }
+
+    @Test
+    void quarantinesRowThatFillsLimitsOfProducerAndTopic() throws Exception {
+        int limit = 8000;
+        createOutbox("polled_full");
+        shop.run("alter table outbox_event add destination text default 'no topic', add version int default 7");
+        pipeline.stack().kafka().createTopic("full_quarantine", 1, Map.of("max.message.bytes", "" + limit));
+        Map<String, String> config = polling();
+        config.put(TRANSFORM + "route.by.field", "destination");
+        config.put(TRANSFORM + "route.topic.replacement", "polled_$1");
+        config.put(TRANSFORM + "table.field.event.version", "version");
+        config.put(TRANSFORM + "behavior.on.invalid.row", "quarantine");
+        config.put(TRANSFORM + "quarantine.topic", "full_quarantine");
+        config.put("producer.override.max.request.size", "" + limit);
+        insert("o", "Paid");
+        register("full", config);
+        RawTopic quarantine = topic("full_quarantine");
+        // The producer counts 82 bytes for a batch of one record, 4 for its lengths, and 1 for this key.
+        int payload = limit - 87;
+        for (Header header : quarantine.records(1).get(0).headers()) {
+            if (header.key().startsWith("outbox.fault.")) {
+                payload -= header.key().length() + header.value().length + (header.value().length < 64 ? 2 : 3);
+            }
+        }
+
+        shop.run("insert into outbox_event values (gen_random_uuid(), 'o', 'Paid', to_jsonb(repeat('x', "
+                + (payload - 2) + ")), now())");
+
+        awaitRows("select type from outbox_event where published_at is null");
+        assertThat(quarantine.records(2).get(1).value()).hasSize(payload);
+        assertThat(quarantine.records(2))
+                .allSatisfy(record -> assertThat(record.headers())
+                        .map(header -> header.key() + "=" + text(header.value()))
+                        .contains("outbox.row.type=Paid", "outbox.row.destination=no topic", "outbox.row.version=7"));
     }
 
     /**
