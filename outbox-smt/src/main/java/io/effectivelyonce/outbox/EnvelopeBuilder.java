@@ -30,12 +30,17 @@ final class EnvelopeBuilder {
     private final MissingColumnBehavior missing;
     private final String versionColumn;
     private final BoundedCache<Shape, Schema> schemas = BoundedCache.ofSchemas();
-    private final BinaryColumnWarning bytes = new BinaryColumnWarning("value.converter");
+    private final BinaryColumnWarning bytes;
 
-    EnvelopeBuilder(List<ColumnPlacement> placements, MissingColumnBehavior missing, String versionColumn) {
+    EnvelopeBuilder(
+            List<ColumnPlacement> placements,
+            MissingColumnBehavior missing,
+            String versionColumn,
+            BinaryColumnWarning bytes) {
         this.placements = placements;
         this.missing = missing;
         this.versionColumn = versionColumn;
+        this.bytes = bytes;
     }
 
     SchemaAndValue of(OutboxRow row, SchemaAndValue payload, String route) {
