@@ -70,6 +70,7 @@ abstract class AbstractRouterIT extends SourceFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             .predicate=prefixed                                        | transforms.outbox.predicate | .outbox_event
+            .predicate=prefixed value.converter=JsonConverter          | transforms.outbox.predicate | .outbox_event
             .predicate=suffix .negate=TRUE                             | transforms.outbox.predicate | .outbox_event
             .predicate=tombstone                                       | transforms.outbox.predicate | Remove
             .predicate=header                                          | transforms.outbox.predicate | Remove
@@ -117,6 +118,8 @@ abstract class AbstractRouterIT extends SourceFixture {
                 ".table.include.list=other transforms=outbox,second",
                 "transforms=filter,outbox transforms.filter.predicate=prefixed",
                 "transforms=debezium",
+                "transforms=rename,debezium",
+                ".type=com.example.OutboxEventRouter .table.field.event.payload=body",
                 "transforms=own,outbox .table.field.event.version=added",
                 ".table.field.event.payload.id=aggregate_id",
                 ".table.field.event.key=",
@@ -140,6 +143,8 @@ abstract class AbstractRouterIT extends SourceFixture {
     @CsvSource(delimiter = '|', textBlock = """
             .table.fields.additional.placement=bytes:header            | true  | in header.converter loses
             .table.fields.additional.placement=bytes:envelope          | true  | in value.converter loses
+            transforms=rename value.converter=JsonConverter            | true  | No transform turns
+            transforms=rename value.converter=                         | true  | No transform turns
             .route.by.field=number                                     | true  | column number is not text
             .predicate=own .table.field.event.version=version          | true  | no column version
             .table.field.event.payload=bytes value.converter=          | false | names no value.converter

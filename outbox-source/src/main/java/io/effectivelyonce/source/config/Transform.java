@@ -52,8 +52,9 @@ public record Transform(String name, Map<String, String> options, Map<String, St
                 .replaceFirst("^org\\.apache\\.kafka\\.connect\\.transforms\\.(predicates\\.)?", "");
     }
 
+    /** A team's own class of the same simple name has other options, and so is unknown. */
     boolean isRouter() {
-        return typeIn(options).endsWith("OutboxEventRouter");
+        return typeIn(options).matches("(io\\.effectivelyonce\\.outbox\\.)?OutboxEventRouter");
     }
 
     boolean isFilter() {

@@ -70,7 +70,7 @@ public final class RouterCheck {
         String obstacles = String.join(". ", routing.obstacles());
         if (!routing.hasUnknownEarlier()) {
             report(
-                    Severity.FAILS_TASK,
+                    obstacles.isEmpty() && publishesChangeEvents() ? Severity.FAILS_VALIDATION : Severity.FAILS_TASK,
                     "No transform turns the rows of " + table.name() + " into events: "
                             + (obstacles.isEmpty()
                                     ? "add io.effectivelyonce.outbox.OutboxEventRouter to transforms"
@@ -81,6 +81,15 @@ public final class RouterCheck {
                     "The rows of " + table.name() + " are lost unless another transform turns them into events: "
                             + obstacles);
         }
+    }
+
+    /**
+     * Whether a connector that has transforms but no router may be meant to publish whole change events, from which its
+     * consumers take the rows. StringConverter would write only a description of them.
+     */
+    private boolean publishesChangeEvents() {
+        return !config.transforms().isEmpty()
+                && !config.converters().get("value.converter").matches(STRING_CONVERTER);
     }
 
     private void check(RouterOptions router) {
