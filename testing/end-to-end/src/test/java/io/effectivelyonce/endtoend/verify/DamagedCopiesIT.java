@@ -1,27 +1,43 @@
 package io.effectivelyonce.endtoend.verify;
 
 import io.effectivelyonce.localstack.LocalStackBuilder;
+import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.database.DatabaseServer;
 import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Damages a table and an index for each converter. */
+/** Damages a table and an index for each kind of key and for each converter. */
 @Tag("slow")
 class DamagedCopiesIT extends AbstractDamagedCopyIT {
+    private static final MySqlVersion MYSQL = MySqlVersion.MYSQL_8_4;
+
     @Override
     LocalStackBuilder addServers(LocalStackBuilder builder) {
-        return builder.postgres().elasticsearch(node -> node.line(ElasticsearchVersion.ELASTICSEARCH_7));
+        Prerequisites.require(MYSQL.isAvailable(), MYSQL.missing());
+        return builder.postgres().mysql(MYSQL).elasticsearch(node -> node.line(ElasticsearchVersion.ELASTICSEARCH_7));
     }
 
     @Override
     List<String> debeziumPlugins() {
-        return List.of("debezium-postgres");
+        return List.of("debezium-postgres", "debezium-mysql");
+    }
+
+    @Test
+    void findsDamageUnderEachKeyOfPostgres() throws Exception {
+        findDamage(stack.postgres(), Format.SAMPLE, KeyKind.OF_POSTGRES);
+    }
+
+    @Test
+    void findsDamageUnderEachKeyOfMySql() throws Exception {
+        findDamage(stack.mysql(), Format.SAMPLE, KeyKind.OF_MYSQL);
     }
 
     /** Besides the composite keys, the seed chooses two others. */

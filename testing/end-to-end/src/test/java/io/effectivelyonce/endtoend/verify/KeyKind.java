@@ -45,6 +45,23 @@ record KeyKind(String columns, String order, String values, Support support) {
             a inet | a | inet '10.0.0.0' + n | TABLE
             a real | a | n / 4.0 | NONE""");
 
+    static final List<KeyKind> OF_MYSQL = parse("""
+            a bigint unsigned | a | 18446744073000000000 + n | SCHEMA
+            a varchar(40) | a | concat(md5(n), ' ,|Ü') | PLAIN
+            a char(12) | a | concat('k', n) | PLAIN
+            a enum('user', 'group'), b int | a, b | 1 + n div 1500, n | PLAIN
+            a enum('z', 'y', 'x'), b int | b, a | 1 + n % 3, n div 3 | PLAIN
+            a set('z', 'y'), b int | a, b | n % 3 + 1, n | PLAIN
+            a year, b int | a, b | 2000 + n % 3, n | PLAIN
+            a decimal(12, 2) | a | n / 4 | SCHEMA
+            a binary(16) | a | unhex(md5(n)) | TABLE
+            a date, b int | a, b | date '1969-01-01' + interval n day, 0 | TABLE
+            a time | a | sec_to_time(n) | TABLE
+            a datetime(6) | a | timestamp '2026-03-01 00:00:00.5' + interval n hour | TABLE
+            a timestamp | a | timestamp '2026-03-01 00:00:00' + interval n hour | TABLE
+            a double | a | n / 7e0 | TABLE
+            a float | a | n / 4 | NONE""");
+
     private static List<KeyKind> parse(String lines) {
         return lines.lines()
                 .map(line -> line.split(" \\| ", -1))
