@@ -56,11 +56,18 @@ class VerifyTablesIT {
         configure("mysql.MySqlConnector", mariadb.url(), login, database(mariadb.url()), mariadb.url(), login);
         String kinds = "elt(1 + (seq % 11 = 0), 'user', 'group')";
         Map<String, String> keys = Map.of(
-                "a enum('user', 'group'), b int, primary key (a, b)", kinds + ", seq",
-                "a set('user', 'group'), b int, primary key (a, b)", kinds + ", seq",
-                "a enum('z', 'y', 'x'), b int, primary key (b, a)", "1 + seq % 3, seq div 3",
-                "a enum('3', '2', '1'), b int, primary key (b, a)", "1 + seq % 3, seq div 3",
-                "a int, b int, c int invisible auto_increment primary key", "0, 0");
+                "a enum('user', 'group'), b int, primary key (a, b)",
+                kinds + ", seq",
+                "a set('user', 'group'), b int, primary key (a, b)",
+                kinds + ", seq",
+                "a enum('z', 'y', 'x'), b int, primary key (b, a)",
+                "1 + seq % 3, seq div 3",
+                "a enum('3', '2', '1'), b int, primary key (b, a)",
+                "1 + seq % 3, seq div 3",
+                "a bit(16), b int, primary key (a)",
+                "seq, 0",
+                "a int, b int, c int invisible auto_increment primary key",
+                "0, 0");
         SoftAssertions.assertSoftly(softly -> keys.forEach((columns, values) -> {
             mariadb.run("create or replace table orders (" + columns + ")");
             mariadb.run("insert into orders select " + values + " from seq_1_to_" + ROWS);

@@ -67,7 +67,7 @@ abstract class AbstractDamagedCopyIT {
     abstract List<String> debeziumPlugins();
 
     static Random seeded() {
-        return new Random(Long.getLong("seed", 1));
+        return new Random(Long.getLong("seed", 22));
     }
 
     @BeforeAll
@@ -103,9 +103,7 @@ abstract class AbstractDamagedCopyIT {
     }
 
     void findDamage(SourceTables source, List<Copy> copies) throws Exception {
-        Map<String, String> debezium = source.debezium();
-        source.format.configure(debezium, source.format.ofSource, registry.url());
-        rest().put(source.schema, debezium);
+        startDebezium(source);
         for (Copy copy : copies) {
             deploySink(source, copy);
         }
@@ -129,7 +127,13 @@ abstract class AbstractDamagedCopyIT {
         softly.assertAll();
     }
 
-    private void deploySink(SourceTables source, Copy copy) throws Exception {
+    void startDebezium(SourceTables source) {
+        Map<String, String> debezium = source.debezium();
+        source.format.configure(debezium, source.format.ofSource, registry.url());
+        rest().put(source.schema, debezium);
+    }
+
+    void deploySink(SourceTables source, Copy copy) throws Exception {
         Map<String, String> sink = copy.prepare(tablesOf(source, copy));
         sink.keySet().removeIf(option -> option.startsWith("transforms") || option.startsWith("errors."));
         source.format.configure(sink, source.format.ofSink, registry.url());
@@ -208,11 +212,11 @@ abstract class AbstractDamagedCopyIT {
                 .toList();
     }
 
-    private static String sinkOf(SourceTables source, Copy copy) {
+    static String sinkOf(SourceTables source, Copy copy) {
         return source.schema + "-" + copy.getClass().getSimpleName();
     }
 
-    private void awaitRows(Copy copy, String table, int rows) {
+    void awaitRows(Copy copy, String table, int rows) {
         await().atMost(LIMIT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(500))

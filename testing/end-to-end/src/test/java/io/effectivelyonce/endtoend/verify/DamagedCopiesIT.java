@@ -1,5 +1,8 @@
 package io.effectivelyonce.endtoend.verify;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.localstack.LocalStackBuilder;
 import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.database.DatabaseServer;
@@ -38,6 +41,21 @@ class DamagedCopiesIT extends AbstractDamagedCopyIT {
     @Test
     void findsDamageUnderEachKeyOfMySql() throws Exception {
         findDamage(stack.mysql(), Format.SAMPLE, KeyKind.OF_MYSQL);
+    }
+
+    @Test
+    void namesFloatThatSnapshotHasRounded() throws Exception {
+        SourceTables source =
+                new SourceTables(stack.mysql(), Format.JSON_WITH_SCHEMAS, KeyKind.COMPOSITE.subList(0, 1));
+        source.database.run("alter table t0 add latitude float", "update t0 set latitude = 48.137154 where n = 7");
+        Copy copy = new TableCopy(source);
+        startDebezium(source);
+        deploySink(source, copy);
+        awaitRows(copy, "t0", SourceTables.ROWS);
+
+        CommandRun run = CommandRun.on(stack.connect(), "verify --rows " + sinkOf(source, copy));
+
+        assertThat(run.output()).contains("1 different", "snapshot.fetch.size=2000", "the FLOAT in latitude");
     }
 
     /** Besides the composite keys, the seed chooses two others. */
