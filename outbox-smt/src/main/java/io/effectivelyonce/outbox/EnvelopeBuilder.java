@@ -30,17 +30,12 @@ final class EnvelopeBuilder {
     private final MissingColumnBehavior missing;
     private final String versionColumn;
     private final BoundedCache<Shape, Schema> schemas = BoundedCache.ofSchemas();
-    private final BinaryColumnWarning bytes;
+    private final BinaryColumnWarning bytes = new BinaryColumnWarning("value.converter");
 
-    EnvelopeBuilder(
-            List<ColumnPlacement> placements,
-            MissingColumnBehavior missing,
-            String versionColumn,
-            BinaryColumnWarning bytes) {
+    EnvelopeBuilder(List<ColumnPlacement> placements, MissingColumnBehavior missing, String versionColumn) {
         this.placements = placements;
         this.missing = missing;
         this.versionColumn = versionColumn;
-        this.bytes = bytes;
     }
 
     SchemaAndValue of(OutboxRow row, SchemaAndValue payload, String route) {

@@ -166,31 +166,19 @@ final class OutboxConfig {
         return new ProducerLimits(options.getLong(OutboxOptions.MAX_BYTES));
     }
 
-    private BinaryColumnWarning binaryWarning(String converter) {
-        return switch (choice(BehaviorOptions.BINARY_COLUMN, BehaviorOptions.OnBinaryColumn.class)) {
-            case WARN -> new BinaryColumnWarning(converter, BehaviorOptions.BINARY_COLUMN + "=pass");
-            case PASS -> BinaryColumnWarning.none();
-        };
-    }
-
     private PayloadConverter payload() {
-        return new PayloadConverter(expansion(), binaryWarning("value.converter"));
-    }
-
-    /** Null if payloads are not expanded. */
-    private JsonExpansion expansion() {
         if (!options.getBoolean(OutboxOptions.EXPAND)) {
-            return null;
+            return new PayloadConverter(null);
         }
         return switch (choice(OutboxOptions.EXPANSION_FORM, JsonExpansion.Form.class)) {
             case SCHEMA ->
-                new SchemaJsonExpansion(
+                new PayloadConverter(new SchemaJsonExpansion(
                         new JsonSchemaBuilder(
                                 choice(OutboxOptions.JSON_NULL, JsonSchemaBuilder.NullField.class),
                                 choice(OutboxOptions.JSON_EMPTY_ARRAY, JsonSchemaBuilder.EmptyArray.class)),
                         choice(OutboxOptions.FIELD_NAMES, FieldNameAdjuster.class),
-                        choice(OutboxOptions.JSON_MIXED_NUMBERS, JsonShape.MixedNumbers.class));
-            case SCHEMALESS -> new SchemalessJsonExpansion();
+                        choice(OutboxOptions.JSON_MIXED_NUMBERS, JsonShape.MixedNumbers.class)));
+            case SCHEMALESS -> new PayloadConverter(new SchemalessJsonExpansion());
         };
     }
 
@@ -227,7 +215,8 @@ final class OutboxConfig {
 
     private List<HeaderWriter> headerParts() {
         List<HeaderWriter> parts = new ArrayList<>();
-        parts.add(new ColumnHeaders(placed(ColumnPlacement.Place.HEADER), missing, binaryWarning("header.converter")));
+        parts.add(new ColumnHeaders(
+                placed(ColumnPlacement.Place.HEADER), missing, new BinaryColumnWarning("header.converter")));
         String spread = options.getString(OutboxOptions.SPREAD_HEADERS);
         if (spread != null) {
             parts.add(new JsonColumnHeaders(spread, HeaderNameValidator.all(options.values())));
@@ -260,11 +249,7 @@ final class OutboxConfig {
         List<ColumnPlacement> enveloped = placed(ColumnPlacement.Place.ENVELOPE);
         return enveloped.isEmpty()
                 ? null
-                : new EnvelopeBuilder(
-                        enveloped,
-                        missing,
-                        options.getString(OutboxOptions.EVENT_SCHEMA_VERSION),
-                        binaryWarning("value.converter"));
+                : new EnvelopeBuilder(enveloped, missing, options.getString(OutboxOptions.EVENT_SCHEMA_VERSION));
     }
 
     private List<ColumnPlacement> placed(ColumnPlacement.Place place) {

@@ -18,15 +18,14 @@ final class PayloadConverter {
     private static final Logger LOGGER = LoggerFactory.getLogger(PayloadConverter.class);
 
     private final JsonExpansion expansion;
-    private final BinaryColumnWarning bytes;
+    private final BinaryColumnWarning bytes = new BinaryColumnWarning("value.converter");
     private boolean warned;
     private boolean warnedOfRounding;
     private boolean warnedOfNumber;
 
     /** @param expansion expands JSON text, or null if text is not expanded */
-    PayloadConverter(JsonExpansion expansion, BinaryColumnWarning bytes) {
+    PayloadConverter(JsonExpansion expansion) {
         this.expansion = expansion;
-        this.bytes = bytes;
     }
 
     SchemaAndValue of(OutboxRow row) {

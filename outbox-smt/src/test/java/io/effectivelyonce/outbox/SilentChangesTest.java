@@ -51,10 +51,7 @@ class SilentChangesTest {
         DebeziumRecords row = DebeziumRecords.row().with(column, Schema.BYTES_SCHEMA, ByteBuffer.allocate(2));
 
         assertThat(logOfTwo(row, PLACEMENT, placement))
-                .containsOnlyOnce("Column " + column + " of table public.outbox")
-                .contains("behavior.on.binary.column=pass");
-        assertThat(logOfTwo(row, PLACEMENT, placement, "behavior.on.binary.column", "pass"))
-                .doesNotContain("WARN");
+                .containsOnlyOnce("Column " + column + " of table public.outbox");
     }
 
     @Test

@@ -47,12 +47,6 @@ public final class BehaviorOptions {
         FAIL
     }
 
-    /** Whether the log warns of bytes in an event. */
-    public enum OnBinaryColumn {
-        WARN,
-        PASS
-    }
-
     public static final String INVALID_ROW = "behavior.on.invalid.row";
     public static final String QUARANTINE_TOPIC = "quarantine.topic";
     public static final String UPDATE = "table.op.invalid.behavior";
@@ -60,7 +54,6 @@ public final class BehaviorOptions {
     public static final String DELETE = "behavior.on.delete";
     public static final String TRUNCATE = "behavior.on.truncate";
     public static final String OTHER_TABLE = "behavior.on.other.table";
-    public static final String BINARY_COLUMN = "behavior.on.binary.column";
 
     private BehaviorOptions() {}
 
@@ -117,15 +110,7 @@ public final class BehaviorOptions {
                         Importance.LOW,
                         "What happens to a change of a table that " + OutboxOptions.TABLES
                                 + " doesn't name, including its flattened rows and tombstones."
-                                + " pass: it is sent unchanged. drop: it is left out. fail: the task stops.")
-                .choice(
-                        BINARY_COLUMN,
-                        OnBinaryColumn.WARN,
-                        Importance.LOW,
-                        "What happens if Debezium delivers bytes for the payload, a header or the envelope. The event"
-                                + " is the same with both values."
-                                + " warn: the log says once that StringConverter would lose them."
-                                + " pass: nothing is logged; choose it if your converters take bytes.");
+                                + " pass: it is sent unchanged. drop: it is left out. fail: the task stops.");
     }
 
     private static void requireTopic(String name) {

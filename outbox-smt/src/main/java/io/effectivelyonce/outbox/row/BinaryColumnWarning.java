@@ -10,23 +10,11 @@ public final class BinaryColumnWarning {
     private static final Logger LOGGER = LoggerFactory.getLogger(BinaryColumnWarning.class);
 
     private final String converter;
-    private final String remedy;
     private boolean done;
 
-    /**
-     * @param converter the connector's option for the converter of that part
-     * @param remedy how the user turns the warning off
-     */
-    public BinaryColumnWarning(String converter, String remedy) {
+    /** @param converter the connector's option for the converter of that part */
+    public BinaryColumnWarning(String converter) {
         this.converter = converter;
-        this.remedy = remedy;
-    }
-
-    /** For a user who has said that the converters take bytes. */
-    public static BinaryColumnWarning none() {
-        BinaryColumnWarning none = new BinaryColumnWarning("", "");
-        none.done = true;
-        return none;
     }
 
     /** Returns the value unchanged. */
@@ -37,12 +25,10 @@ public final class BinaryColumnWarning {
             if (!row.change().isPolled()) {
                 LOGGER.warn(
                         "Column {} of table {} has bytes, which are lost if {} is StringConverter. Choose a converter"
-                                + " for bytes, as \"Binary payloads\" in docs/reference/outbox-rules.md describes."
-                                + " Then set the transform's {} to end this warning.",
+                                + " for bytes, as \"Binary payloads\" in docs/reference/outbox-rules.md describes.",
                         column,
                         row.identity().table(),
-                        converter,
-                        remedy);
+                        converter);
             }
         }
         return value;
