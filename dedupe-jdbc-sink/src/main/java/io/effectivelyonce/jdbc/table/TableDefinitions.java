@@ -122,8 +122,11 @@ public final class TableDefinitions {
     private void checkKeys(TableName table, List<RowChange> changes) throws SQLException, DatabaseException {
         for (RowChange change : changes) {
             List<String> key = change.keyNames();
-            if (checkedKeys.computeIfAbsent(table, first -> new HashSet<>()).add(key)) {
+            Set<List<String>> checked = checkedKeys.computeIfAbsent(table, first -> new HashSet<>());
+            if (!checked.contains(key)) {
+                // This can time out, and the key must then be checked again.
                 addViewKey(table, Set.copyOf(key));
+                checked.add(key);
                 Optional<TableRequirements.Problem> problem =
                         requirements.problem(table, definition(table), Set.copyOf(key));
                 if (problem.isPresent()) {
@@ -190,7 +193,7 @@ public final class TableDefinitions {
     }
 
     private void addViewKey(TableName table, Set<String> key) throws SQLException {
-        if (known.get(table).view()) {
+        if (config.keyed() && known.get(table).view()) {
             known.put(table, access.readAndRollBack(() -> access.catalog().withKey(known.get(table), key)));
         }
     }

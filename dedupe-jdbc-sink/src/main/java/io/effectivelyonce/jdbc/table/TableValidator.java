@@ -56,12 +56,11 @@ public final class TableValidator {
             return problems;
         }
         boolean adds = config.evolve() && catalog.mayAlter(table);
+        Set<String> key = Set.copyOf(keyColumns());
+        // A sink that only inserts needs no unique key, and its role may lack the privilege to look for one.
+        TableDefinition withKey = config.keyed() ? catalog.withKey(definition.get(), key) : definition.get();
         new TableRequirements(access)
-                        .problems(
-                                table,
-                                catalog.withKey(definition.get(), Set.copyOf(keyColumns())),
-                                Set.copyOf(keyColumns()))
-                        .stream()
+                .problems(table, withKey, key).stream()
                         .filter(problem -> !adds || problem.sql().isEmpty())
                         .forEach(this::report);
         fields(table, definition.get());

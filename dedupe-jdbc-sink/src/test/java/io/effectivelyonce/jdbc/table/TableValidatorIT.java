@@ -190,6 +190,28 @@ class TableValidatorIT {
     }
 
     @Test
+    void insertsIntoViewWithoutSelect() {
+        String role = postgres.name();
+        postgres.run("CREATE VIEW seen AS TABLE orders; CREATE ROLE " + role + " LOGIN PASSWORD 'secret';"
+                + " GRANT INSERT ON seen TO " + role);
+        JdbcSinkProperties setup = JdbcSinkProperties.rows(postgres)
+                .set("table.name.format", "seen")
+                .set("insert.mode", "insert")
+                .set("pk.mode", "record_key")
+                .set("pk.fields", "id")
+                .set("dedupe.mode", "none")
+                .set("offsets.mode", "none")
+                .set("connection.user", role)
+                .set("connection.password", "secret");
+
+        assertThat(setup.problems()).isEmpty();
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(SinkRecords.versionedRow(0, 1, 1, SinkRecords.fields("v", "a")));
+        }
+        assertThat(postgres.rows("SELECT id, v FROM orders")).containsExactly("1 a");
+    }
+
+    @Test
     void warnsOfSoftDeletesWithoutInsert() {
         JdbcSinkProperties setup = updatesWithoutInsert("orders");
 
