@@ -127,13 +127,13 @@ final class ColumnWidener {
     }
 
     private void warnOfDeletedKeys(TableDefinition table, RowChange change, Widening widening) throws SQLException {
-        int position = change.keyNames().indexOf(widening.column());
-        if (position < 0 || access.deletedRows().isEmpty()) {
+        if (!change.keyNames().contains(widening.column())
+                || access.deletedRows().isEmpty()) {
             return;
         }
         DeletedRowsTable deletedRows = access.deletedRows().get();
         Optional<String> remedy = access.readAndRollBack(() -> deletedRows.exists(access.connection())
-                ? deletedRows.remedyForNewKeyType(table, widening.column(), position, widening.type())
+                ? deletedRows.remedyForNewKeyType(table, change.keyNames(), widening.column(), widening.type())
                 : Optional.empty());
         if (remedy.isPresent()) {
             config.encoder()

@@ -72,9 +72,9 @@ public abstract class DeletedRowsTable extends OwnTable {
      * Returns what an operator should do if the table has entries that won't be found after a key column has got this
      * type. Returns empty if there are none.
      *
-     * @param position the column's position in the key, from 0
+     * @param key the names of the key columns, in their order
      */
-    protected Optional<String> remedyForNewKeyType(TableDefinition table, String column, int position, String type)
+    protected Optional<String> remedyForNewKeyType(TableDefinition table, List<String> key, String column, String type)
             throws SQLException {
         return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
+import io.effectivelyonce.database.MySqlLiterals;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.encoding.JsonEncoder;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -120,17 +122,37 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
         }
     }
 
-    /** A whole number has the same encoding as its text. The hashes can't be converted in SQL. */
+    /** A whole number has the same encoding as its text. SQL can't spell a fraction as the sink does. */
     @Override
-    protected Optional<String> remedyForNewKeyType(TableDefinition table, String column, int position, String type)
+    protected Optional<String> remedyForNewKeyType(TableDefinition table, List<String> key, String column, String type)
             throws SQLException {
         MySqlType before = (MySqlType) table.column(column).type();
         boolean changesEncoding = before.family() != MySqlType.Family.INTEGER
                 && before.family() != MySqlType.Family.OTHER
                 && before.family() != before.changedTo(type).family();
-        return changesEncoding && runner.query(select(table).add("<> '' LIMIT 1"), row -> {}) > 0
-                ? Optional.of("After a replay or a re-drive of older events, look for extra rows with verify --rows.")
-                : Optional.empty();
+        if (!changesEncoding || runner.query(select(table).add("<> '' LIMIT 1"), row -> {}) == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                before.family() == MySqlType.Family.DATE
+                        ? "After the change, run: " + addMidnightSql(table, key, column)
+                        : "After a replay or a re-drive of older events, look for extra rows with verify --rows.");
+    }
+
+    /** Returns the statement that stores each entry again, with the date in this key column as its midnight. */
+    private String addMidnightSql(TableDefinition table, List<String> key, String column) throws SQLException {
+        List<String> values = new ArrayList<>();
+        List<String> hashed = new ArrayList<>();
+        for (int i = 0; i < key.size(); i++) {
+            String stored = "json_unquote(json_extract(row_key, '$[" + i + "]'))";
+            String value = key.get(i).equals(column) ? "concat(" + stored + ", ' 00:00:00')" : stored;
+            values.add(value);
+            hashed.add("octet_length(" + value + "), ':', " + value);
+        }
+        return "INSERT IGNORE INTO " + name.sql() + " (table_name, key_hash, row_key, version) SELECT table_name,"
+                + " unhex(sha2(concat(" + String.join(", ", hashed) + "), 256)), json_array("
+                + String.join(", ", values) + "), version FROM " + name.sql() + " WHERE table_name = "
+                + MySqlLiterals.of(nameOf(table)) + " AND key_hash <> ''";
     }
 
     private BoundSql select(TableDefinition table) throws SQLException {

@@ -109,7 +109,7 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
 
     /** In JSON, all numbers have one form, and so have all texts. A date or a time has the form of its type. */
     @Override
-    protected Optional<String> remedyForNewKeyType(TableDefinition table, String column, int position, String type)
+    protected Optional<String> remedyForNewKeyType(TableDefinition table, List<String> key, String column, String type)
             throws SQLException {
         String before = table.column(column).type().name();
         boolean changesForm = type.equals("text")
@@ -117,6 +117,7 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
                 : before.equals("date") || type.equals("interval");
         String any = "SELECT quote_literal(table_name) FROM " + name.sql() + " WHERE table_name = ? LIMIT 1";
         Optional<String> literal = changesForm ? Sql.text(connection, any, table.sql()) : Optional.empty();
+        int position = key.indexOf(column);
         // A timestamp with a time zone is stored as its time in UTC.
         String converted = "to_jsonb((row_key ->> " + position + ")::" + type.replace("timestamptz", "timestamp") + ")";
         return literal.map(tableName -> "After the change, run: INSERT INTO " + name.sql()

@@ -475,17 +475,25 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
     }
 
     @Test
-    void warnsOfDeletedKeysAfterWideningDate() {
-        db.run("CREATE TABLE orders (id date PRIMARY KEY, n int, kafka_offset bigint)");
+    void printsStatementThatKeepsDeletedKeys() {
+        db.run("CREATE TABLE orders (city varchar(9), day date, n int, kafka_offset bigint, PRIMARY KEY (city, day))"
+                + " CHARSET utf8mb4");
+        JdbcSinkProperties setup = copy("orders").set("pk.fields", "city,day");
         SinkRecords topic = SinkRecords.topic("orders");
         Object row = new SourceRows("orders").put(1, "n", 1).value();
+        Object deleted = struct("city", "Łódź \"1\"", "day", "2024-07-01");
+        Object moment = AbstractMySqlValuesIT.debezium("time.MicroTimestamp", 1L);
+        SinkRecord old = topic.key(deleted).value(row);
 
         try (LogCapture log = new LogCapture();
-                SinkTaskHarness task = copy("orders").start()) {
-            task.write(topic.key(struct("id", "2024-07-01")).value(null));
-            task.write(topic.key(struct("id", AbstractMySqlValuesIT.debezium("time.MicroTimestamp", 1L)))
-                    .value(row));
+                SinkTaskHarness task = setup.start()) {
+            task.write(old, topic.key(deleted).value(null));
+            task.write(topic.key(struct("city", "Rome", "day", moment)).value(row));
             assertThat(log.text()).containsOnlyOnce("can restore");
+            db.run(log.text().replaceFirst("(?s).*(INSERT IGNORE .*? key_hash <> '').*", "$1"));
+        }
+        try (SinkTaskHarness task = setup.start()) {
+            assertThat(task.write(old).count(Outcome.STALE)).isOne();
         }
     }
 }
