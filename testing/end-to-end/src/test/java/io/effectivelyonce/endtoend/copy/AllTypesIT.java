@@ -9,6 +9,7 @@ import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.Folder;
 import io.effectivelyonce.endtoend.copy.TypeTable.Cell;
 import io.effectivelyonce.endtoend.environment.CommandRun;
+import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.support.CommandLineTools;
 import io.effectivelyonce.localstack.Prerequisites;
@@ -176,6 +177,36 @@ class AllTypesIT {
                             .equals("FAILED"));
             return "the source stops";
         }
+    }
+
+    /** The first sink shows that the transform needs the option. */
+    @Test
+    void keepsNullBehindTransformWithOption() throws IOException, SQLException {
+        try (SampleCopy own = new SampleCopy(pipeline, pipeline.stack().postgres(), "renamed", folder)) {
+            own.source.run("create table orders (id int primary key, discount int default 10);"
+                    + " insert into orders values (1, null)");
+            own.startSource();
+            startRenamingSink(own, "replaced", Map.of());
+            startRenamingSink(own, "kept", Map.of("transforms.rename.replace.null.with.default", "false"));
+
+            String both = "select replaced.rebate, kept.rebate is null from replaced, kept";
+            await().atMost(SampleCopy.LIMIT)
+                    .ignoreExceptions()
+                    .until(() -> !own.copy.rows(both).isEmpty());
+            assertThat(own.copy.rows(both)).containsExactly("10 t");
+        }
+    }
+
+    private static void startRenamingSink(SampleCopy own, String table, Map<String, String> options) {
+        Map<String, String> sink = pipeline.checkout().config(Connector.SINK_TABLES);
+        sink.put("topics", own.topic("orders"));
+        sink.put("connection.url", own.copy.jdbcUrl());
+        sink.put("table.name.format", table);
+        sink.put("transforms", "unwrap,rename");
+        sink.put("transforms.rename.type", "org.apache.kafka.connect.transforms.ReplaceField$Value");
+        sink.put("transforms.rename.renames", "discount:rebate");
+        sink.putAll(options);
+        pipeline.rest().put(own.named("sink-tables") + "-" + table, sink);
     }
 
     @Test
