@@ -77,7 +77,8 @@ final class MySqlTypes implements TypeSource {
     }
 
     private void create(TypeTable table) throws SQLException {
-        shop.run("create table " + table.name() + " (id int primary key, v " + table.type() + ")");
+        String key = table.type().contains("in the key") ? "id, v" : "id";
+        shop.run("create table " + table.name() + " (id int, v " + table.type() + ", primary key (" + key + "))");
     }
 
     private void insert(Way way) throws SQLException {
