@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
@@ -169,7 +170,8 @@ final class SkipCommand extends AbstractRepairCommand {
     /** Prints what the records around the skipped one would do, and refuses if an earlier one is an obstacle. */
     private ReplayPlan plan(SinkEvidence evidence, RecordPosition position, List<OffsetRange> all) {
         AtomicReference<RecordEvidence> obstacle = new AtomicReference<>();
-        ReplayPlan plan = evidence.planReading(around(position, evidence.offsets(), all), each -> {
+        Predicate<RecordEvidence> isLeftOpen = each -> isBefore(each.position(), position) && each.isOpen();
+        ReplayPlan plan = evidence.planReading(around(position, evidence.offsets(), all), isLeftOpen, each -> {
             RecordPosition limit =
                     obstacle.get() == null ? position : obstacle.get().position();
             if (isBefore(each.position(), limit) && stepFor(each).isObstacle()) {

@@ -13,6 +13,8 @@ public enum ReplayEffect {
     TOO_OLD(Verdict.SAFE, "be ignored, as they are too old"),
     FIRST(Verdict.SAFE, "be written for the first time"),
     TRIED_AGAIN(Verdict.SAFE, "be tried again, as they were rejected"),
+    /** Only {@code skip} has this effect, because it moves the offset past such a record without writing it. */
+    LEFT_OPEN(Verdict.SAFE, "be passed, and remain open dead letters"),
     INVALID(Verdict.SAFE, "be refused, as they would be anyway"),
     /** The sink has no claim for the record, but may have applied it under another event id or consumer name. */
     MAY_REPEAT(
@@ -182,7 +184,7 @@ public enum ReplayEffect {
                         ? "the sink's table or ids are newer than its dead letter"
                         : record.why();
             case OVERWRITE -> whyOverwrites(record);
-            case IN_DOUBT -> record.why();
+            case IN_DOUBT, LEFT_OPEN -> record.why();
             case RESENT_WITH_KEY ->
                 record.target().rejected() ? record.why() : record.asRead().reason();
             default -> record.asRead().reason();

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Counts the records that a sink would read, by their state and by their {@link ReplayEffect}. The worst effect gives
@@ -16,10 +17,14 @@ public final class ReplayPlan {
     private final Map<ReplayEffect, Long> effects = new EnumMap<>(ReplayEffect.class);
     private final Map<ReplayEffect, RecordEvidence> examples = new EnumMap<>(ReplayEffect.class);
 
-    void add(RecordEvidence record) {
+    /** @param isLeftOpen accepts the open dead letters that the repair passes without writing them */
+    void add(RecordEvidence record, Predicate<RecordEvidence> isLeftOpen) {
         ReplayEffect effect = ReplayEffect.of(record);
         if (effect.trustsOtherVersions(record)) {
             effect = ReplayEffect.OVERWRITE;
+        }
+        if (effect.verdict == ReplayEffect.Verdict.SAFE && isLeftOpen.test(record)) {
+            effect = ReplayEffect.LEFT_OPEN;
         }
         states.merge(record.state(), 1L, Long::sum);
         count(effect, record);

@@ -204,6 +204,12 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * record.
      */
     public ReplayPlan planReading(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
+        return planReading(ranges, record -> false, action);
+    }
+
+    /** Returns the same plan for a repair that passes some open dead letters without writing them. */
+    public ReplayPlan planReading(
+            List<OffsetRange> ranges, Predicate<RecordEvidence> isLeftOpen, Consumer<RecordEvidence> action) {
         ReplayPlan plan = new ReplayPlan();
         // Without claims, an absent row comes back only for a while, because the sink repeats its later delete too.
         Set<UnversionedRow> harmful = source.consumer().isPresent()
@@ -220,7 +226,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
                 search,
                 record -> addToReplaySearch(record, search),
                 record -> false,
-                action.andThen(plan::add));
+                action.andThen(record -> plan.add(record, isLeftOpen)));
         return plan;
     }
 

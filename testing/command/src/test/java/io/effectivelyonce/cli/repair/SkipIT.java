@@ -65,6 +65,29 @@ class SkipIT extends AbstractCommandIT {
     }
 
     @Test
+    void leavesEarlierDeadLetterOpen() throws Exception {
+        jdbcSink();
+        useQueue();
+        set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=claims_NAME");
+        pay(700);
+        deploy();
+        awaitOffset(1);
+        connect().stop(name);
+        pay(2, 3);
+        sql("alter table NAME drop constraint small");
+        sql("update processed_offsets set next_offset = 0 where consumer = 'NAME' and topic = 'NAME'");
+
+        run("skip NAME --record NAME:0:2 --execute")
+                .exits(0)
+                .prints("remain open dead letters")
+                .hides("tried again");
+
+        assertThat(amounts()).containsExactly("2");
+        run("dead-letters redrive NAME --all --execute").exits(0);
+        assertThat(amounts()).containsExactly("2", "700");
+    }
+
+    @Test
     void sendsNoRequestThatWasRejectedBefore() throws Exception {
         try (Service service = new Service(422)) {
             httpSink(service);
