@@ -125,11 +125,15 @@ final class StatementFacts {
         return !assignments.isEmpty() && columns().stream().allMatch(this::addsTo);
     }
 
-    /** The result of {@code n = n - n} or {@code n = n + n * :rate} depends on the order of the events. */
+    /**
+     * The result of {@code n = n - n} or {@code n = n + n * :rate} depends on the order of the events, and {@code json
+     * = json - :name || :member} replaces a member.
+     */
     private boolean addsTo(String column) {
         Expression value = assignments.getOrDefault(column, Expression.NONE);
         int sign = value.find("+", "-");
         return sign < value.size()
+                && !value.contains("|")
                 && isColumn(value.part(0, sign), column)
                 && value.from(sign + 1).split("+", "-", "*", "/").stream().noneMatch(term -> isColumn(term, column));
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +60,19 @@ class StatementWriteSetsTest {
             """)
     void anEventOverwritesUnlessItInsertsAddsOrComparesVersions(boolean overwrites, String sql) {
         assertThat(overwrites("postgresql", sql)).isEqualTo(overwrites);
+    }
+
+    @Test
+    void takesNoConcatenationForSum() {
+        String replaces = "update t set items = items - :n::text || jsonb_build_object(:n, :a) where id = :id";
+        String adds = "update t set items = items || jsonb_build_object(:n, :a) where id = :id";
+        String removesNumber = "update t set items = items - :n::text where id = :id";
+
+        assertThat(overwrites("postgresql", replaces)).isTrue();
+        assertThat(List.of(replaces, adds))
+                .allSatisfy(other -> assertThat(writeSet(sink("postgresql", removesNumber, other), "orders", "k", 0, 1)
+                                .overwrites())
+                        .isNotEmpty());
     }
 
     @ParameterizedTest
