@@ -41,10 +41,9 @@ final class DocumentVersionComparator {
     /**
      * What a record writes.
      *
-     * @param deletes whether it deletes its document, be it hard or softly
      * @param document makes the document that the sink sends
      */
-    record Write(BulkOperation operation, boolean deletes, Supplier<String> document) {
+    record Write(BulkOperation operation, Supplier<String> document) {
         String index() {
             return operation.key().index();
         }
@@ -223,10 +222,10 @@ final class DocumentVersionComparator {
                     index + " is an alias, so an index from before a rollover may have the document that " + searched
                             + " lacks");
         }
-        // A sink that deletes softly today may have deleted hard before, so both modes count alike.
-        if (write.deletes()) {
+        if (operation.removes()) {
             return new Evidence(Finding.DELETED, "it deletes a document that " + index + " doesn't have");
         }
+        // A sink that deletes softly today may have deleted hard before, so both modes count alike.
         return sinkDeletes
                 ? new Evidence(Finding.ABSENT_OR_DELETED, index + " lacks the document")
                 : new Evidence(Finding.ABSENT, index + " lacks the document");

@@ -140,7 +140,6 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
         List<DocumentVersionComparator.Write> writes = events.stream()
                 .map(read -> new DocumentVersionComparator.Write(
                         read.event(),
-                        versioned.deletes(read.record()),
                         () -> request.adapt(read.event(), read.record()).document()))
                 .toList();
         return new DocumentVersionComparator(
@@ -168,7 +167,8 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     @Override
     protected WriteSet writeSetOf(ConvertedRecord<BulkOperation> read) {
         Set<Object> document = Set.of(read.event().key());
-        return new WriteSet(document, document, OptionalLong.of(read.event().version()));
+        return new WriteSet(
+                document, document, OptionalLong.of(read.event().version()), versioned.deletes(read.record()));
     }
 
     @Override

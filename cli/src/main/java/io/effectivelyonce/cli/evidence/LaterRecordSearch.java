@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.evidence.Candidate.Among;
 import io.effectivelyonce.cli.evidence.LaterRecord.Order;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -198,7 +199,7 @@ final class LaterRecordSearch {
 
     /** @param byName has the candidates of each name in the order in which their searches begin in this partition */
     private void compare(RecordEvidence other, Map<Object, Queue<Candidate>> byName) {
-        if (byName.isEmpty() || (other.certainlyHadNoEffect() && !isWritten.test(other))) {
+        if (byName.isEmpty() || (hadNoEffect(other) && !isWritten.test(other))) {
             return;
         }
         RecordPosition position = other.position();
@@ -241,9 +242,17 @@ final class LaterRecordSearch {
      */
     private boolean counts(Candidate candidate, RecordEvidence other, Order order) {
         if (order == Order.LATER && isWritten.test(other)) {
-            return candidate.orderByOffset(other) != Order.LATER && !other.certainlyHadNoEffect();
+            return candidate.orderByOffset(other) != Order.LATER && !hadNoEffect(other);
         }
         return order != Order.NOT_LATER;
+    }
+
+    /** A soft delete whose mark is missing may have removed the document while the sink still deleted hard. */
+    private boolean hadNoEffect(RecordEvidence record) {
+        return record.certainlyHadNoEffect()
+                && !(record.shows(Finding.ABSENT_OR_DELETED)
+                        && record.state() == RecordState.NOT_APPLIED
+                        && writeSetOf(record.corrected()).deletes());
     }
 
     /**

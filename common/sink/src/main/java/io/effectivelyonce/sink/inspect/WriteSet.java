@@ -12,7 +12,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param touches everything that the record writes
  * @param overwrites what a later record must touch for this record to undo it, if this one were written afterwards
  * @param version the version that orders the records of a key, or empty if their offsets order them
- * @param deletes whether the record deletes a row in table mode
+ * @param deletes whether the record deletes a document, or a row in table mode
  */
 public record WriteSet(Set<Object> touches, Set<Object> overwrites, OptionalLong version, boolean deletes) {
 

@@ -55,8 +55,35 @@ class LaterRecordsIT extends AbstractVerifyIT {
         set("delete.mode=soft");
         deploy();
 
-        run("verify NAME").exits(0);
+        run("verify NAME").exits(1).prints("--record " + name + ":1:0").hides("--record " + name + ":0:0");
         run("reapply NAME --record NAME:0:0 --execute").exits(1).prints("the later record " + name + ":1:0");
+
+        // The index refuses the mark for as long as it remembers the hard delete, which has the same version.
+        inIndex("PUT", "/_settings", "{\"index.gc_deletes\":\"0s\"}");
+        awaitCommand().untilAsserted(() -> {
+            run("reapply NAME --record NAME:1:0 --execute").exits(0);
+            run("verify NAME").exits(0);
+        });
+    }
+
+    @Test
+    void restoresLostMarkOfSoftDelete() throws Exception {
+        deletingSink();
+        set("delete.mode=soft");
+        send("a", "{\"v\":1}");
+        send("a", "{\"v\":3," + DELETE + "}");
+        deploy();
+        awaitOffset(2);
+        inIndex("DELETE", "", "");
+        inIndex("PUT", "", "{}");
+
+        run("verify NAME").exits(1).prints(name + ":0:1");
+        run("reapply NAME --key a --execute").exits(0);
+        send("a", "{\"v\":2}");
+        awaitOffset(3);
+
+        assertThat(get(name + "/_source/a")).isEqualTo("{\"deleted\":true}");
+        run("verify NAME").exits(0);
     }
 
     @ParameterizedTest
