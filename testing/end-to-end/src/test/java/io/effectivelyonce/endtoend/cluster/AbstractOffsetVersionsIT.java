@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.localstack.database.Database;
+import java.io.IOException;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +27,10 @@ abstract class AbstractOffsetVersionsIT {
     private Database source;
     private Database copy;
     private ClusterMove move;
+    private Map<String, String> tableOptions = Map.of();
+
+    /** Selects the rows of the copy that must equal those of the source. */
+    private String copiedRows = ROWS;
 
     AbstractOffsetVersionsIT(TwoClusters clusters) {
         this.clusters = clusters;
@@ -58,6 +64,44 @@ abstract class AbstractOffsetVersionsIT {
         repair();
     }
 
+    @Test
+    @Tag("slow")
+    void keepsSoftDeletedRows() throws Exception {
+        tableOptions = Map.of("delete.mode", "soft");
+        copiedRows = "select id, total from orders where not deleted order by id";
+        copyOnOldCluster("soft_rows");
+        source.run("delete from orders where id = 5");
+        assertCopied(name);
+        move.to().kafka().createTopic(topic, 1);
+        redeployUntilStopped();
+
+        // The page leaves out the statement that is only for hard deletes.
+        takeSnapshot(clearing().replaceAll("delete from .*", ""));
+        copy.run(ClusterMove.block(PROCEDURE, "sql", 2));
+
+        assertCopiesChanges();
+        assertThat(copy.rows("select id, total from orders where deleted order by id"))
+                .containsExactly("2 10", "4 50", "5 10");
+    }
+
+    @Test
+    @Tag("slow")
+    void keepsRowsOfSecondWriter() throws Exception {
+        copiedRows = "select id, total from orders where id < 100 order by id";
+        copyOnOldCluster("shared_rows");
+        copy.run("insert into orders (id, total) values (100, 7)");
+        move.to().kafka().createTopic(topic, 1);
+        redeployUntilStopped();
+
+        takeSnapshot(clearing());
+        assertThat(PageConfig.text(ClusterMove.PAGE + "#" + PROCEDURE))
+                .containsSubsequence("If anything else writes the table", "leave out this step", "Remove by hand");
+        copy.run("delete from orders where id = 2");
+
+        assertCopiesChanges();
+        assertThat(copy.rows("select id, total from orders where id >= 100")).containsExactly("100 7");
+    }
+
     private void copyOnOldCluster(String name) throws Exception {
         this.name = name;
         topic = name + ".public.orders";
@@ -73,7 +117,9 @@ abstract class AbstractOffsetVersionsIT {
                 "insert into orders select generate_series(1, 5), 0");
         move.from().kafka().createTopic(topic, 1);
         register(name, "source-tables", Map.of("database.dbname", name, "topic.prefix", name, "slot.name", name));
-        register(sinks.get(0), "sink-tables", Map.of("topics", topic, "connection.url", copy.jdbcUrl()));
+        Map<String, String> table = new HashMap<>(tableOptions);
+        table.putAll(Map.of("topics", topic, "connection.url", copy.jdbcUrl()));
+        register(sinks.get(0), "sink-tables", table);
         register(sinks.get(1), "sink-indices", Map.of("topics", topic, "index.name.format", name));
         assertCopied(name);
         for (int round = 0; round < 10; round++) {
@@ -104,14 +150,30 @@ abstract class AbstractOffsetVersionsIT {
     }
 
     private void repair() throws Exception {
+        takeSnapshot(clearing());
+        copy.run(ClusterMove.block(PROCEDURE, "sql", 0), ClusterMove.block(PROCEDURE, "sql", 1));
+        assertThat(copy.rows("select id, total from removed_orders")).containsExactly("2 10");
+        assertCopiesChanges();
+    }
+
+    private static String clearing() throws IOException {
+        return PageConfig.blocks(CLEARING, "sql")
+                .get(0)
+                .replace("latest_orders", "orders")
+                .replace("set version", "set kafka_offset");
+    }
+
+    /** Takes the first three steps, and waits until the sinks have read the snapshot. */
+    private void takeSnapshot(String clearing) throws Exception {
         move.follow(PROCEDURE, 1);
         int beforeSnapshot = move.newTopic(topic).records().size();
-        String clearing = PageConfig.blocks(CLEARING, "sql").get(0);
-        copy.run(clearing.replace("latest_orders", "orders").replace("set version", "set kafka_offset"));
+        copy.run(clearing);
         move.follow(PROCEDURE, 2);
         move.newTopic(topic).records(beforeSnapshot + source.rows(ROWS).size());
         sinks.forEach(move.newTopic(topic)::awaitReadBy);
-        copy.run(ClusterMove.block(PROCEDURE, "sql", 0), ClusterMove.block(PROCEDURE, "sql", 1));
+    }
+
+    private void assertCopiesChanges() throws SQLException {
         source.run("update orders set total = 60 where id = 3", "delete from orders where id = 4");
         assertCopied(name + "-v2");
     }
@@ -119,7 +181,7 @@ abstract class AbstractOffsetVersionsIT {
     private void assertCopied(String index) throws SQLException {
         List<String> rows = source.rows(ROWS);
         ClusterMove.eventually(() -> {
-            assertThat(copy.rows(ROWS)).isEqualTo(rows);
+            assertThat(copy.rows(copiedRows)).isEqualTo(rows);
             clusters.pipeline().search().request("POST", "/" + index + "/_refresh");
             assertThat(clusters.pipeline()
                             .search()

@@ -50,6 +50,13 @@ class AnotherClusterIT {
     }
 
     @Nested
+    class OutboxProcedures extends AbstractOutboxProceduresIT {
+        OutboxProcedures() {
+            super(clusters);
+        }
+    }
+
+    @Nested
     class MySqlMove extends AbstractMySqlMoveIT {
         MySqlMove() {
             super(clusters);
