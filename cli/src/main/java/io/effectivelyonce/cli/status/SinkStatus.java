@@ -7,6 +7,8 @@ import io.effectivelyonce.cli.kafka.KafkaTransactions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.sink.CollidingTopics;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.DatabaseKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -72,14 +74,23 @@ final class SinkStatus {
 
     /** A running connector isn't validated again, so its operator may never have seen the warnings of its start. */
     private void reportWarnings(ConnectorServers servers) {
-        if (sink.connector().kind() == ConnectorKind.JDBC_SINK
-                && servers.unreachableStore().isEmpty()) {
+        if (sink.connector().kind() == ConnectorKind.JDBC_SINK && mayReachDatabase(servers)) {
             sink.check(
                             "the statements and the retention",
                             () -> sink.inspector().warnings(),
                             List.<String>of())
                     .forEach(warning -> status.add(Notice.Kind.WARNING, warning, false));
         }
+    }
+
+    /**
+     * A probe saves the wait for a server that doesn't answer. MySQL gets none, because it blocks a host after 100
+     * connections without a login, and the cron job shares its host with a worker.
+     */
+    private boolean mayReachDatabase(ConnectorServers servers) {
+        Database database = Database.of(sink.settings().comparable("connection.url"));
+        return database.kind() == DatabaseKind.MYSQL
+                || servers.unreachableStore().isEmpty();
     }
 
     /** Nothing shows whether a listener has worked in the sink's place, and a resumed sink would repeat that work. */

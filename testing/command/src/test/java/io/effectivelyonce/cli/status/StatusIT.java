@@ -11,7 +11,10 @@ import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.channels.ServerSocketChannel;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -93,6 +96,23 @@ class StatusIT extends AbstractCommandIT {
         sql("alter table NAME add price numeric");
         set("statements.pay.sql=update NAME set price = price * (1 - :discount / 100)");
         run("status " + configFile()).exits(0).prints("  warning: ", "discount::numeric");
+    }
+
+    /** MySQL would count each such connection towards max_connect_errors. */
+    @Test
+    void opensNoConnectionToMySqlWithoutPassword() throws Exception {
+        jdbcSink();
+        try (ServerSocketChannel server = ServerSocketChannel.open()) {
+            server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .configureBlocking(false);
+            set(
+                    "connection.url=jdbc:mysql://127.0.0.1:" + server.socket().getLocalPort() + "/shop",
+                    "connection.password=" + stack.secret("absent"));
+
+            run("status " + configFile()).exits(0).prints("idle");
+
+            assertThat(server.accept()).isNull();
+        }
     }
 
     @Test
