@@ -8,6 +8,7 @@ import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.RecordInspector;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
+import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.traits.Harm;
 import io.effectivelyonce.sink.traits.Section;
@@ -176,16 +177,17 @@ record RecordEdits(Sink before, Sink after) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether the target knows a record of each partition, after which all were filtered or rejected. */
+    /** Returns whether the target knows a record of each partition, after which none can have left a trace. */
     private boolean knowsEndOfEachPartition(List<InspectedRecord> records) {
         DeadLetterQueue queue = DeadLetterQueue.read(before, original -> false);
         Map<TopicPartition, Boolean> knowsEnd = new HashMap<>();
         for (InspectedRecord record : records) {
             TopicPartition partition = record.position().partition();
-            boolean hadNoEffect = record.isDropped()
+            boolean leftNoTrace = record.isDropped()
+                    || record.evidence().finding() == Finding.DELETED
                     || queue.rejection(DeadLetter.identity(record.raw())).isPresent();
             knowsEnd.put(
-                    partition, record.isKnownToTarget() || (hadNoEffect && knowsEnd.getOrDefault(partition, false)));
+                    partition, record.isKnownToTarget() || (leftNoTrace && knowsEnd.getOrDefault(partition, false)));
         }
         return !knowsEnd.containsValue(false);
     }

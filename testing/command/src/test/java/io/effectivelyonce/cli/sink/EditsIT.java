@@ -119,6 +119,23 @@ class EditsIT extends AbstractCommandIT {
     }
 
     @Test
+    void passesFailoverOfIndexAfterDelete() throws Exception {
+        searchSink();
+        String direct = config.get("connection.url");
+        try (TcpProxy oldServer = new TcpProxy(URI.create(direct).getPort())) {
+            set("version.from=offset", "connection.url=http://127.0.0.1:" + oldServer.port());
+            send("a", "{\"v\":1}");
+            send("b", "{\"v\":1}");
+            send("a", null);
+            deploy();
+            awaitOffset(3);
+
+            oldServer.disconnect();
+            assertHarmless("connection.url=" + direct);
+        }
+    }
+
+    @Test
     void namesEmptyQueueWithOpenSkip() throws Exception {
         jdbcSink();
         useQueue();
