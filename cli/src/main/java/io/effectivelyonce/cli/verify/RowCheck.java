@@ -117,7 +117,7 @@ final class RowCheck {
             try (check.copy) {
                 Optional<String> keyLimit = check.copy.keyLimit();
                 if (keyLimit.isPresent()) {
-                    tally.leaveOut("all of it, because " + keyLimit.get());
+                    tally.leaveOutAll(keyLimit.get());
                     return;
                 }
                 check.chooseColumns();

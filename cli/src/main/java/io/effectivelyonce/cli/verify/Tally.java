@@ -100,6 +100,7 @@ final class Tally {
     private final Set<String> leftOut = new LinkedHashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
     private long omittedExamples;
+    private boolean isWhollyLeftOut;
 
     /** @param connector for a table, the name of the sink that copies it; otherwise the same as the name */
     Tally(String name, String connector, int mostExamples, boolean withValues) {
@@ -138,6 +139,16 @@ final class Tally {
     /** Names a part of the pipeline that can't be checked even if it is healthy. The run can still succeed. */
     void leaveOut(String what) {
         leftOut.add(what);
+    }
+
+    /** Says why none of a table's rows can be checked. The run can still succeed if it has checked something else. */
+    void leaveOutAll(String why) {
+        leaveOut("all of it, because " + why);
+        isWhollyLeftOut = true;
+    }
+
+    boolean isWhollyLeftOut() {
+        return isWhollyLeftOut;
     }
 
     /**

@@ -91,6 +91,9 @@ public final class Verification {
         report.table("connectors", rows(connectors, "connector", RECORD_COUNTS));
         // Each named connector must be checkable. In a whole pipeline, one that leaves no evidence is only listed.
         boolean uncheckable = names.isEmpty() ? isUncheckable(connectors) : isAnyUncheckable(connectors);
+        uncheckable |= !tables.isEmpty()
+                && tables.stream().allMatch(Tally::isWhollyLeftOut)
+                && sum(connectors, Grade.values()) == 0;
         String period = since.equals(Instant.EPOCH) ? "" : " since " + since.truncatedTo(ChronoUnit.SECONDS);
         return conclude(uncheckable || !hasSeenEvents, period, "Everything is accounted for.");
     }

@@ -121,6 +121,19 @@ class VerifyRowsIT extends AbstractVerifyIT {
     }
 
     @Test
+    void failsIfOnlyTableIsLeftOut() throws Exception {
+        captureATable(3);
+        useDatabase("connection.");
+        followIntoATable();
+        awaitEqual(3);
+        run("verify NAME").exits(0);
+
+        sql("alter table NAME_copy alter id type real");
+
+        run("verify NAME").exits(1).prints("Nothing was checked.", "all of it, because a key of the type");
+    }
+
+    @Test
     void nightlyScriptReportsOnlyFrozenCopy() throws Exception {
         captureATable(20);
         useDatabase("connection.");
