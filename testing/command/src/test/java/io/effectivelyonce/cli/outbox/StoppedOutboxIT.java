@@ -579,7 +579,7 @@ class StoppedOutboxIT {
         outbox.awaitPublishedOnce("order");
         awaitAnswer(() -> outbox.run("verify").exits(0).prints("300 quarantined"));
 
-        runFromRunbook(topic, "kafka-get-offsets.sh .*?> quarantined.json");
+        runFromRunbook(topic, "kafka-get-offsets.sh --bootstrap-server .*?> quarantined.json");
         String repair = outbox.setup == POLLING_SAMPLE ? "update outbox set .*?;" : "begin;.*?commit;";
         outbox.database.run(DeployedOutbox.excerpt(RUNBOOK, repair));
         assertThat(outbox.awaitPublished("order")).hasSize(601);
