@@ -8,7 +8,6 @@ import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.RecordInspector;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
-import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.traits.Harm;
 import io.effectivelyonce.sink.traits.Section;
@@ -184,7 +183,7 @@ record RecordEdits(Sink before, Sink after) {
         for (InspectedRecord record : records) {
             TopicPartition partition = record.position().partition();
             boolean leftNoTrace = record.isDropped()
-                    || record.evidence().finding() == Finding.DELETED
+                    || record.isAppliedDelete()
                     || queue.rejection(DeadLetter.identity(record.raw())).isPresent();
             knowsEnd.put(
                     partition, record.isKnownToTarget() || (leftNoTrace && knowsEnd.getOrDefault(partition, false)));

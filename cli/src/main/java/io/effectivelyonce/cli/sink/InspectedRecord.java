@@ -39,6 +39,11 @@ public record InspectedRecord(
         return evidence.finding().isDone();
     }
 
+    /** Returns whether the record is a delete whose document is gone, so that the target has no trace of it. */
+    public boolean isAppliedDelete() {
+        return evidence.finding() == Finding.DELETED;
+    }
+
     /** Returns whether the target shows nothing of the record because a filter or a transform drops it. */
     public boolean isDropped() {
         return evidence.finding() == Finding.FILTERED;
