@@ -163,10 +163,8 @@ class StartPageIT {
         Files.writeString(folder.resolve("fixed.json"), payment.replace("42.50", "12.50"));
         new RawTopic(kafka, "readme-payments").awaitReadBy("payments");
 
-        String shown = blocks("README.md", "A repair", "The plugins")
-                .get(0)
-                .text()
-                .replace("payments:0", "readme-payments:0");
+        String shown =
+                blocks("README.md", "A repair", "The plugins").get(0).text().replace("payments:0", "readme-payments:0");
         StringBuilder printed = new StringBuilder();
         for (String line : shown.lines().filter(line -> line.startsWith("$ ")).toList()) {
             // The CLI exits with 1 while a dead letter is open.
