@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend;
 
+import io.effectivelyonce.endtoend.audit.Verdict;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
@@ -92,9 +93,9 @@ public final class Demo implements Callable<Integer> {
         System.out.println();
         DemoReport.of(result).forEach(System.out::println);
         System.out.println();
-        System.out.println((result.holds() ? "Every guarantee held" : "BROKEN") + " after "
+        System.out.println(result.verdict().text() + " after "
                 + result.summary().seconds() + " seconds. Summary: " + fromHere(summary));
-        return result.holds() ? 0 : 1;
+        return result.verdict() == Verdict.HELD ? 0 : 1;
     }
 
     private RunResult run(Checkout checkout, Path folder, long began) throws SQLException, IOException {

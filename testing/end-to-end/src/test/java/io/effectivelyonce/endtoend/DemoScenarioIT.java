@@ -2,6 +2,7 @@ package io.effectivelyonce.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.endtoend.audit.Verdict;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.NightlyScript;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
@@ -45,7 +46,7 @@ class DemoScenarioIT {
         DemoReport.of(result).forEach(System.out::println);
         assertThat(result.report().complaints()).isEmpty();
         assertThat(result.verified()).hasSize(3).allMatch(run -> run.exitCode() == 0);
-        assertThat(result.holds()).isTrue();
+        assertThat(result.verdict()).isEqualTo(Verdict.HELD);
         Summary summary = result.summary();
         assertThat(summary.orders()).isEqualTo(ORDERS);
         assertThat(summary.kills()).isGreaterThanOrEqualTo(3);

@@ -94,16 +94,19 @@ public record AuditReport(
         return mailControl.map(each -> each.count(ViolationKind.DOUBLED)).orElse(0L);
     }
 
-    /**
-     * Whether every guarantee was kept, and the faults were effective: each control must have a repeated row or e-mail.
-     */
-    public boolean holds() {
-        return violations().isEmpty() && controls().stream().allMatch(each -> each.count(ViolationKind.DOUBLED) > 0);
+    /** The faults count as effective if each control has a repeated row or e-mail. */
+    public Verdict verdict() {
+        if (!violations().isEmpty()) {
+            return Verdict.BROKEN;
+        }
+        return controls().stream().allMatch(each -> each.count(ViolationKind.DOUBLED) > 0)
+                ? Verdict.HELD
+                : Verdict.INCONCLUSIVE;
     }
 
     /**
      * Describes the first few violations of each table, index or topic, and counts the others. Also names controls
-     * without a repeated row or e-mail. Empty if {@link #holds()}.
+     * without a repeated row or e-mail. Empty if the verdict is {@link Verdict#HELD}.
      */
     public List<String> complaints() {
         List<String> complaints = new ArrayList<>();

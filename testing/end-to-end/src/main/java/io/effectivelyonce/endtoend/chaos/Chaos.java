@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend.chaos;
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.CliErrorHandler;
 import io.effectivelyonce.endtoend.Folder;
+import io.effectivelyonce.endtoend.audit.Verdict;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.scenario.ScenarioResult;
 import io.effectivelyonce.endtoend.scenario.ScenarioRun;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every count is 0, no sink has failed, every kind of fault had an effect, and every control has come to harm",
-            "1:a guarantee was broken, or the run failed",
+            "1:a guarantee was broken (BROKEN), a fault has missed (INCONCLUSIVE), or the run failed",
             "2:the command line is wrong"
         })
 public final class Chaos implements Callable<Integer> {
@@ -168,9 +169,9 @@ public final class Chaos implements Callable<Integer> {
         Path file = folder.resolve("summary.json");
         summary.write(file);
         summary.neverStruck().forEach(kind -> screen.println("Has never met anything, so it proves nothing: " + kind));
-        screen.println((summary.holds() ? "Every guarantee held" : "BROKEN") + " under " + summary.faults()
-                + " faults and in " + scenarios.size() + " scenarios. Summary: " + file);
-        return summary.holds() ? 0 : 1;
+        screen.println(summary.verdict().text() + " under " + summary.faults() + " faults and in " + scenarios.size()
+                + " scenarios. Summary: " + file);
+        return summary.verdict() == Verdict.HELD ? 0 : 1;
     }
 
     private List<Schedule.Step> steps(long roundSeed, int number) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.endtoend.chaos;
 
 import io.effectivelyonce.endtoend.audit.AuditReport;
+import io.effectivelyonce.endtoend.audit.Verdict;
 import java.util.List;
 
 /**
@@ -27,11 +28,7 @@ record ChaosResult(
         failedSinks = List.copyOf(failedSinks);
     }
 
-    /**
-     * Whether every guarantee was kept, and the faults were effective: the sink without claims must have written a row
-     * twice.
-     */
-    boolean holds() {
-        return report.holds() && failedSinks.isEmpty() && alarms.isEmpty();
+    Verdict verdict() {
+        return failedSinks.isEmpty() && alarms.isEmpty() ? report.verdict() : Verdict.BROKEN;
     }
 }

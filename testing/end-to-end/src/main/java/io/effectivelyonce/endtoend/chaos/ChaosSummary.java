@@ -2,6 +2,7 @@ package io.effectivelyonce.endtoend.chaos;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.effectivelyonce.endtoend.audit.Verdict;
 import io.effectivelyonce.endtoend.audit.ViolationKind;
 import io.effectivelyonce.endtoend.scenario.ScenarioResult;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The results of all rounds together, as JSON for other programs. */
 final class ChaosSummary {
@@ -22,13 +24,13 @@ final class ChaosSummary {
     }
 
     /**
-     * Whether every round and scenario kept the guarantees, and each kind of fault that was tried had an effect at
-     * least once.
+     * The worst verdict of the rounds and scenarios. Each kind of fault that was tried must have had an effect once.
      */
-    boolean holds() {
-        return rounds.stream().allMatch(round -> round.result().holds())
-                && scenarios.stream().allMatch(ScenarioResult::holds)
-                && neverStruck().isEmpty();
+    Verdict verdict() {
+        return Stream.concat(
+                        rounds.stream().map(round -> round.result().verdict()),
+                        scenarios.stream().map(ScenarioResult::verdict))
+                .reduce(neverStruck().isEmpty() ? Verdict.HELD : Verdict.INCONCLUSIVE, Verdict::and);
     }
 
     /** The kinds of faults that were tried but never had an effect, so they prove nothing. */
@@ -59,7 +61,8 @@ final class ChaosSummary {
     void write(Path file) throws IOException {
         ObjectMapper json = new ObjectMapper();
         ObjectNode summary = json.createObjectNode();
-        summary.put("holds", holds());
+        summary.put("holds", verdict() == Verdict.HELD);
+        summary.put("verdict", verdict().name());
         for (ViolationKind kind : ViolationKind.values()) {
             summary.put(kind.label(), count(kind));
         }
@@ -93,7 +96,7 @@ final class ChaosSummary {
     private static ObjectNode round(ObjectMapper json, Round.Result result) {
         ObjectNode round = json.createObjectNode();
         round.put("seed", result.seed());
-        round.put("holds", result.result().holds());
+        round.put("holds", result.result().verdict() == Verdict.HELD);
         round.put("faults", result.faults());
         round.put("events", result.result().events());
         round.put("repeated", result.result().republished());

@@ -1,5 +1,7 @@
 package io.effectivelyonce.endtoend.scenario;
 
+import io.effectivelyonce.endtoend.audit.Verdict;
+
 /** What became of the events of a scenario, with a shipped sample and with its control. */
 public record ScenarioResult(String title, Counts sample, Counts control) {
     /** How many events there were, how many of them had no effect, and how many effects were too many. */
@@ -9,9 +11,12 @@ public record ScenarioResult(String title, Counts sample, Counts control) {
         }
     }
 
-    /** Whether the sample kept the guarantees, and the control shows that they were at stake. */
-    public boolean holds() {
-        return sample.exact() && !control.exact();
+    /** The sample must keep the guarantees, and the control must show that they were at stake. */
+    public Verdict verdict() {
+        if (!sample.exact()) {
+            return Verdict.BROKEN;
+        }
+        return control.exact() ? Verdict.INCONCLUSIVE : Verdict.HELD;
     }
 
     @Override
@@ -24,6 +29,6 @@ public record ScenarioResult(String title, Counts sample, Counts control) {
                         sample.doubled(),
                         control.lost(),
                         control.doubled(),
-                        holds() ? "" : "  BROKEN");
+                        verdict() == Verdict.HELD ? "" : "  " + verdict());
     }
 }

@@ -30,7 +30,7 @@ class AuditReportTest {
     @Test
     void itHoldsWithoutViolationsIfTheControlHasDoubledRows() {
         AuditReport report = report(AuditSection.EFFECTS, GOOD, GOOD);
-        assertThat(report.holds()).isTrue();
+        assertThat(report.verdict()).isEqualTo(Verdict.HELD);
         assertThat(report.complaints()).isEmpty();
     }
 
@@ -38,7 +38,7 @@ class AuditReportTest {
     @EnumSource(AuditSection.class)
     void oneViolationInAnySectionBreaksItAndIsNamed(AuditSection section) {
         AuditReport report = report(section, GOOD, result("somewhere", ViolationKind.LOST));
-        assertThat(report.holds()).isFalse();
+        assertThat(report.verdict()).isEqualTo(Verdict.BROKEN);
         assertThat(report.complaints()).containsExactly("somewhere: lost: order-0");
         assertThat(report.count(section, ViolationKind.LOST)).isEqualTo(1);
     }
@@ -72,7 +72,7 @@ class AuditReportTest {
     @Test
     void aControlWithoutDoublesProvesNothing() {
         AuditReport report = new AuditReport(Map.of(AuditSection.EFFECTS, List.of(GOOD)), GOOD);
-        assertThat(report.holds()).isFalse();
+        assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(report.complaints()).singleElement().asString().contains("control");
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.audit.AuditReport;
 import io.effectivelyonce.endtoend.audit.AuditResult;
 import io.effectivelyonce.endtoend.audit.AuditSection;
+import io.effectivelyonce.endtoend.audit.Verdict;
 import io.effectivelyonce.endtoend.audit.Violation;
 import io.effectivelyonce.endtoend.audit.ViolationKind;
 import io.effectivelyonce.endtoend.scenario.ScenarioResult;
@@ -30,7 +31,7 @@ class ChaosSummaryTest {
     void aRunHoldsWithoutViolationsIfTheControlHasDoubledRows() throws IOException {
         ChaosSummary summary = new ChaosSummary(List.of(round(7, STRUCK, 5), round(8, STRUCK, 1)), List.of());
 
-        assertThat(summary.holds()).isTrue();
+        assertThat(summary.verdict()).isEqualTo(Verdict.HELD);
         JsonNode written = written(summary);
         assertThat(written.path("holds").asBoolean()).isTrue();
         assertThat(written.path("faults").asInt()).isEqualTo(6);
@@ -46,7 +47,7 @@ class ChaosSummaryTest {
                 List.of(round(7, STRUCK, 5), round(8, STRUCK, 5, new Violation(kind, "table invoices", "order-1"))),
                 List.of());
 
-        assertThat(summary.holds()).isFalse();
+        assertThat(summary.verdict()).isEqualTo(Verdict.BROKEN);
         JsonNode written = written(summary);
         for (ViolationKind each : ViolationKind.values()) {
             assertThat(written.path(each.label()).asInt(-1)).as(each.label()).isEqualTo(each == kind ? 1 : 0);
@@ -72,22 +73,30 @@ class ChaosSummaryTest {
         ChaosSummary summary =
                 new ChaosSummary(List.of(round(7, Map.of("broker killed", 1, "worker killed", 0), 5)), List.of());
 
-        assertThat(summary.holds()).isFalse();
+        assertThat(summary.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(summary.neverStruck()).containsExactly("worker killed");
     }
 
     @Test
     void aControlWithoutDoublesProvesNothing() {
-        assertThat(new ChaosSummary(List.of(round(7, STRUCK, 0)), List.of()).holds())
-                .isFalse();
+        assertThat(new ChaosSummary(List.of(round(7, STRUCK, 0)), List.of()).verdict())
+                .isEqualTo(Verdict.INCONCLUSIVE);
+    }
+
+    @Test
+    void reportsAViolationBeforeAMissedFault() throws IOException {
+        Violation lost = new Violation(ViolationKind.LOST, "table invoices", "order-1");
+        ChaosSummary summary = new ChaosSummary(List.of(round(7, Map.of("worker killed", 0), 0, lost)), List.of());
+
+        assertThat(written(summary).path("verdict").asText()).isEqualTo("BROKEN");
     }
 
     @Test
     void aSinkThatHasFailedBreaksIt() {
         ChaosResult result = new ChaosResult(report(5), List.of("sink-business: no trace"), 1, 0, 10, 0, List.of());
 
-        assertThat(new ChaosSummary(List.of(new Round.Result(7, STRUCK, result, 60)), List.of()).holds())
-                .isFalse();
+        assertThat(new ChaosSummary(List.of(new Round.Result(7, STRUCK, result, 60)), List.of()).verdict())
+                .isEqualTo(Verdict.BROKEN);
     }
 
     private static Round.Result round(long seed, Map<String, Integer> struck, long doubled, Violation... violations) {
@@ -118,7 +127,7 @@ class ChaosSummaryTest {
                         new ScenarioResult("", exact, exact),
                         new ScenarioResult("", lost, doubled),
                         new ScenarioResult("", doubled, lost)))
-                .map(result -> new ChaosSummary(List.of(), List.of(result)).holds())
-                .containsExactly(true, false, false, false);
+                .map(result -> new ChaosSummary(List.of(), List.of(result)).verdict())
+                .containsExactly(Verdict.HELD, Verdict.INCONCLUSIVE, Verdict.BROKEN, Verdict.BROKEN);
     }
 }

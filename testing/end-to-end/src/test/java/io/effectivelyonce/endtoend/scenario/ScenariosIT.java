@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.endtoend.audit.Verdict;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.support.SharedPipeline;
 import java.io.PrintStream;
@@ -32,6 +33,6 @@ class ScenariosIT {
 
         assertThat(new ScenarioRun(Checkout.find(), screen::println).few(pipeline.stack(), title))
                 .isNotEmpty()
-                .allMatch(ScenarioResult::holds);
+                .allMatch(result -> result.verdict() == Verdict.HELD);
     }
 }
