@@ -8,12 +8,14 @@ import io.effectivelyonce.sink.event.VersionExtractor;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.TimeZone;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,10 +35,7 @@ class HeaderTimesTest {
         "Europe/Berlin, 1585449000000, 0"
     })
     void warnsOnceForVersionAndOnceForTime(String zone, String header, int warnings) {
-        TimeZone.setDefault(TimeZone.getTimeZone(zone));
-        ConnectHeaders headers = new ConnectHeaders();
-        headers.add("at", new SimpleHeaderConverter().toConnectHeader("orders", "at", header.getBytes(UTF_8)));
-        SinkRecord record = SinkRecords.record(0, headers, null);
+        SinkRecord record = readIn(zone, header);
         VersionExtractor versions = new VersionExtractor(Selector.parse("header.at"), Reaction.FAIL);
         EventTimeExtractor times = EventTimeExtractor.parse("header.at");
 
@@ -50,5 +49,25 @@ class HeaderTimesTest {
         assertThat(log.lines())
                 .filteredOn(line -> line.contains("instead of UTC"))
                 .hasSize(warnings);
+    }
+
+    /** A claim belongs to the event's day, so the sink wouldn't recognise this event after the change. */
+    @Test
+    void advisesAgainstReplayAfterChangeOfZone() {
+        String header = "2020-07-01T00:30:00.000Z";
+        EventTimeExtractor times = EventTimeExtractor.parse("header.at");
+
+        String log = LogCapture.during(() -> assertThat(times.of(readIn("Europe/Berlin", header), Optional.empty()))
+                .isEqualTo(Instant.parse("2020-06-30T22:30:00Z")));
+
+        assertThat(times.of(readIn("UTC", header), Optional.empty())).isEqualTo(Instant.parse(header));
+        assertThat(log).contains("never replay or re-drive");
+    }
+
+    private static SinkRecord readIn(String zone, String header) {
+        TimeZone.setDefault(TimeZone.getTimeZone(zone));
+        ConnectHeaders headers = new ConnectHeaders();
+        headers.add("at", new SimpleHeaderConverter().toConnectHeader("orders", "at", header.getBytes(UTF_8)));
+        return SinkRecords.record(0, headers, null);
     }
 }

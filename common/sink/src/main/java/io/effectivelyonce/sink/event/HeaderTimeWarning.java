@@ -33,7 +33,8 @@ public final class HeaderTimeWarning {
                             + " summer time, or a worker in another zone, can make a newer event seem older or a repeated"
                             + " one seem new. Let the producer send milliseconds since 1970, or run all workers with"
                             + " -Duser.timezone=UTC. Either shifts the times once, so first let the sink catch up, and"
-                            + " pause the producers for as long as the zone's offset",
+                            + " pause the producers for as long as the zone's offset. Another zone also shifts the times of the"
+                            + " earlier records, so never replay or re-drive those afterwards",
                     from,
                     ZoneId.systemDefault());
         }
