@@ -104,8 +104,10 @@ final class SinkRules {
                 sink.has(option) ? sink.value(option) : CommandException.valueOr(() -> sink.ofWorker(option), "");
         return adviseIf(
                 converter.isEmpty() || converter.contains("Simple"),
-                "the header converter can change the numbers, codes and times that the statements bind; set " + option
-                        + "=" + StringConverter.class.getName());
+                "the header converter can change the numbers, codes and times that the statements bind; if they find"
+                        + " rows by such a value, stop the sink and correct the stored values first; set " + option
+                        + "="
+                        + StringConverter.class.getName());
     }
 
     /** Only a schema has defaults. Requests and mails get no advice, because a repeated one must keep its body. */

@@ -32,7 +32,8 @@ public final class ConvertedHeaderCheck {
             if (mayHaveChanged.test(argument.value())) {
                 parameter.warn("the header converter has converted the header, which can round a number, drop leading"
                         + " zeros or shift a time. Set header.converter=org.apache.kafka.connect.storage.StringConverter"
-                        + " on the connector.");
+                        + " on the connector. If statements find rows by this header, first stop the sink and correct"
+                        + " the stored values, or the statements miss those rows.");
             }
         };
     }
