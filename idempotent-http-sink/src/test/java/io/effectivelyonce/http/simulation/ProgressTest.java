@@ -95,6 +95,28 @@ class ProgressTest {
         });
     }
 
+    /**
+     * The records that fill the task come just after a report of the held-up records, and nothing else happens before
+     * the next attempt.
+     */
+    @Test
+    void passesKeyThatFillsTaskDuringLongPause() {
+        ProgressRun run = new ProgressRun(SEED, Protection.KEYS, 1, 4);
+        run.config.putAll(
+                Map.of("max.buffered.records", "100", "retry.backoff.ms", "600000", "retry.backoff.max.ms", "600000"));
+        run.addFailingWithOneKey(1);
+
+        run.run(() -> {
+            run.pass(Duration.ofSeconds(30));
+            run.addFailingWithOneKey(1);
+            run.pass(Duration.ofMillis(20));
+            run.addFailingWithOneKey(300);
+            run.pass(Duration.ofSeconds(1));
+            run.addGoodToSecondPartition(2);
+            run.requireGoodSentWithin(Duration.ofSeconds(2));
+        });
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"KEYS", "LATE_CLAIMS"})
     void resumesAfterOutageBesideFailingRecords(Protection protection) {
