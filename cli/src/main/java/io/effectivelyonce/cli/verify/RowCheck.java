@@ -109,7 +109,7 @@ final class RowCheck {
      */
     static void run(Verification run, FollowedTable followed, Optional<Set<Map<String, String>>> keys, Tally tally) {
         if (followed.hasOtherKey()) {
-            tally.leaveOut("all of it, because message.key.columns names its key");
+            tally.leaveOutAll("message.key.columns names its key");
             return;
         }
         try (OnDemandConnection database = new OnDemandConnection(followed.login())) {

@@ -131,6 +131,13 @@ class VerifyRowsIT extends AbstractVerifyIT {
         sql("alter table NAME_copy alter id type real");
 
         run("verify NAME").exits(1).prints("Nothing was checked.", "all of it, because a key of the type");
+
+        Map<String, String> source = debezium();
+        source.putAll(WITH_SCHEMAS);
+        source.put("message.key.columns", "public." + name + ":tenant,id");
+        connect().put(source(), source);
+
+        run("verify NAME").exits(1).prints("Nothing was checked.", "all of it, because message.key.columns");
     }
 
     @Test
