@@ -125,15 +125,20 @@ final class OutboxCheck {
         if (names.isEmpty()) {
             throw new CommandException(INCLUDED + " names no outbox");
         }
-        if (names.size() > 1 && router.containsKey("predicate") && !router.containsKey(INCLUDED)) {
+        // The predicate isn't evaluated, but it can't choose a table that the router would be unable to route.
+        boolean needsPredicate = names.size() > 1 && router.containsKey("predicate") && !router.containsKey(INCLUDED);
+        List<OutboxReader> readers = names.stream()
+                .map(name -> new SqlTable(database, name))
+                .filter(table -> !needsPredicate
+                        || OutboxReader.routeColumn(router, table).isPresent())
+                .map(table -> new OutboxReader(router, table, Optional.empty()))
+                .toList();
+        if (readers.isEmpty()) {
             String transform = RawOptions.list(config, "transforms").get(0);
             tally.leaveOut("its rows, because only a predicate tells the outbox from its other tables; set transforms."
                     + transform + "." + INCLUDED + " to the outbox");
-            return List.of();
         }
-        return names.stream()
-                .map(name -> new OutboxReader(router, new SqlTable(database, name), Optional.empty()))
-                .toList();
+        return readers;
     }
 
     /**

@@ -63,7 +63,7 @@ final class OutboxReader {
         this.router = router;
         this.id = table.column(router.getOrDefault("table.field.event.id", "id"))
                 .orElseThrow(() -> new CommandException(table + " lacks the column of table.field.event.id"));
-        this.route = table.column(router.getOrDefault("route.by.field", "aggregatetype"));
+        this.route = routeColumn(router, table);
         this.routeRegex = Pattern.compile(router.getOrDefault("route.topic.regex", "(?<routedByValue>.*)"));
         List<Column> times = new ArrayList<>();
         mark.flatMap(table::column).ifPresent(times::add);
@@ -84,6 +84,10 @@ final class OutboxReader {
         this.columns = Stream.of(Optional.of(id), route, time)
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    static Optional<Column> routeColumn(Map<String, String> router, SqlTable table) {
+        return table.column(router.getOrDefault("route.by.field", "aggregatetype"));
     }
 
     /**

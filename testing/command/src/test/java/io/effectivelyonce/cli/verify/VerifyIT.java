@@ -562,7 +562,7 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
-    void leavesOutOutboxThatOnlyPredicateChooses() throws Exception {
+    void checksOutboxThatOnlyPredicateChooses() throws Exception {
         outbox();
         sql("create table NAME_lines (number int primary key)");
         String id = UUID.nameUUIDFromBytes(new byte[0]).toString();
@@ -571,11 +571,14 @@ class VerifyIT extends AbstractVerifyIT {
         config.putAll(router(debezium()));
         set("table.include.list=public.NAME,public.NAME_lines", "transforms.outbox.predicate=isOutbox");
 
+        verify(configFile(), 0, "applied=1");
+
+        set("transforms.outbox.route.by.field=unknown");
         run("verify " + configFile())
                 .prints("its rows, because", "set transforms.outbox.table.include.list")
                 .hides("cannot know");
 
-        set("transforms.outbox.table.include.list=public.NAME");
+        set("transforms.outbox.route.by.field=aggregatetype", "transforms.outbox.table.include.list=public.NAME");
         verify(configFile(), 0, "applied=1");
     }
 
