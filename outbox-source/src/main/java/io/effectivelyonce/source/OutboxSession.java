@@ -160,6 +160,9 @@ final class OutboxSession implements AutoCloseable {
             Advice advice = new Advice(outbox, dialect, config);
             advice.plan(connection).ifPresent(firstTask ? LOG::warn : LOG::info);
             advice.firstWarnings(connection).forEach(LOG::warn);
+            if (firstTask) {
+                advice.beforeTakeover(connection).ifPresent(LOG::warn);
+            }
         } catch (SQLException | RuntimeException e) {
             LOG.warn(
                     "The task could not check the outbox for missing indexes and unsafe columns ({}), and publishes anyway."

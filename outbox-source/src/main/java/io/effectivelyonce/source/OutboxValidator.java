@@ -103,6 +103,8 @@ final class OutboxValidator {
                 .toList();
         Optional<String> problem = outbox.state().problem(connection);
         if (problem.isEmpty() && !outbox.state().isOwner(connection)) {
+            advice = Stream.concat(advice.stream(), known.beforeTakeover(connection).stream())
+                    .toList();
             // A connector that runs already gets only the warning, so that it can still be changed.
             problem = FrameworkOutboxWarning.of(table, config)
                     .filter(FrameworkOutboxWarning::losesEvents)

@@ -42,6 +42,11 @@ final class PostgresAdvice implements TableAdvice {
               JOIN pg_class c ON c.oid = indexrelid JOIN pg_namespace n ON n.oid = relnamespace
             WHERE indrelid IN (TABLE family) AND NOT indisvalid AND relkind = 'i' AND NOT relispartition ORDER BY 1""";
 
+    /** A nightly deletion also catches up with the inserts over the years, but it leaves rows in the table. */
+    private static final String KEEPS_NO_ROWS = PostgresDialect.FAMILY + """
+            SELECT 1 FROM pg_stat_user_tables WHERE relid IN (TABLE family)
+            HAVING sum(n_tup_del) >= greatest(10, 0.9 * sum(n_tup_ins)) AND NOT EXISTS (SELECT FROM %s OFFSET 100)""";
+
     private static final String CONCURRENTLY =
             "Building an index concurrently waits for all older transactions, while the application"
                     + " goes on writing. If you cancel it, validate again, because it leaves an invalid index.";
@@ -70,6 +75,11 @@ final class PostgresAdvice implements TableAdvice {
         this.table = table;
         this.name = table.name().sql();
         this.config = config;
+    }
+
+    @Override
+    public boolean keepsNoRows(Connection connection) throws SQLException {
+        return Sql.text(connection, KEEPS_NO_ROWS.formatted(name), name).isPresent();
     }
 
     @Override

@@ -79,6 +79,33 @@ public final class Advice {
         return warnings;
     }
 
+    /** The warning for an outbox that this connector doesn't own yet. Afterwards the deletes may be its own. */
+    public Optional<String> beforeTakeover(Connection connection) throws SQLException {
+        if (!keepsNoRows(connection)) {
+            return Optional.empty();
+        }
+        return Optional.of("Table " + table.name() + " has had about as many deletes as inserts. If the application"
+                + " deletes each row in the transaction that inserts it, as is usual with Debezium, turn that off"
+                + " first: this source never sees such a row, and its event is lost. If an earlier relay has deleted"
+                + " the rows after publishing them, there is nothing to do");
+    }
+
+    /**
+     * The statistics may be forbidden, and dead rows may make the table slow to read. Neither is a reason to refuse.
+     */
+    private boolean keepsNoRows(Connection connection) throws SQLException {
+        Savepoint before = connection.setSavepoint();
+        dialect.limitStatements(connection, COUNTING);
+        try {
+            return outbox.advice().keepsNoRows(connection);
+        } catch (SQLException e) {
+            connection.rollback(before);
+            return false;
+        } finally {
+            dialect.limitStatements(connection, Dialect.STATEMENT);
+        }
+    }
+
     private boolean isComparedWithUtc(Column column) {
         return column.isTimestamp()
                 && !column.isInstant()
@@ -121,7 +148,8 @@ public final class Advice {
                         ? ": they were marked before this connector took the table over, and a relay may have"
                                 + " recorded a failure in " + String.join(", ", retention.otherColumns())
                         : "")
-                + ". Delete those that were sent yourself, or set a constant status in " + SourceOptions.ASSIGNMENTS
+                + ". Take a backup and delete only those that were sent, or set a constant status in "
+                + SourceOptions.ASSIGNMENTS
                 + ", such as status = 'sent'. This lists them: SELECT * FROM "
                 + table.name().sql() + " WHERE " + condition + ";");
     }

@@ -17,6 +17,11 @@ public interface TableAdvice {
     /** The indexes that would make polls and cleanups fast, and whatever else only this database needs. */
     List<String> onSpeedAndOrder(Connection connection) throws SQLException;
 
+    /** Whether the server's statistics suggest that rows are deleted as soon as they are inserted. */
+    default boolean keepsNoRows(Connection connection) throws SQLException {
+        return false;
+    }
+
     /**
      * Statements that add a column which numbers new rows, and that give pending rows negative numbers in their present
      * order.
