@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the warnings about statements that need no database. */
+/** Tests the warnings of a sink with statements that need no database. */
 class StatementWarningsTest {
     private static String logOf(String scheme, Map<String, String> options) {
         Map<String, String> config = new HashMap<>(options);
@@ -22,6 +22,34 @@ class StatementWarningsTest {
 
     private static String logOfMySql(String sql) {
         return logOf("mysql", Map.of("statements", "one", "statements.one.sql", sql));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', textBlock = """
+            true  # true  # topic,partition,offset # crm.public.(.*) # $1
+            true  # true  # topic,partition,offset # crm.public.paid # paid
+            false # true  # topic,partition,offset # .*              # paid
+            false # true  # topic,partition,offset # ''              # ''
+            false # true  # header.id              # crm.public.(.*) # $1
+            false # false # topic,partition,offset # crm.public.(.*) # $1
+            """)
+    void warnsOfRedriveThatChangesIds(boolean warns, String redrive, String id, String regex, String replacement) {
+        Map<String, String> options = new HashMap<>(Map.of(
+                "topics", "dead",
+                "statements", "one",
+                "statements.one.sql", "insert into paid values (:id)",
+                "redrive.dead.letters", redrive,
+                "event.id.from", id));
+        if (!regex.isEmpty()) {
+            options.put("transforms", "route");
+            options.put("transforms.route.type", "org.apache.kafka.connect.transforms.RegexRouter");
+            options.put("transforms.route.regex", regex);
+            options.put("transforms.route.replacement", replacement);
+        }
+        String log = logOf("postgresql", options);
+        assertThat(log.contains("other ids than in the first connector"))
+                .as(log)
+                .isEqualTo(warns);
     }
 
     @Test

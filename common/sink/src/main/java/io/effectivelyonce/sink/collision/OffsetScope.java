@@ -12,10 +12,12 @@ public sealed interface OffsetScope {
      * The offsets of two topics are compared if the function gives the same text for their names after the transforms.
      * It gives none if the name doesn't determine the target.
      */
-    record ByName(Function<String, Optional<String>> target) implements OffsetScope {}
+    record ByName(Function<String, Optional<String>> target) implements OffsetScope {
+        private static final ByName SAME = new ByName(Optional::of);
+    }
 
     /** Returns the scope of ids that contain the topic, which only a transform can make the same. */
     static OffsetScope sameName() {
-        return new ByName(Optional::of);
+        return ByName.SAME;
     }
 }

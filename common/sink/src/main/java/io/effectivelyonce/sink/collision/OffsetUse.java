@@ -1,9 +1,12 @@
 package io.effectivelyonce.sink.collision;
 
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.config.TransformedTopicNames;
 import io.effectivelyonce.sink.event.CoordinateIdValidator;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -55,6 +58,22 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
                                 "get the same ids, because " + option + " leaves out the topic" + DROPPED,
                                 "set " + option + "=topic,partition,offset",
                                 Validation.REFUSES));
+    }
+
+    /**
+     * Returns the warning for a connector that re-drives dead letters, if its ids contain the topic's name. Its routers
+     * see the name of the queue, so they can't give a record the name that it had in the first connector.
+     */
+    public Optional<String> warningForRedrive(Map<String, String> config) {
+        boolean hasTopicInIds = validation == Validation.REFUSES && scope.equals(OffsetScope.sameName());
+        if (!hasTopicInIds
+                || !RedriveOptions.isEnabled(config)
+                || !new TransformedTopicNames(config).renamesByTopic()) {
+            return Optional.empty();
+        }
+        return Optional.of(option + " puts the topic into the ids, but with " + RedriveOptions.REDRIVE
+                + " the transform that renames topics sees the queue's name. Events can get other ids than in the"
+                + " first connector, and have their effect twice; use effectively-once dead-letters redrive instead");
     }
 
     /** Returns this use with a further sentence in its remedy. */

@@ -74,6 +74,14 @@ public final class TransformedTopicNames {
         return allKnown && routers.stream().anyMatch(this::givesOneName);
     }
 
+    /** Returns whether one of Kafka's routers gives a name that depends on the topic from which a record is read. */
+    public boolean renamesByTopic() {
+        List<Transform> known = routers.stream()
+                .filter(router -> router.is(REGEX_ROUTER) || router.is(TIMESTAMP_ROUTER))
+                .toList();
+        return !known.isEmpty() && known.stream().noneMatch(router -> !router.hasPredicate() && givesOneName(router));
+    }
+
     private boolean givesOneName(Transform router) {
         if (router.is(TIMESTAMP_ROUTER)) {
             return !router.topicFormat().contains(TOPIC);

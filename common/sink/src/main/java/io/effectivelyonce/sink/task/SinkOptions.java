@@ -117,6 +117,8 @@ public abstract class SinkOptions extends ConnectorOptions {
         ErrorTolerance.warning(values.configured()).ifPresent(warnings::add);
         RetryConfig.of(values).warning().ifPresent(warnings::add);
         warnings.addAll(TypeLists.warnings(values));
+        offsetUses(values)
+                .forEach(use -> use.warningForRedrive(values.configured()).ifPresent(warnings::add));
         if (values.is(GROUP_PROTOCOL, "consumer")) {
             warnings.add(
                     GROUP_PROTOCOL + " is consumer. With it, Connect 4.3.1 fails a task that loses a partition"
