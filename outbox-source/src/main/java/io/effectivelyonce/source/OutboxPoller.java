@@ -164,8 +164,8 @@ final class OutboxPoller {
             throw new ConnectException("The row with key " + first.key() + " in table " + config.table() + " has "
                     + first.bytes() + " bytes, more than " + SourceOptions.BATCH_BYTES
                     + ", and stays unpublished. Raise that option,"
-                    + " producer.override.max.request.size and the topic's max.message.bytes, or shorten or mark"
-                    + " the row; then restart the task");
+                    + " producer.override.max.request.size and the topic's max.message.bytes, or shorten the row,"
+                    + " or mark it if its event must never be published; then restart the task");
         }
     }
 

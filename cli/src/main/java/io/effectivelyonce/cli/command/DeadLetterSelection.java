@@ -54,7 +54,8 @@ final class DeadLetterSelection {
 
             report.note(evidence.queue().withoutHeaders() + " records in the queue of " + sink.name()
                     + " are left out, because they don't say where they come from."
-                    + " Set errors.deadletterqueue.context.headers.enable=true, and replay.");
+                    + " Set errors.deadletterqueue.context.headers.enable=true, and plan a replay with:"
+                    + " effectively-once replay " + sink.name() + " --from beginning");
         }
         return evidence;
     }

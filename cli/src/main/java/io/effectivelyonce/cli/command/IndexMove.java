@@ -79,8 +79,9 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         JsonNode meta = meta();
         if (meta.has(CHANGES) && !meta.has(WRITES)) {
             throw CommandException.refused("nothing was changed: the sink already names " + to + ", but the copy was"
-                    + " never finished. Let the sink write " + from + " again, replay what it has read since it got the"
-                    + " new name, delete " + to + ", and run this command again");
+                    + " never finished. Only if its topics still have what it has read since it got the new name, let"
+                    + " the sink write " + from + " again, replay those records, delete " + to
+                    + ", and run this command again");
         }
     }
 

@@ -111,9 +111,10 @@ public final class DeadLetterQueue {
      */
     public void requireWhole() {
         if (!whole) {
-            throw new CommandException(connector + " has more than " + MOST_REJECTIONS
-                    + " dead letters, which is more than the CLI can keep in memory; close the old ones, and"
-                    + " delete them from the queue");
+            throw new CommandException(
+                    connector + " has more than " + MOST_REJECTIONS
+                            + " dead letters, which is more than the CLI can keep in memory; close the old ones, also those"
+                            + " of any connector that shares the queue, and only then delete them from the queue, which is final");
         }
     }
 

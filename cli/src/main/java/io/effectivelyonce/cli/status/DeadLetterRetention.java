@@ -30,8 +30,7 @@ public final class DeadLetterRetention {
             String text = "Kafka has removed " + removed + " of the dead letters in " + queue + ", open or not. Find"
                     + " their records with effectively-once verify " + sink.name()
                     + " --since beginning; when those and"
-                    + " the other dead letters are settled, delete the queue and create it with retention.ms=-1"
-                    + " and message.timestamp.type=CreateTime" + SharedQueue.precaution(sink);
+                    + " the other dead letters are settled, " + SharedQueue.replacement(sink);
             return notice(text, true);
         }
         Optional<TopicRetention> retention = sink.admin().retention(queue);

@@ -114,7 +114,8 @@ final class PublicationHealth {
         String slot = new DebeziumOptions(options).slot();
         if (has("SELECT 1 FROM pg_replication_slots WHERE slot_name = ?", slot)) {
             remedy += ". The slot can't send changes that are older than its publication, so then stop the connector,"
-                    + " run SELECT pg_drop_replication_slot('" + slot + "'), and follow " + snapshotPage;
+                    + " run SELECT pg_drop_replication_slot('" + slot + "'), which loses the slot's unsent changes,"
+                    + " and follow " + snapshotPage;
         }
         return Health.stuck("publication " + publication + " doesn't exist", remedy);
     }

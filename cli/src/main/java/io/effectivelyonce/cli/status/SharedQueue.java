@@ -5,14 +5,20 @@ import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.cli.sink.Sink;
 import java.util.List;
 
-/** Finds the other connectors whose dead letters would be lost if a sink's queue were deleted. */
+/** Advises how to replace a sink's queue, and names the other connectors whose dead letters that would lose. */
 final class SharedQueue {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
 
     private SharedQueue() {}
 
-    /** Returns the sentence that must follow the advice to delete the queue, or an empty text if none shares it. */
-    static String precaution(Sink sink) {
+    /** Returns the advice to replace the sink's queue with an empty one, with what that loses. */
+    static String replacement(Sink sink) {
+        return "stop the sink, check that no new one has arrived, delete the queue, whose records are then lost, and create it"
+                + " with retention.ms=-1 and message.timestamp.type=CreateTime" + precaution(sink);
+    }
+
+    /** Returns an empty text if no other connector shares the queue. */
+    private static String precaution(Sink sink) {
         String queue = sink.settings().comparable(QUEUE);
         List<String> others = sink.cluster().deployed().stream()
                 .filter(other -> !other.name().equals(sink.name()))

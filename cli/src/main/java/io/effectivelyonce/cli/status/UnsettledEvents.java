@@ -71,8 +71,7 @@ final class UnsettledEvents {
     private Optional<Long> countDeadLetters() {
         if (queued > MOST_DEAD_LETTERS) {
             String text = queued + " dead letters are too many to check here; see: effectively-once dead-letters list "
-                    + sink.name() + ". If none is open, delete the queue and create it with retention.ms=-1"
-                    + " and message.timestamp.type=CreateTime" + SharedQueue.precaution(sink);
+                    + sink.name() + ". If none is open, " + SharedQueue.replacement(sink);
             status.add(Notice.Kind.REJECTED, text, true);
             return Optional.empty();
         }

@@ -6,6 +6,7 @@ import io.effectivelyonce.cli.connect.DebeziumOptions;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.TableName;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  */
 record FollowedTable(
         Sink sink, String topic, String routed, Connector debezium, ConnectionConfig login, TableName source) {
-    static final String REPAIR_PAGE = "docs/guides/change-data-capture.md#find-and-repair-missing-wrong-or-extra-rows";
+    static final String REPAIR_PAGE = MessageParts.REPAIR_OF_COPY;
     static final String MYSQL_PAGE = "docs/guides/change-data-capture.md#copies-from-or-to-mysql";
 
     private static final String UNWRAP = "ExtractNewRecordState";
@@ -177,6 +178,7 @@ record FollowedTable(
         }
         return "take a new snapshot: PUT %1$s/stop, DELETE %1$s/offsets, PUT %1$s/resume"
                         .formatted("/connectors/" + debezium)
-                + ". Rows that are deleted meanwhile stay in the copy, so then run verify --rows again";
+                + ". That sends all of its tables again, so if one of them is an outbox, follow " + REPAIR_PAGE
+                + " instead. Rows that are deleted meanwhile stay in the copy, so then run verify --rows again";
     }
 }

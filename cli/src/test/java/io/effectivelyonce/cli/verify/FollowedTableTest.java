@@ -23,6 +23,6 @@ class FollowedTableTest {
                 Optional.empty());
         FollowedTable table = new FollowedTable(null, "orders", "orders", debezium, null, null);
 
-        assertThat(table.snapshotAdvice()).contains(advice);
+        assertThat(table.snapshotAdvice()).contains(advice, FollowedTable.REPAIR_PAGE);
     }
 }

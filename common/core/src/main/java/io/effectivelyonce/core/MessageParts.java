@@ -12,6 +12,10 @@ public final class MessageParts {
     /** A sink names this section when it stops because two of its topics have the same ids. */
     public static final String COLLIDING_TOPICS = "docs/runbook/topics-and-indices.md#topics-that-collide";
 
+    /** Advice to take a snapshot of a copied table names this section, because other ways can republish an outbox. */
+    public static final String REPAIR_OF_COPY =
+            "docs/guides/change-data-capture.md#find-and-repair-missing-wrong-or-extra-rows";
+
     /** The HTTP sink names this option when it stops at a request whose result is unknown. */
     public static final String UNKNOWN_RESULT = "behavior.on.unknown";
 
@@ -28,8 +32,8 @@ public final class MessageParts {
     public static final String LOST_STATE_REMEDY =
             "don't restart the task, because a new one may not notice the loss. If only the sink's own tables or rows"
                     + " were removed, restore them exactly as they were, the offsets last. If the whole database is from"
-                    + " an old backup, replay the records. If you have no copy of the rows,"
-                    + " see docs/runbook/failover.md#if-the-sinks-own-rows-are-gone";
+                    + " an old backup, replay the records with effectively-once replay. If you have no copy of the"
+                    + " rows, see docs/runbook/failover.md#if-the-sinks-own-rows-are-gone";
 
     private MessageParts() {}
 }

@@ -197,7 +197,8 @@ public final class TableModeOptions {
                         + " which events arrive. An event with a lower version is counted as stale, and one with the same"
                         + " version as a duplicate. This option requires version.column, and insert.mode upsert or update."
                         + " Before you change it, stop the connector, and clear the version column and the table's entries"
-                        + " in deleted_rows. Otherwise a row ignores all changes whose new version is not above its old one.");
+                        + " in deleted_rows, as docs/guides/changes.md#clear-the-versions-of-a-table says."
+                        + " Otherwise a row ignores all changes whose new version is not above its old one.");
         group.text(
                 VERSION_COLUMN,
                 Importance.HIGH,

@@ -206,7 +206,8 @@ final class LogChangeRecovery {
         } else {
             action =
                     "The task can't go back to the beginning, because auto.offset.reset isn't earliest. If the database"
-                            + " has lost commits, replay from the time " + resumeAt;
+                            + " has lost commits, replay from the time " + resumeAt
+                            + " (see docs/runbook/replay.md#replay-a-topic)";
         }
         LOG.warn(
                 "{}: the stored offset {} may belong to another Kafka cluster or to an earlier topic, because {}. {}."

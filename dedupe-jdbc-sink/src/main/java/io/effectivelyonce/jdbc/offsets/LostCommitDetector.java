@@ -134,7 +134,8 @@ final class LostCommitDetector {
         if (begin > 0) {
             LOG.info(
                     "{}: the offsets table had no row for this partition, so the sink begins at offset {}. If this"
-                            + " dedupe.consumer has written earlier records, a failover has lost them all; then replay them.",
+                            + " dedupe.consumer has written earlier records, a failover has lost them all; then replay them"
+                            + " (see docs/runbook/failover.md#if-the-standby-was-older-than-the-sink).",
                     partition,
                     begin);
         }

@@ -44,7 +44,7 @@ final class NewColumnValidator {
         Optional<String> problem = rules.nameProblem(column);
         if (problem.isPresent()) {
             throw new RecordException(problem.get() + ". Rename the field with the transform ReplaceField and its"
-                    + " replace.null.with.default=false, or name"
+                    + " replace.null.with.default=false, after any unwrap, or name"
                     + " the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
         }
     }

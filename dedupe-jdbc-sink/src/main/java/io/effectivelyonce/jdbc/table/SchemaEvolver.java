@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
@@ -159,7 +160,8 @@ public abstract class SchemaEvolver {
                     executeInUtc(connection, statement);
                     LOG.warn(
                             "Widened a column for a value of its source: {}. Existing rows were converted by a cast; if the source"
-                                    + " has converted them in another way, take a new snapshot.",
+                                    + " has converted them in another way, take a new snapshot (see "
+                                    + MessageParts.REPAIR_OF_COPY + ").",
                             statement);
                 }
             });

@@ -46,6 +46,6 @@ final class SimilarColumnHints {
 
     private static String renaming(String field, String column) {
         return "rename the field with Kafka's transform ReplaceField (renames=" + field + ":" + column
-                + ") and its replace.null.with.default=false";
+                + ") and its replace.null.with.default=false, after any unwrap";
     }
 }

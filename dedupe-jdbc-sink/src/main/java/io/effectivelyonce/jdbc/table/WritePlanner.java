@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
@@ -99,7 +100,8 @@ public final class WritePlanner {
         } else if (!state.exists() && !row.kept().isEmpty()) {
             throw new RecordException("column " + ColumnValue.quoted(row.kept().get(0))
                     + " has no value in the record, because the source omits large values that didn't change, and there"
-                    + " is no row that has it; take a new snapshot of the source table. " + UnavailableValue.REMEDY);
+                    + " is no row that has it; take a new snapshot of the source table (see "
+                    + MessageParts.REPAIR_OF_COPY + "). " + UnavailableValue.REMEDY);
         } else {
             boolean update = config.mode() == InsertMode.UPDATE || (state.exists() && row.lacksRequired());
             write(
@@ -140,7 +142,8 @@ public final class WritePlanner {
             LOG.warn(
                     "Table {}: the update with version {} counts as stale, because it lacks the value of column {}, and its"
                             + " row was deleted with version {}. That is right if the source has sent an old update again."
-                            + " If a dead letter inserts that row, re-drive it, and take a new snapshot of the source table.",
+                            + " If a dead letter inserts that row, re-drive it, and take a new snapshot of the source table"
+                            + " (see " + MessageParts.REPAIR_OF_COPY + ").",
                     late.definition().sql(),
                     version,
                     ColumnValue.quoted(late.kept().get(0)),

@@ -178,6 +178,7 @@ class TableModeValidatorTest {
                 "guard.table.name|a.b.c|schema.table",
                 "behavior.on.missing.row|skip|ignore",
                 "field.exclude.list|x|fields.whitelist",
+                "column.naming.strategy|x|after unwrap",
                 "schema.evolution|basic|auto.create",
             })
     void anInvalidOptionIsReportedOnItsKey(String key, String value, String message) {

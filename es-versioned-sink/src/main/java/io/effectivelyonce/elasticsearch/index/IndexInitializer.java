@@ -213,7 +213,9 @@ final class IndexInitializer {
                     "The mapping of index {} no longer says where its versions come from. Probably the index was"
                             + " deleted while the task was running, and the next write made the server create it again, with"
                             + " a dynamic mapping. In that case the index has only the documents that were written since"
-                            + " then. To rebuild it, stop the connector, delete the index, and replay the topic",
+                            + " then. Only if nothing else writes the index and the topics still have every"
+                            + " document, rebuild it: stop the connector, back up and delete the index, and replay the topic with"
+                            + " effectively-once replay --from beginning",
                     index.name());
         }
         LOG.info(

@@ -18,7 +18,8 @@ public final class RefusedField {
         }
     }
 
-    private static final String TRANSFORM = "a transform (ReplaceField with replace.null.with.default=false)";
+    private static final String TRANSFORM =
+            "a transform (ReplaceField with replace.null.with.default=false, after any unwrap)";
 
     private static final List<Reason> REASONS = List.of(
             // the field has the same name as its type

@@ -248,7 +248,11 @@ class IndexRegistryTest {
         server.then(200, index("\"properties\":{}")).then(200, DONE).then(200, marked);
         try (LogCapture log = new LogCapture()) {
             assertThat(admit()).isEmpty();
-            assertThat(log.text()).contains("mapping of index products no longer says", "replay the topic");
+            assertThat(log.text())
+                    .contains(
+                            "mapping of index products no longer says",
+                            "Only if nothing else writes",
+                            "replay the topic");
         }
     }
 

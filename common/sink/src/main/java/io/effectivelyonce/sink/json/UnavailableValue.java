@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.json;
 
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.ParsingValidator;
@@ -218,7 +219,8 @@ public final class UnavailableValue {
         return new RecordException("the value" + (where.isEmpty() ? "" : " at " + where)
                 + " is Debezium's placeholder for a value that the change left as it was and that the database did not"
                 + " send; the document would lose that value. " + REMEDY
-                + ". Then take a snapshot of it for the rows that have changed before. The placeholder is set by "
+                + ". Then take a snapshot of it for the rows that have changed before (see "
+                + MessageParts.REPAIR_OF_COPY + "). The placeholder is set by "
                 + OPTION);
     }
 }
