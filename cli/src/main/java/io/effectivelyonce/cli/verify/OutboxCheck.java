@@ -312,7 +312,7 @@ final class OutboxCheck {
             String remedy = "only if the effect is absent and still wanted, "
                     + (polled
                             ? "clear the row's mark and reset any status"
-                            : "delete the row and insert it again, with the same id");
+                            : "copy the row, and in one transaction delete it and insert it again, with the same id");
             Example example = new Example(outbox.table.toString(), event.id(), why, first, remedy);
             tally.add(Grade.WRONG, polled ? RowOutcome.MARKED : RowOutcome.MISSING, 1, example);
         }

@@ -303,8 +303,8 @@ final class RowCheck {
             why = "only the copy has it";
             first = "find out whether the source has deleted it, or something else writes " + copy
                     + " too; --values shows its key";
-            remedy = "only if the source has deleted it, delete it from " + copy + " (see " + FollowedTable.REPAIR_PAGE
-                    + ")";
+            remedy = "only if the source has deleted it, take a backup and delete it from " + copy + " (see "
+                    + FollowedTable.REPAIR_PAGE + ")";
             if (lagging.isEmpty()) {
                 values.put("delete", copy.deletion(rows.key(), rows.copy()));
             }
@@ -325,7 +325,8 @@ final class RowCheck {
                 first = "find out whether an ingest pipeline changes that value on purpose. If not, " + first;
             }
             if (followed.hasVersionsOfSource()) {
-                remedy = "delete it from " + copy + ", because the sink drops a version that the copy has"
+                remedy = "take a backup and delete it from " + copy
+                        + ", because the sink drops a version that the copy has"
                         + (copy instanceof IndexCopyReader ? ", and wait for the time of its index.gc_deletes" : "")
                         + ". Then " + remedy;
             }

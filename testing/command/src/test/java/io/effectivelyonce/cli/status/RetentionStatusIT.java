@@ -212,7 +212,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
                         .hides("queue:"));
 
         removeBefore(queue, 1);
-        run("status NAME").exits(1).prints("Kafka has removed 1 of the dead letters");
+        run("status NAME").exits(1).prints("Kafka has removed 1 of the dead letters", "whose records are then lost");
         run("dead-letters list NAME").exits(1).prints("Kafka has removed 1 of the dead letters");
     }
 

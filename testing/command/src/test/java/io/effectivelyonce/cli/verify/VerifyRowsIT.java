@@ -373,7 +373,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
         await().atMost(LIMIT).until(() -> copy.rows("select id from " + table).size() == 1201);
         copy.run("insert into " + table + " (tenant, id) values ('ü''', 0)");
         verify("NAME --rows", 1, "equal=1 extra=1201")
-                .prints("only if the source has deleted it, delete it")
+                .prints("only if the source has deleted it, take a backup and delete it")
                 .hides("DELETE FROM");
         List<String> deletes = run("verify NAME --rows --values --json").json().findValuesAsText("delete");
         copy.run(deletes.toArray(String[]::new));
@@ -414,7 +414,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
                 "insert into NAME (tenant, id) values ('b', 1); update NAME set note = 'x' where id = 2; delete from NAME where id = 3");
         deleteDocument("4%7Ca%5C%7C1");
         Run found = verify("NAME --rows --values", 1, "equal=1197 missing=2 extra=1 different=1")
-                .prints("it differs in note", "delete it from " + name, "a|0, 3");
+                .prints("it differs in note", "take a backup and delete it from " + name, "a|0, 3");
 
         connect().requestResume(source());
         awaitCommand()
