@@ -31,6 +31,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     private static final String CHANGES = "effectively_once_changes";
     private static final String THROUGH_FILTER = "effectively_once_copied_through_filter";
     private static final String FINAL_PIPELINE = "final_pipeline";
+    private static final String SHARDS = "number_of_shards";
 
     private static final List<String> OWN_SETTINGS =
             List.of("uuid", "creation_date", "provided_name", "version", "blocks", "resize", "history");
@@ -52,6 +53,21 @@ record IndexMove(SearchCluster cluster, String from, String to) {
             throw CommandException.refused(
                     from + " doesn't store its documents whole (_source in its mapping), so a copy would lack"
                             + " fields. If its topics still have every document, give the sink an empty index, and replay");
+        }
+    }
+
+    /**
+     * Refuses an alias that chooses the documents' shard. The copy would keep that shard, but the sink writes the copy
+     * without the alias, and so would update and delete its documents in other shards.
+     */
+    void requireNoRoutingByAlias(Optional<JsonNode> changes) {
+        JsonNode index = old().getValue();
+        boolean mayHaveSeveralShards = index.at("/settings/index/" + SHARDS).asInt() > 1
+                || changes.map(JsonNode::toString).orElse("").contains(SHARDS);
+        if (index.path("aliases").path(from).has("index_routing") && mayHaveSeveralShards) {
+            throw CommandException.refused("nothing was changed: the alias " + from + " routes the documents to one"
+                    + " shard, so the sink would update and delete them in other shards of the copy. If its topics"
+                    + " still have every document, give the sink an empty index, and replay");
         }
     }
 

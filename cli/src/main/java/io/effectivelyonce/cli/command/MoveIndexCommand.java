@@ -85,6 +85,8 @@ final class MoveIndexCommand extends AbstractCommand {
         }
         if (moved) {
             copy.requireFinished();
+        } else if (sink.option("routing.from").isEmpty()) {
+            copy.requireNoRoutingByAlias(changes);
         }
         if (removeOld) {
             copy.requireNothingHidden();

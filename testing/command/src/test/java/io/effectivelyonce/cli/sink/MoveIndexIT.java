@@ -31,6 +31,26 @@ class MoveIndexIT extends AbstractCommandIT {
         assertThat(get(name + "-1/_doc/hidden")).contains("\"found\":true");
     }
 
+    /** Routing has no effect in one shard, unless the copy gets more. */
+    @Test
+    void refusesToSeparateDocumentsFromRoutingOfAlias() throws Exception {
+        put("NAME-1", "{'settings': {'number_of_shards': 1}, 'aliases': {'NAME': {'index_routing': 'tenant'}}}");
+        put("NAME-3", "{'settings': {'number_of_shards': 4}, 'aliases': {'NAME-routed': {'routing': 'tenant'}}}");
+        searchSink();
+        send("a", "{\"v\":1}");
+        deploy();
+        awaitOffset(1);
+
+        run(MOVE + " --changes " + stack.file("{\"settings\":{\"index\":{\"number_of_shards\":4}}}"))
+                .exits(1)
+                .prints("routes the documents");
+        run(MOVE).exits(0).prints("copied: 1");
+
+        set("index.name.format=NAME-routed");
+        deploy();
+        run("move-index NAME --from NAME-routed --to NAME-4 --execute").exits(1).prints("routes the documents");
+    }
+
     @Test
     void keepsIndexWhoseCopyWasNotFinished() throws Exception {
         searchSink();
