@@ -8,7 +8,6 @@ import io.effectivelyonce.jdbc.table.ColumnTypeRules;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -27,9 +26,6 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     private static final int LONGEST_NAME = 64;
     private static final int MOST_DIGITS = 65;
     private static final int MOST_PLACES = 30;
-
-    /** MySQL turns a float into a text of six digits, and bits into bytes, so these columns first get another type. */
-    private static final Map<String, String> BEFORE_TEXT = Map.of("float", "double", "bit", "decimal(20,0)");
 
     /** InnoDB keeps these names for columns of its own. */
     private static final Set<String> SYSTEM_COLUMNS = Set.of("DB_ROW_ID", "DB_TRX_ID", "DB_ROLL_PTR", "FTS_DOC_ID");
@@ -98,8 +94,9 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
         boolean becameText = value.value() instanceof String
                 && LogicalType.of(value.schema()) == LogicalType.NONE
                 && type.isNumber();
-        if (becameText && BEFORE_TEXT.containsKey(type.name())) {
-            return Optional.of(BEFORE_TEXT.get(type.name()));
+        if (becameText && type.name().equals("bit")) {
+            // MySQL would turn the bits into bytes instead of digits, so the column first becomes a number.
+            return Optional.of("decimal(20,0)");
         }
         return Stream.of(
                         wider(type, value.schema()),

@@ -396,7 +396,6 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
                 new Widening("bit(9) DEFAULT 1", "0|65|511", "A-1", "longtext", "v + 0"),
                 new Widening("year", "1901|2155", "A-1", "longtext", "v + 0"),
                 new Widening("float", floats, 0.123456789012, "double", "cast(v AS double)"),
-                new Widening("float", floats, "A-1", "longtext", "cast(v AS double)"),
                 new Widening(
                         "double", "0.30000000000000004|1.7976931348623157e308", "A-1", "longtext", "cast(v AS double)"),
                 new Widening("date", "'0001-01-01'|'9999-12-31'", moment, "datetime", time),
@@ -454,6 +453,21 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
                     .isEqualTo(before);
         }
         softly.assertAll();
+    }
+
+    @Test
+    void turnsFloatsIntoTextAsSourceDoes() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v float, kafka_offset bigint);"
+                + " INSERT INTO orders (id, v) VALUES (1, 19.99), (2, 0.1), (3, 48.137154);"
+                + " CREATE TABLE source AS SELECT id, v FROM orders; ALTER TABLE source MODIFY v varchar(30)");
+
+        try (SinkTaskHarness task = copy("orders").start()) {
+            task.write(new SourceRows("orders").put(99, "v", "A-1"));
+        }
+
+        assertThat(db.rows("SELECT v FROM orders WHERE id < 99 ORDER BY id"))
+                .isEqualTo(db.rows("SELECT v FROM source ORDER BY id"))
+                .startsWith("19.99", "0.1");
     }
 
     @Test
