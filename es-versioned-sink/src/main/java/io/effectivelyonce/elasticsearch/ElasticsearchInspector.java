@@ -24,6 +24,7 @@ import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.json.JsonObjects;
+import io.effectivelyonce.sink.redrive.RestampedRecord;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.task.SinkOptions;
@@ -125,12 +126,14 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
                 note));
     }
 
-    /** Only the server knows whether a name is that of a data stream, whose documents get a timestamp. */
+    /**
+     * Only the server knows the fields of an index, and whether it is a data stream, whose documents get a timestamp.
+     */
     @Override
-    protected void refuseIfTargetNeedsTimestamp(ConvertedRecord<BulkOperation> restamped) {
-        if (indices.writesOnce()) {
-            storingAsSent.computeIfAbsent(restamped.event().key().index(), this::readMapping);
-            new DocumentAdapter(config, indices).newRequest().adapt(restamped.event(), restamped.record());
+    protected void refuseIfUnfitForTarget(ConvertedRecord<BulkOperation> read) {
+        if (read.event().needsTextField() || (indices.writesOnce() && read.record() instanceof RestampedRecord)) {
+            storingAsSent.computeIfAbsent(read.event().key().index(), this::readMapping);
+            new DocumentAdapter(config, indices).newRequest().adapt(read.event(), read.record());
         }
     }
 

@@ -3,15 +3,18 @@ package io.effectivelyonce.elasticsearch.bulk;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
 import io.effectivelyonce.elasticsearch.config.ConnectionOptions;
+import io.effectivelyonce.elasticsearch.document.DocumentAdapter;
 import io.effectivelyonce.elasticsearch.index.NotReady;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,10 @@ final class BulkAttempt {
 
     private final List<QueuedOperation> toRetry = new ArrayList<>();
     private final IndexRefusals refusals = new IndexRefusals();
+
+    /** Keeps the mappings that the latest request was written for. */
+    private DocumentAdapter.Request adapter;
+
     private String retryReason = "";
     private boolean stopped;
     private boolean progressed;
@@ -129,6 +136,10 @@ final class BulkAttempt {
 
     /** Sends as many operations as the limit allows. The others are the next part. */
     private void send(List<QueuedOperation> part, boolean repeated) throws InterruptedException {
+        adapter = client.newRequest();
+        if (rejectUnfit(part)) {
+            return;
+        }
         List<QueuedOperation> sent;
         BulkReply reply;
         try (InFlightLimit.Work work = limit.acquire(part.size())) {
@@ -142,9 +153,24 @@ final class BulkAttempt {
                 BulkLog.splitting(part, "the in-flight limit allows fewer records in a request");
                 parts.addFirst(part.subList(sent.size(), part.size()));
             }
-            reply = client.send(sent, work);
+            reply = client.send(sent, adapter, work);
         }
         handleReply(sent, reply, repeated);
+    }
+
+    /** Rejects the documents that must not be sent. If there are any, the others are the next part. */
+    private boolean rejectUnfit(List<QueuedOperation> part) throws InterruptedException {
+        Map<QueuedOperation, RecordException> faults = new LinkedHashMap<>();
+        part.forEach(queued -> adapter.fault(queued.operation()).ifPresent(fault -> faults.put(queued, fault)));
+        if (faults.isEmpty()) {
+            return false;
+        }
+        client.withOutdatedDocument(faults.keySet(), adapter).forEach(faults::remove);
+        faults.forEach(resultHandler::rejected);
+        progressed |= !faults.isEmpty();
+        parts.addFirst(
+                part.stream().filter(queued -> !faults.containsKey(queued)).toList());
+        return true;
     }
 
     /** Leaves out the operations whose index can't be written to at the moment. */
@@ -205,6 +231,7 @@ final class BulkAttempt {
     private void handleItems(List<QueuedOperation> part, BulkReply.Accepted accepted) throws InterruptedException {
         ItemResults items = new ItemResults(part, accepted.items());
         resolveConflicts(items);
+        repeatOutdated(items);
         if (!items.completed().isEmpty() || !items.invalid().isEmpty()) {
             progress.update();
             progressed = true;
@@ -217,6 +244,16 @@ final class BulkAttempt {
         refusals.addAll(items.refusals());
         retryReason = items.retryReason().orElse(retryReason);
         toRetry.addAll(poisonPills.checkItems(items.serverErrors(), accepted.node()));
+    }
+
+    private void repeatOutdated(ItemResults items) throws InterruptedException {
+        List<QueuedOperation> outdated =
+                client.withOutdatedDocument(items.invalid().keySet(), adapter);
+        if (!outdated.isEmpty()) {
+            BulkLog.repeating(outdated, "their index has new fields, which take their values in another form");
+            outdated.forEach(items.invalid()::remove);
+            parts.addFirst(outdated);
+        }
     }
 
     /** Completes the conflicts whose documents are durable, and has the other operations sent again. */

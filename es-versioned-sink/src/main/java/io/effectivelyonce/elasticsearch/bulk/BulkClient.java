@@ -9,6 +9,7 @@ import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.client.NodeResponse;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.Response;
 import io.effectivelyonce.elasticsearch.config.ConnectionOptions;
+import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.document.DocumentAdapter;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.elasticsearch.index.NotReady;
@@ -20,6 +21,9 @@ import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,9 +89,34 @@ final class BulkClient {
         indices.recheck(index);
     }
 
+    /** Begins to adapt the documents of a request to their indices, which must be ready. */
+    DocumentAdapter.Request newRequest() {
+        return documents.newRequest();
+    }
+
+    /**
+     * Returns those of the refused operations that the current mappings give another document. The sink doesn't know of
+     * a field that was mapped after its last look at the index, as by an earlier document of the same request.
+     */
+    List<QueuedOperation> withOutdatedDocument(Collection<QueuedOperation> refused, DocumentAdapter.Request adapter)
+            throws InterruptedException {
+        Set<String> read = new HashSet<>();
+        List<QueuedOperation> outdated = new ArrayList<>();
+        for (QueuedOperation queued : refused) {
+            BulkOperation operation = queued.operation();
+            if (operation.struct().isPresent() && read.add(operation.key().index())) {
+                indices.readMappingAgain(operation.key().index());
+            }
+            if (adapter.isOutdatedFor(operation)) {
+                outdated.add(queued);
+            }
+        }
+        return outdated;
+    }
+
     /** Sends operations whose indices are ready, and tells the limit what the response shows of the server's load. */
-    BulkReply send(List<QueuedOperation> operations, InFlightLimit.Work work) throws InterruptedException {
-        DocumentAdapter.Request adapter = documents.newRequest();
+    BulkReply send(List<QueuedOperation> operations, DocumentAdapter.Request adapter, InFlightLimit.Work work)
+            throws InterruptedException {
         List<byte[]> lines = BulkRequest.body(operations.stream()
                 .map(queued -> adapter.adapt(queued.toSend(), queued.record().record()))
                 .toList());

@@ -21,23 +21,36 @@ public final class BulkOperation {
     private final boolean removes;
     private final byte[] lines;
     private final Optional<Struct> struct;
+    private final boolean needsTextField;
 
-    private BulkOperation(DocumentKey key, long version, boolean removes, byte[] lines, Optional<Struct> struct) {
+    private BulkOperation(
+            DocumentKey key,
+            long version,
+            boolean removes,
+            byte[] lines,
+            Optional<Struct> struct,
+            boolean needsTextField) {
         this.key = key;
         this.version = version;
         this.removes = removes;
         this.lines = lines;
         this.struct = struct;
+        this.needsTextField = needsTextField;
     }
 
     /** Writes a whole document. */
-    static BulkOperation index(DocumentKey key, long version, byte[] lines, Optional<Struct> struct) {
-        return new BulkOperation(key, version, false, lines, struct);
+    static BulkOperation index(DocumentKey key, long version, byte[] lines) {
+        return new BulkOperation(key, version, false, lines, Optional.empty(), false);
+    }
+
+    /** Writes a whole document that was made of this struct. */
+    static BulkOperation index(DocumentKey key, long version, byte[] lines, Struct struct, boolean needsTextField) {
+        return new BulkOperation(key, version, false, lines, Optional.of(struct), needsTextField);
     }
 
     /** Removes a document. */
     static BulkOperation delete(DocumentKey key, long version, byte[] lines) {
-        return new BulkOperation(key, version, true, lines, Optional.empty());
+        return new BulkOperation(key, version, true, lines, Optional.empty(), false);
     }
 
     /** Identifies the document; equal for operations on the same document. */
@@ -59,7 +72,8 @@ public final class BulkOperation {
         String text = new String(lines, StandardCharsets.ISO_8859_1); // a character for each byte
         int document = text.indexOf('\n');
         String line = text.substring(0, document).replace(EXTERNAL, EXTERNAL_GTE) + text.substring(document);
-        return new BulkOperation(key, version, removes, line.getBytes(StandardCharsets.ISO_8859_1), struct);
+        return new BulkOperation(
+                key, version, removes, line.getBytes(StandardCharsets.ISO_8859_1), struct, needsTextField);
     }
 
     /** The struct that the document was made of; empty for deletes and for other values. */
@@ -67,12 +81,17 @@ public final class BulkOperation {
         return struct;
     }
 
+    /** Whether the document has NaN or infinity, which only a text field may get. */
+    public boolean needsTextField() {
+        return needsTextField;
+    }
+
     /** The same operation with another document, which ends with a line break. */
     BulkOperation withDocument(byte[] document) {
         int start = documentStart();
         byte[] changed = Arrays.copyOf(lines, start + document.length);
         System.arraycopy(document, 0, changed, start, document.length);
-        return new BulkOperation(key, version, removes, changed, struct);
+        return new BulkOperation(key, version, removes, changed, struct, needsTextField);
     }
 
     /** The document with its line break. */

@@ -74,10 +74,14 @@ final class BulkOperationSerializer {
 
     BulkOperation index(DocumentKey key, long version, Schema schema, Object value) {
         writeAction(index, key, version, pipeline);
+        if (value instanceof Struct struct) {
+            boolean needsTextField = DocumentSerializer.writeDraft(schema, struct, format, lines);
+            lines.endLine();
+            return BulkOperation.index(key, version, lines.end(), struct, needsTextField);
+        }
         DocumentSerializer.write(schema, value, format, lines);
         lines.endLine();
-        return BulkOperation.index(
-                key, version, lines.end(), value instanceof Struct struct ? Optional.of(struct) : Optional.empty());
+        return BulkOperation.index(key, version, lines.end());
     }
 
     BulkOperation delete(DocumentKey key, long version) {
@@ -87,7 +91,7 @@ final class BulkOperationSerializer {
         }
         writeAction(index, key, version, Optional.empty());
         lines.append(softDeleted.get());
-        return BulkOperation.index(key, version, lines.end(), Optional.empty());
+        return BulkOperation.index(key, version, lines.end());
     }
 
     private void writeAction(ActionPrefix action, DocumentKey key, long version, Optional<String> pipeline) {

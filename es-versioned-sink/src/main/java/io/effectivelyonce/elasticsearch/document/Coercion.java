@@ -42,6 +42,9 @@ final class Coercion {
         if (value instanceof String text) {
             return !PLAIN_NUMBER.matcher(text).matches() || rounds(new BigDecimal(text), type);
         }
+        if (TextFieldEncodings.isNanOrInfinite(value)) {
+            return false;
+        }
         Optional<BigDecimal> exact =
                 value instanceof Number number ? Optional.of(Decimals.of(number)) : ConnectValues.decimal(value);
         return exact.filter(number -> rounds(number, type)).isPresent();

@@ -2,6 +2,7 @@ package io.effectivelyonce.elasticsearch.document;
 
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.JsonLineBuffer;
 import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.redrive.DeadLetterConverter;
@@ -51,14 +52,11 @@ public final class DocumentAdapter {
         /**
          * The operation to send.
          *
-         * @throws io.effectivelyonce.sink.RecordException if a data stream would get the timestamp of a dead letter
-         *     queue
+         * @throws RecordException if the operation has a {@link #fault}, or if a data stream would get the timestamp of
+         *     a dead letter queue
          */
         public BulkOperation adapt(BulkOperation operation, SinkRecord record) {
-            BulkOperation fitting = operation
-                    .struct()
-                    .map(struct -> withFittingFields(operation, struct))
-                    .orElse(operation);
+            BulkOperation fitting = withFittingFields(operation);
             if (!indices.mayBeDataStream(operation.key().index())) {
                 return fitting;
             }
@@ -66,12 +64,43 @@ public final class DocumentAdapter {
             return timestamp.addTo(fitting, restamped ? DeadLetterConverter.original(record) : record);
         }
 
-        private BulkOperation withFittingFields(BulkOperation operation, Struct struct) {
-            Optional<UnaryOperator<Object>> rule =
-                    byTarget.computeIfAbsent(new Target(operation.key().index(), struct.schema()), this::rule);
-            if (rule.isEmpty() || !(rule.get().apply(struct) instanceof SchemaAndValue changed)) {
+        /**
+         * Returns the error for NaN or infinity outside a text field. The server must not decide that, because it would
+         * index NaN as 0 in an {@code integer} field, and map a new field as text.
+         */
+        public Optional<RecordException> fault(BulkOperation operation) {
+            try {
+                if (operation.needsTextField()) {
+                    withFittingFields(operation);
+                }
+                return Optional.empty();
+            } catch (RecordException e) {
+                return Optional.of(e);
+            }
+        }
+
+        /** Whether the mapping that was read last gives the operation another valid document than this request has. */
+        public boolean isOutdatedFor(BulkOperation operation) {
+            Request current = new Request();
+            return current.fault(operation).isEmpty()
+                    && (fault(operation).isPresent()
+                            || !withFittingFields(operation)
+                                    .document()
+                                    .equals(current.withFittingFields(operation).document()));
+        }
+
+        private BulkOperation withFittingFields(BulkOperation operation) {
+            if (operation.struct().isEmpty()) {
                 return operation;
             }
+            Struct struct = operation.struct().get();
+            Optional<UnaryOperator<Object>> rule =
+                    byTarget.computeIfAbsent(new Target(operation.key().index(), struct.schema()), this::rule);
+            Object fitted = rule.isEmpty() ? struct : rule.get().apply(struct);
+            if (!(fitted instanceof SchemaAndValue) && !operation.needsTextField()) {
+                return operation;
+            }
+            SchemaAndValue changed = FieldRules.withSchema(struct.schema(), fitted);
             line = Objects.requireNonNullElseGet(line, JsonLineBuffer::new).begin();
             DocumentSerializer.write(changed.schema(), changed.value(), format, line);
             line.endLine();

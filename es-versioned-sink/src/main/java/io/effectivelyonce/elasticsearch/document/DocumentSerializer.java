@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
@@ -42,7 +43,7 @@ final class DocumentSerializer {
      */
     static void write(Schema schema, Object value, ValueFormat format, JsonLineBuffer line) {
         if (value instanceof Struct || value instanceof Map) {
-            ConnectJsonWriter.write(schema, value, format, line.json(), MAX_DEPTH);
+            ConnectJsonWriter.write(schema, value, format, format::form, line.json(), MAX_DEPTH);
         } else if (value instanceof String text) {
             line.append(format.unavailable().requireNotIn(oneLine(text)));
         } else if (value instanceof byte[] bytes) {
@@ -53,6 +54,23 @@ final class DocumentSerializer {
             throw new RecordException("the value is of type " + value.getClass().getSimpleName()
                     + "; a document must be a JSON object: a struct, a map, or JSON text");
         }
+    }
+
+    /**
+     * Appends the document of a struct before the fields of its index are known, with NaN and infinity as text. Returns
+     * whether it has such a number.
+     */
+    static boolean writeDraft(Schema schema, Struct struct, ValueFormat format, JsonLineBuffer line) {
+        boolean[] found = {false};
+        BiFunction<Schema, Object, Object> forms = (type, value) -> {
+            if (!TextFieldEncodings.isNanOrInfinite(value)) {
+                return format.form(type, value);
+            }
+            found[0] = true;
+            return value.toString();
+        };
+        ConnectJsonWriter.write(schema, struct, format, forms, line.json(), MAX_DEPTH);
+        return found[0];
     }
 
     /** Encodes text as UTF-8 on one line. */

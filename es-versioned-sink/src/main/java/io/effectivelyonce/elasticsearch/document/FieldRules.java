@@ -57,6 +57,7 @@ final class FieldRules {
             return numericDates ? Optional.empty() : LegacyFieldEncodings.of(schema, field);
         }
         return LegacyFieldEncodings.of(schema, field)
+                .or(() -> TextFieldEncodings.of(schema, field))
                 .or(() -> schema.type() == Schema.Type.STRUCT && field.isObject()
                         ? ofStruct(schema, field, path + ".")
                         : Coercion.of(schema, field).map(changes -> warnIf(changes, field, path)));
@@ -141,7 +142,7 @@ final class FieldRules {
         return value == null ? null : rule.apply(value);
     }
 
-    private static SchemaAndValue withSchema(Schema schema, Object value) {
+    static SchemaAndValue withSchema(Schema schema, Object value) {
         return value instanceof SchemaAndValue changed ? changed : new SchemaAndValue(schema, value);
     }
 

@@ -1,17 +1,15 @@
 package io.effectivelyonce.elasticsearch.document;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.elasticsearch.index.MappedField;
-import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
@@ -20,11 +18,10 @@ import org.apache.kafka.connect.data.Time;
 /**
  * Encodes values of logical types for existing index fields whose mapping refuses the normal encoding. Such fields were
  * created by the first release or by other sinks, which write the types of Debezium as the raw numbers, strings, bytes
- * and structs that they consist of. A flag gets the form of its field too.
+ * and structs that they consist of. A flag gets the form of its field too, and a decimal loses excessive zeros.
  */
 final class LegacyFieldEncodings {
-    private static final Set<String> TEXT = Set.of("text", "keyword", "match_only_text", "wildcard");
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final int MAX_POSTGRES_SCALE = 1_000;
 
     private LegacyFieldEncodings() {}
 
@@ -43,9 +40,10 @@ final class LegacyFieldEncodings {
                 && LogicalType.of(schema) == LogicalType.NONE) {
             return Optional.of(value -> isZeroOrOne(value) ? plain.apply(((Number) value).intValue() == 1) : value);
         }
+        if (hasExcessiveScale(schema)) {
+            return Optional.of(value -> plain.apply(Decimals.withoutTrailingZeros((BigDecimal) value)));
+        }
         return switch (LogicalType.of(schema)) {
-            case JSON ->
-                when(TEXT.contains(field.type()), value -> hasObject((String) value) ? plain.apply(value) : value);
             case DECIMAL ->
                 when(
                         schema.type() == Schema.Type.STRUCT
@@ -73,6 +71,17 @@ final class LegacyFieldEncodings {
                                 && field.type().equals("date")));
     }
 
+    /**
+     * Debezium reads a negative scale of PostgreSQL as one above 1,000, and the servers refuse a number with so many
+     * zeros.
+     */
+    private static boolean hasExcessiveScale(Schema schema) {
+        String scale = schema.parameters() == null ? "" : schema.parameters().getOrDefault(Decimal.SCALE_FIELD, "");
+        return Decimal.LOGICAL_NAME.equals(schema.name())
+                && scale.matches("\\d{4}")
+                && Integer.parseInt(scale) > MAX_POSTGRES_SCALE;
+    }
+
     private static boolean isZeroOrOne(Object value) {
         return value instanceof Number number && (number.doubleValue() == 0 || number.doubleValue() == 1);
     }
@@ -89,18 +98,5 @@ final class LegacyFieldEncodings {
                 .forEach(field -> members.put(
                         field.name(), new SchemaAndValue(field.schema(), struct.getWithoutDefault(field.name()))));
         return new SchemaAndValue(null, members);
-    }
-
-    /** A text field takes any JSON that has no object in it. */
-    private static boolean hasObject(String json) {
-        try (JsonParser parser = JSON.createParser(json)) {
-            JsonToken token = parser.nextToken();
-            while (token != null && token != JsonToken.START_OBJECT) {
-                token = parser.nextToken();
-            }
-            return token != null;
-        } catch (IOException e) {
-            return true; // beyond the parser's limits; as text it fits in any case
-        }
     }
 }

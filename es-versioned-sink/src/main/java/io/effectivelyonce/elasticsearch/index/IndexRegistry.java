@@ -121,6 +121,13 @@ public final class IndexRegistry {
         return !last.state().isAliasOrDataStream() || System.nanoTime() - last.readAt() < allowedAge;
     }
 
+    /** Reads the fields of a ready index again, because the server or a user may have added one. */
+    public void readMappingAgain(String index) throws InterruptedException {
+        synchronized (locks.computeIfAbsent(index, absent -> new Object())) {
+            check(index);
+        }
+    }
+
     /** Reads an index as it is, for a preview. It is not made ready. */
     public void readOnly(String index, SearchCluster cluster) {
         long now = System.nanoTime();

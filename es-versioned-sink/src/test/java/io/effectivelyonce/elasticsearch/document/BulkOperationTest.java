@@ -3,7 +3,6 @@ package io.effectivelyonce.elasticsearch.document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,7 +12,7 @@ class BulkOperationTest {
     @ParameterizedTest
     @CsvSource({"external, external_gte", "external_gte, external_gte"})
     void overwritingAnEqualVersionChangesOnlyTheVersionType(String type, String wider) {
-        BulkOperation operation = BulkOperation.index(TestOperations.key("p1"), 5, lines(type), Optional.empty());
+        BulkOperation operation = BulkOperation.index(TestOperations.key("p1"), 5, lines(type));
         BulkOperation repeated = operation.overEqualVersion();
         byte[] sent = new byte[repeated.bytes()];
         repeated.copyTo(sent, 0);

@@ -65,10 +65,10 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     protected abstract DetachedTask newTask(Map<String, String> props, TaskPurpose purpose);
 
     /**
-     * Refuses a {@link RestampedRecord} if its timestamp is needed only after the conversion, because of what the
-     * target is. This may ask the server.
+     * Refuses a record that is invalid only because of what the target is, such as a {@link RestampedRecord} whose
+     * timestamp the target needs. This may ask the server.
      */
-    protected void refuseIfTargetNeedsTimestamp(ConvertedRecord<E> restamped) {}
+    protected void refuseIfUnfitForTarget(ConvertedRecord<E> read) {}
 
     /** Returns the conditions by which the sink chooses records after the connector's own {@code when.in} has. */
     protected List<TypeCondition> conditions() {
@@ -275,9 +275,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
             return Optional.empty();
         }
         ConvertedRecord<E> read = new ConvertedRecord<>(record, converted.event());
-        if (record instanceof RestampedRecord) {
-            refuseIfTargetNeedsTimestamp(read);
-        }
+        refuseIfUnfitForTarget(read);
         return Optional.of(read);
     }
 

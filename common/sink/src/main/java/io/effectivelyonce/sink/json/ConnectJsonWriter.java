@@ -60,13 +60,23 @@ public final class ConnectJsonWriter {
      * @throws RecordException if part of it can't be written as JSON; the message names the location
      */
     public static void write(Schema schema, Object value, ValueFormat format, JsonGenerator json) {
-        write(schema, value, format, json, Integer.MAX_VALUE);
+        write(schema, value, format, format::form, json, Integer.MAX_VALUE);
     }
 
-    /** Appends the value, and refuses a field with JSON text that would nest the whole value deeper than this. */
-    public static void write(Schema schema, Object value, ValueFormat format, JsonGenerator json, int maxDepth) {
+    /**
+     * Appends the value, and refuses a field with JSON text that would nest the whole value deeper than this.
+     *
+     * @param forms see {@link #text}
+     */
+    public static void write(
+            Schema schema,
+            Object value,
+            ValueFormat format,
+            BiFunction<Schema, Object, Object> forms,
+            JsonGenerator json,
+            int maxDepth) {
         try {
-            ConnectJsonWriter writer = new ConnectJsonWriter(json, format, format::form, maxDepth);
+            ConnectJsonWriter writer = new ConnectJsonWriter(json, format, forms, maxDepth);
             if (value instanceof Map<?, ?> document) {
                 writer.object(
                         schema,

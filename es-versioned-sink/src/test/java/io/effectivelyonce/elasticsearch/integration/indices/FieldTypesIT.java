@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -78,6 +79,71 @@ class FieldTypesIT {
         create("{\"tags\":{\"type\":\"text\"}}");
         write(Map.of(), row("tags", JSON, "[\"{a}\"]"));
         assertThat(source(0)).isEqualTo("{\"tags\":[\"{a}\"]}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text", "keyword"})
+    void givesTextFieldWhatOnlyTextCanHold(String type) {
+        create("{\"v\":{\"type\":\"" + type + "\"}}");
+        String digits = "0." + "3".repeat(1_500);
+        Schema point = SchemaBuilder.struct()
+                .name("io.debezium.data.geometry.Point")
+                .field("x", Schema.FLOAT64_SCHEMA)
+                .field("y", Schema.FLOAT64_SCHEMA)
+                .field("wkb", Schema.OPTIONAL_BYTES_SCHEMA)
+                .build();
+
+        write(
+                Map.of(),
+                row("v", Schema.FLOAT64_SCHEMA, Double.NaN),
+                row("v", SchemaBuilder.array(Schema.FLOAT32_SCHEMA).build(), List.of(0.5f, Float.NEGATIVE_INFINITY)),
+                row("v", NUMERIC, numeric(digits)),
+                row("v", point, new Struct(point).put("x", 1.5).put("y", 2.5)));
+
+        assertThat(source(0)).isEqualTo("{\"v\":\"NaN\"}");
+        assertThat(source(1)).isEqualTo("{\"v\":[0.5,\"-Infinity\"]}");
+        assertThat(source(2)).isEqualTo("{\"v\":\"" + digits + "\"}");
+        assertThat(source(3)).startsWith("{\"v\":\"{").contains("Point", "[1.5,2.5]");
+    }
+
+    @Test
+    void rejectsNanOutsideTextField() {
+        server.ask("PUT", "/" + index, """
+                {"mappings":{"date_detection":false,
+                 "properties":{"whole":{"type":"integer"},"real":{"type":"double"},"text":{"type":"text"}}}}""");
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
+            task.write(
+                    record(row("whole", Schema.FLOAT64_SCHEMA, Double.NaN)),
+                    record(row("real", Schema.FLOAT64_SCHEMA, Double.NaN)),
+                    record(row("unmapped", Schema.FLOAT64_SCHEMA, Double.NaN)),
+                    record(row("text", Schema.FLOAT64_SCHEMA, Double.NaN)),
+                    record(row("unmapped", Schema.FLOAT64_SCHEMA, 0.5)));
+            assertThat(task.deadLetters()).hasSize(3);
+        }
+        assertThat(server.count(index)).isEqualTo(2);
+        assertThat(server.ask("GET", "/" + index, "")
+                        .at("/" + index + "/mappings/properties/unmapped/type")
+                        .asText())
+                .isNotEqualTo("text");
+    }
+
+    @Test
+    void dropsZerosOfNegativeScale() {
+        write(Map.of(), row("v", Decimal.schema(2_046), new BigDecimal("9999900").setScale(2_046)));
+        assertThat(source(0)).isEqualTo("{\"v\":9999900}");
+    }
+
+    @Test
+    void usesTextFieldThatWasJustMapped() {
+        server.ask("PUT", "/" + index, "{\"mappings\":{\"date_detection\":false}}");
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
+            task.write(record(row("doc", JSON, "\"text\"")), record(row("doc", JSON, "{\"a\":1}")));
+            server.ask("PUT", "/" + index + "/_mapping", "{\"properties\":{\"v\":{\"type\":\"keyword\"}}}");
+            task.write(record(row("v", Schema.FLOAT64_SCHEMA, Double.NaN)));
+            assertThat(task.deadLetters()).isEmpty();
+        }
+        assertThat(source(1)).isEqualTo("{\"doc\":\"{\\\"a\\\":1}\"}");
+        assertThat(source(2)).isEqualTo("{\"v\":\"NaN\"}");
     }
 
     @ParameterizedTest
@@ -279,13 +345,17 @@ class FieldTypesIT {
         try (LogCapture log = new LogCapture();
                 SinkTaskHarness task = TestConfigs.start(server.url(), options)) {
             for (Struct row : rows) {
-                SinkRecord record = new SinkRecord(index, 0, null, Long.toString(offset), row.schema(), row, offset);
-                record.headers().addLong("version", offset++);
-                task.write(record);
+                task.write(record(row));
             }
             assertThat(task.deadLetters()).isEmpty();
             return log.text();
         }
+    }
+
+    private SinkRecord record(Struct row) {
+        SinkRecord record = new SinkRecord(index, 0, null, Long.toString(offset), row.schema(), row, offset);
+        record.headers().addLong("version", offset++);
+        return record;
     }
 
     private String source(int id) {

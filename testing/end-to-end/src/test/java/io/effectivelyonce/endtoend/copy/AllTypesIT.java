@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -122,7 +123,7 @@ class AllTypesIT {
                 });
     }
 
-    private static void compare(TypeSource source, TypeCopy copy) throws IOException, SQLException {
+    private static void awaitSettled(TypeSource source, TypeCopy copy) {
         try {
             waiting().until(() -> {
                 Set<Integer> settled = new HashSet<>(copy.rows().read().keySet());
@@ -132,6 +133,10 @@ class AllTypesIT {
         } catch (ConditionTimeoutException lostRows) {
             // Each of these rows is reported as a difference.
         }
+    }
+
+    private static void compare(TypeSource source, TypeCopy copy) throws IOException, SQLException {
+        awaitSettled(source, copy);
         Map<Integer, JsonNode> rows = copy.rows().read();
         Map<Integer, String> errors = copy.deadLetters(pipeline);
         for (Cell cell : source.cells()) {
@@ -211,18 +216,54 @@ class AllTypesIT {
 
     @Test
     @Tag("slow")
+    void copiesEveryValueOfTableIntoTextField() throws IOException, SQLException {
+        for (TypeSource source : sources) {
+            TypeCopy texts = copyIntoTextFields(source);
+            awaitSettled(source, texts);
+            Set<Integer> documents = texts.rows().read().keySet();
+            Set<Integer> rows = source.copies().get(0).rows().read().keySet();
+            Map<Integer, String> errors = texts.deadLetters(pipeline);
+            assertThat(source.cells())
+                    .filteredOn(cell -> rows.contains(cell.id()) && !documents.contains(cell.id()))
+                    // A document may have Debezium's placeholder nowhere, while a table takes it within an array.
+                    .filteredOn(cell -> !cell.value().equals("'__debezium_unavailable_value'"))
+                    .extracting(cell -> cell.type() + " " + cell.value() + ": " + errors.get(cell.id()))
+                    .isEmpty();
+
+            List<String> wrongKeys = verify(texts).path("examples").findValuesAsText("key");
+            assertThat(source.cells())
+                    .filteredOn(cell -> cell.type().matches("float\\d|numeric\\(5,-2\\)"))
+                    .noneMatch(cell -> wrongKeys.contains(Integer.toString(cell.id())));
+        }
+    }
+
+    private static TypeCopy copyIntoTextFields(TypeSource source) {
+        String prefix = "text-" + source.name();
+        Map<String, String> sink = new HashMap<>();
+        pipeline.rest().config(source.name() + "-index").forEachEntry((name, value) -> sink.put(name, value.asText()));
+        sink.remove("name");
+        sink.put("index.name.format", prefix + "-${topic.table}");
+        sink.put("index.mapping", "{\"properties\":{\"v\":{\"type\":\"text\"},\"a\":{\"type\":\"text\"}}}");
+        return TypeCopy.start(pipeline, "index", prefix, sink, TypeCopy.inIndices(pipeline, prefix + "-*"));
+    }
+
+    private static JsonNode verify(TypeCopy copy) throws IOException {
+        CommandRun run = CommandRun.on(
+                pipeline.stack().connect(), "verify " + copy.sink() + " --rows --values --json --verbose");
+        Files.writeString(folder.resolve(copy.sink() + ".json"), run.output());
+        JsonNode answer = run.json();
+        assertThat(answer.at("/summary/correct").asInt()).as(run.output()).isPositive();
+        return answer;
+    }
+
+    @Test
+    @Tag("slow")
     void verifyCallsNoExactValueWrong() throws IOException {
         List<String> calledWrong = new ArrayList<>();
         Set<String> notCompared = new TreeSet<>();
         for (TypeSource source : sources) {
             for (TypeCopy copy : source.copies()) {
-                CommandRun run = CommandRun.on(
-                        pipeline.stack().connect(), "verify " + copy.sink() + " --rows --values --json --verbose");
-                Files.writeString(folder.resolve(copy.sink() + ".json"), run.output());
-                JsonNode answer = run.json();
-                assertThat(answer.at("/summary/correct").asInt())
-                        .as(run.output())
-                        .isPositive();
+                JsonNode answer = verify(copy);
                 List<String> wrongKeys = answer.path("examples").findValuesAsText("key");
                 for (Arrival arrival : arrivals) {
                     if (arrival.copy().equals(copy)) {
