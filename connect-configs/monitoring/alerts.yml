@@ -25,6 +25,10 @@ groups:
           max by (connector, kind) (effectively_once_needs_attention
             or last_over_time(effectively_once_needs_attention[3m]) unless on () effectively_once_status_time_seconds)
 
+      # The workers that have restarted in the last ten minutes. All of their counts are new, also those that equal the old ones.
+      - record: effectively_once:worker_restarted
+        expr: process_start_time_seconds{job="connect"} != last_over_time(process_start_time_seconds{job="connect"}[24h] offset 10m)
+
       # The running tasks of Debezium. A connector's class is exported by the connector's worker, which may be another one.
       - record: effectively_once:debezium_task
         expr: |
@@ -83,8 +87,10 @@ groups:
             or sum by (connector) (kafka_connect_plugins_records_total{outcome="rejected"}
               unless kafka_connect_plugins_records_total{outcome="rejected"}
                 == last_over_time(kafka_connect_plugins_records_total{outcome="rejected"}[24h] offset 10m)) > 0
+            or sum by (connector) (kafka_connect_plugins_records_total{outcome="rejected"} and on (instance) effectively_once:worker_restarted) > 0
             or sum by (connector) (kafka_connect_task_error_total_records_skipped
               unless kafka_connect_task_error_total_records_skipped == last_over_time(kafka_connect_task_error_total_records_skipped[24h] offset 10m)) > 0
+            or sum by (connector) (kafka_connect_task_error_total_records_skipped and on (instance) effectively_once:worker_restarted) > 0
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} rejected records'
@@ -95,6 +101,7 @@ groups:
           sum by (connector, choice) (increase(kafka_connect_plugins_unknown_total[10m])) > 0
             or sum by (connector, choice) (kafka_connect_plugins_unknown_total
               unless kafka_connect_plugins_unknown_total == last_over_time(kafka_connect_plugins_unknown_total[24h] offset 10m)) > 0
+            or sum by (connector, choice) (kafka_connect_plugins_unknown_total and on (instance) effectively_once:worker_restarted) > 0
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} does not know whether requests or mails were accepted ({{ $labels.choice }})'
@@ -105,6 +112,7 @@ groups:
           sum by (connector) (increase(kafka_connect_plugins_too_old_total[10m])) > 0
             or sum by (connector) (kafka_connect_plugins_too_old_total
               unless kafka_connect_plugins_too_old_total == last_over_time(kafka_connect_plugins_too_old_total[24h] offset 10m)) > 0
+            or sum by (connector) (kafka_connect_plugins_too_old_total and on (instance) effectively_once:worker_restarted) > 0
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} got records from before what it remembers'
@@ -115,6 +123,7 @@ groups:
           sum by (connector) (increase(kafka_connect_plugins_reused_offsets_total[10m])) > 0
             or sum by (connector) (kafka_connect_plugins_reused_offsets_total
               unless kafka_connect_plugins_reused_offsets_total == last_over_time(kafka_connect_plugins_reused_offsets_total[24h] offset 10m)) > 0
+            or sum by (connector) (kafka_connect_plugins_reused_offsets_total and on (instance) effectively_once:worker_restarted) > 0
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.connector }} takes new events of a recreated topic for old ones'
@@ -125,6 +134,7 @@ groups:
           sum by (connector) (increase(kafka_connect_plugins_lost_records_total[1h])) > 0
             or sum by (connector) (kafka_connect_plugins_lost_records_total
               unless kafka_connect_plugins_lost_records_total == last_over_time(kafka_connect_plugins_lost_records_total[24h] offset 1h)) > 0
+            or sum by (connector) (kafka_connect_plugins_lost_records_total and on (instance) effectively_once:worker_restarted) > 0
             or max by (connector) (effectively_once:needs_attention{kind="lost"})
         labels: {severity: critical}
         annotations:
@@ -349,6 +359,7 @@ groups:
           sum by (connector) (increase(kafka_connect_plugins_conflicting_versions_total[10m])) > 0
             or sum by (connector) (kafka_connect_plugins_conflicting_versions_total
               unless kafka_connect_plugins_conflicting_versions_total == last_over_time(kafka_connect_plugins_conflicting_versions_total[24h] offset 10m)) > 0
+            or sum by (connector) (kafka_connect_plugins_conflicting_versions_total and on (instance) effectively_once:worker_restarted) > 0
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} drops changes that have the version of an earlier change'

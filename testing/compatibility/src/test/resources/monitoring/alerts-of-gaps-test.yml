@@ -128,3 +128,19 @@ tests:
             exp_annotations:
               summary: "postgres_exporter or its server is gone, so nothing watches the slot copied of the database shop"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotinactive
+
+  - name: a worker that crashes again, and counts as many unknown requests as before
+    interval: 1m
+    input_series:
+      - {series: 'process_start_time_seconds{job="connect", instance="w"}', values: '0x20 stale _ 1320x20'}
+      - {series: 'kafka_connect_plugins_unknown_total{instance="w", connector="c", task="0", choice="skip"}', values: '1x20 stale _ 1x20'}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: UnknownRequests, exp_alerts: []}
+      - eval_time: 24m
+        alertname: UnknownRequests
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: c, choice: skip}
+            exp_annotations:
+              summary: "c does not know whether requests or mails were accepted (skip)"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unknownrequests
+      - {eval_time: 40m, alertname: UnknownRequests, exp_alerts: []}
