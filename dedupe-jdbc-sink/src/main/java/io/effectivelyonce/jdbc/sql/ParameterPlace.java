@@ -16,6 +16,8 @@ public final class ParameterPlace {
     /** With these operators a parameter gets the type of a column on the other side. An assignment is among them. */
     private static final Set<String> TYPED_BY_COLUMN = Set.of("=", "<>", "!=", "<", "<=", ">", ">=", "<=>", "||");
 
+    private static final Set<String> EQUALITIES = Set.of("=", "<>", "!=", "<=>");
+
     /** A parenthesis after one of these words begins no list of arguments. */
     private static final String[] BEFORE_EXPRESSION = {
         "SELECT",
@@ -120,14 +122,47 @@ public final class ParameterPlace {
         return functionOf(withCast());
     }
 
-    /** Returns whether the parameter is anywhere between the parentheses of an IN. */
-    public boolean isWithinIn() {
-        for (Span span = around(bare); span != null; span = around(span)) {
-            if (all.has(span.from(), "IN")) {
+    /**
+     * Returns whether the parameter is anywhere in the parentheses after IN, ANY, ALL or a test for equality. It
+     * doesn't count there if it is read as JSON, or if it is itself compared with a column, as in a subquery's WHERE.
+     */
+    public boolean isWithinComparedValues() {
+        if (isJson(bare)) {
+            return false;
+        }
+        for (Span span = hasCast() ? withCast() : new Span(at, at + 1); span != null; span = around(span)) {
+            if (isJson(span)) {
+                return false;
+            }
+            if (all.has(span.from(), "IN", "ANY", "SOME", "ALL")
+                    || (all.has(span.from(), "(") && EQUALITIES.contains(signsBefore(span)) && !isAssigned(span))) {
                 return true;
+            }
+            if (followsColumn(span) || precedesColumn(span)) {
+                return false;
             }
         }
         return false;
+    }
+
+    /** Returns whether the parameter stands for whole rows, as in {@code (id, sku) in (:pairs)}. */
+    public boolean standsForRows() {
+        String list = functionOf(bare);
+        int close = opener(bare.from()) - (list.equals("in") ? 2 : 3);
+        if (!list.matches("(not )?in") || !all.has(close, ")")) {
+            return false;
+        }
+        int open = opener(close);
+        Expression row = contentOf(open);
+        return !followsFunction(open) && !row.contains("SELECT") && row.contains(",");
+    }
+
+    /** Returns whether the parameter is tested for equality with another parameter. */
+    public boolean equalsParameter() {
+        String before = signsBefore(bare);
+        String after = signsAfter(bare);
+        return (EQUALITIES.contains(before) && after.isEmpty() && isParameter(bare.from() - before.length() - 1))
+                || (EQUALITIES.contains(after) && isParameter(bare.to() + after.length()));
     }
 
     /** Returns whether the parameter is the only element of its {@link #list}. */
@@ -183,6 +218,22 @@ public final class ParameterPlace {
         return isElement(span)
                 && all.has(open - 1, "VALUES", "VALUE", ",")
                 && contentOf(opener(open)).contains("INSERT", "REPLACE");
+    }
+
+    /** Returns whether the expression is a call of a JSON function, or is cast to JSON. */
+    private boolean isJson(Span span) {
+        String function = isName(span.from()) ? all.tokens().get(span.from()).name() : "";
+        return function.startsWith("json")
+                || castOf(span).filter(type -> type.startsWith("json")).isPresent();
+    }
+
+    /** Returns whether the expression follows the equals sign of an assignment. */
+    private boolean isAssigned(Span span) {
+        int target = all.has(span.from() - 2, ")") ? opener(span.from() - 2) : span.from() - 2;
+        while (all.has(target - 1, ".")) {
+            target -= 2;
+        }
+        return all.has(span.from() - 1, "=") && all.has(target - 1, "SET", "UPDATE", ",");
     }
 
     private boolean followsColumn(Span span) {
@@ -283,6 +334,10 @@ public final class ParameterPlace {
 
     private Expression contentOf(int opener) {
         return opener < 0 ? all : all.part(opener + 1, all.after(opener) - 1);
+    }
+
+    private boolean isParameter(int index) {
+        return index >= 0 && index < all.size() && all.tokens().get(index).isParameter();
     }
 
     private boolean isName(int index) {

@@ -41,19 +41,21 @@ public final class ListCheck {
                 throw new RecordException(PROBLEM + advice).withContext(parameter.toString());
             });
         }
-        boolean isSuspect = holds == Holds.LISTS ? isInSet : isAmongValues(place);
-        return isSuspect && !place.hasCast() ? onList(() -> warn(parameter, advice)) : ArgumentCheck.NONE;
+        boolean isSuspect = holds == Holds.LISTS ? isInSet && !place.hasCast() : isAmongValues(place);
+        return isSuspect ? onList(() -> warn(parameter, advice)) : ArgumentCheck.NONE;
     }
 
     private static boolean isAmongValues(ParameterPlace place) {
-        return VARIADIC_FUNCTIONS.contains(place.list())
-                || (place.list().equals("coalesce") && place.isAloneInList())
-                || (place.isWithinIn() && !place.isPlain());
+        boolean isArgument =
+                VARIADIC_FUNCTIONS.contains(place.list()) || (place.list().equals("coalesce") && place.isAloneInList());
+        return (isArgument && !place.hasCast()) || place.isWithinComparedValues();
     }
 
     public static void warn(StatementParameter parameter, String advice) {
-        parameter.warn(
-                PROBLEM + advice + ". If one value is meant, such as a JSON document, give the parameter a cast.");
+        String remedy = parameter.place().isWithinComparedValues()
+                ? "cast the parameter to JSON or pass it through a JSON function."
+                : "give the parameter a cast.";
+        parameter.warn(PROBLEM + advice + ". If one value is meant, such as a JSON document, " + remedy);
     }
 
     private static ArgumentCheck onList(Runnable reaction) {

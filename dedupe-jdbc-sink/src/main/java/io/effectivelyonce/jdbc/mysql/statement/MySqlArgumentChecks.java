@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 final class MySqlArgumentChecks {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
+    private static final Pattern FRACTION = Pattern.compile("-?\\d+\\.\\d+");
     private static final Pattern TIME_OUTSIDE_UTC =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+ ?[+-](?![0:]+$)\\d\\d(:?\\d\\d)?");
 
@@ -22,15 +23,17 @@ final class MySqlArgumentChecks {
         MySqlType type = binding.type();
         ArgumentCheck check = ListCheck.of(
                         parameter,
-                        type.name().matches("json|set") ? ListCheck.Holds.LISTS : ListCheck.Holds.SINGLE_VALUES,
+                        type.name().matches("json|set") || type.equals(OperandTypes.TEXT_OF_JSON)
+                                ? ListCheck.Holds.LISTS
+                                : ListCheck.Holds.SINGLE_VALUES,
                         adviceForList(parameter.place(), type))
                 .and(
                         type.family() == MySqlType.Family.TEXT
                                 ? ConvertedHeaderCheck.forText(parameter)
                                 : ConvertedHeaderCheck.forOtherType(parameter));
         ParameterPlace place = parameter.place();
-        if (type.name().isEmpty() && place.isOrdered() && !place.isPlain()) {
-            return check.and(orderOfTexts(parameter));
+        if (type.name().isEmpty() && (place.isOrdered() || place.equalsParameter()) && !place.isPlain()) {
+            return check.and(comparedAsTexts(parameter));
         }
         // A text that goes directly into a binary column is rejected when it is encoded.
         boolean storesTextAsBytes =
@@ -60,15 +63,18 @@ final class MySqlArgumentChecks {
     }
 
     /** JSON has times as texts, and often amounts too, whereas a Java application sends them with their types. */
-    private static ArgumentCheck orderOfTexts(StatementParameter parameter) {
+    private static ArgumentCheck comparedAsTexts(StatementParameter parameter) {
         String cast = "cast(" + parameter.place().written() + " as ";
         String otherwise = ", or " + cast + "char) only if you want a text.";
-        String ofNumber = "a number in a text is compared as a text, as if 90 were greater than 100. Write " + cast
-                + "decimal(65, 30))" + otherwise;
+        String ofNumber =
+                "a number in a text is compared as a text, so 90 is greater than 100, and 1.0 is not 1.00. Write "
+                        + cast + "decimal(65, 30))" + otherwise;
         String ofTime = "a time is compared as a text, whatever its offset. Write " + cast + "datetime(6))" + otherwise;
+        // Whole numbers are equal as texts if they are equal as numbers.
+        Pattern numbers = parameter.place().isOrdered() ? NUMBER : FRACTION;
         return argument -> {
             if (argument.value() instanceof String text) {
-                if (NUMBER.matcher(text).matches()) {
+                if (numbers.matcher(text).matches()) {
                     parameter.warn(ofNumber);
                 } else if (TIME_OUTSIDE_UTC.matcher(text).matches()) {
                     parameter.warn(ofTime);

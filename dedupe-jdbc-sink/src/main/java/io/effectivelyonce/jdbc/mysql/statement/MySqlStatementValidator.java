@@ -4,6 +4,7 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
+import io.effectivelyonce.jdbc.statement.StatementParameter;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.sql.Expression;
 import java.sql.Connection;
@@ -35,6 +36,12 @@ public final class MySqlStatementValidator {
                             + " can't be checked: for REPLACE and ON DUPLICATE KEY UPDATE the server counts"
                             + " a changed row twice, and an unchanged one like a new one. Remove the option, or use INSERT or UPDATE");
         }
+        for (StatementParameter parameter : StatementParameter.in(statement)) {
+            if (parameter.place().standsForRows()) {
+                return Optional.of(
+                        parameter + ": " + adviceForRows(parameter.place().written()));
+            }
+        }
         MySqlCatalog.check(connection, new SqlTemplate(all).withAll("?"));
         if (all.has(0, "CALL")) {
             MySqlCatalog.checkProcedure(connection, new SqlTemplate(all.part(1, all.find("(", ";"))).with(List.of()));
@@ -52,6 +59,14 @@ public final class MySqlStatementValidator {
             }
         }
         return Optional.empty();
+    }
+
+    /** The server refuses such a statement too, but doesn't say what to write. */
+    private static String adviceForRows(String name) {
+        return "a list is not expanded into rows as in Spring; write (select a, b from json_table(" + name
+                + ", '$[*]' columns (a TYPE path '$[0]', b TYPE path '$[1]')) elements) in place of (" + name
+                + "), with each column's type and collation as TYPE. For objects, write path '$.field'. After not in, add and "
+                + name + " is not null";
     }
 
     /** Returns the first table that a statement changes, or nothing for a SELECT or a CALL. */

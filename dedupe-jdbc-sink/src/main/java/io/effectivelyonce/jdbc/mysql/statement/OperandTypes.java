@@ -28,6 +28,9 @@ final class OperandTypes {
      */
     static final MySqlParameter FACTOR = new MySqlParameter(DECIMAL, Use.DIRECT);
 
+    /** MariaDB compares its JSON columns as texts, so the value is encoded as a text, but it may well be a list. */
+    static final MySqlType TEXT_OF_JSON = MySqlType.of("longtext /* json */");
+
     private final DeclaredTypes catalog;
     private final TypeProbe probe;
 
@@ -186,7 +189,7 @@ final class OperandTypes {
             case DECIMAL -> DECIMAL;
             case DATE, DATETIME -> DATETIME;
             case TIME -> MySqlType.of("time(6)");
-            case TEXT -> TEXT;
+            case TEXT -> column.isJson() ? TEXT_OF_JSON : TEXT;
             default -> column;
         };
     }

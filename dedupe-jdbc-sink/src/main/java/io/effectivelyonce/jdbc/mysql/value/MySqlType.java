@@ -144,13 +144,14 @@ public record MySqlType(
         };
     }
 
-    /**
-     * Unwraps a value, unless JSON is expected, which the bare text of a union's branch is not. MariaDB describes its
-     * type json as longtext with the collation utf8mb4_bin.
-     */
+    /** MariaDB describes its type json as longtext with the collation utf8mb4_bin. */
+    public boolean isJson() {
+        return name.equals("json") || (name.equals("longtext") && collation.equals("utf8mb4_bin"));
+    }
+
+    /** Unwraps a value, unless JSON is expected, which the bare text of a union's branch is not. */
     SelectedValue unwrapped(SelectedValue value) {
-        boolean json = name.equals("json") || (name.equals("longtext") && collation.equals("utf8mb4_bin"));
-        return json && UnionStructs.isJsonStruct(value) ? value : MySqlValues.unwrapped(value);
+        return isJson() && UnionStructs.isJsonStruct(value) ? value : MySqlValues.unwrapped(value);
     }
 
     /**

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 final class GuessedValueChecks {
     private static final Set<String> TEXTS = Set.of("text", "varchar", "bpchar", "citext");
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
+    private static final Pattern FRACTION = Pattern.compile("-?\\d+\\.\\d+");
     private static final Pattern TIME_WITH_OFFSET =
             Pattern.compile("(\\d{4}-\\d\\d-\\d\\d[T ])?\\d\\d:\\d\\d[:.\\d]* ?(Z|[+-]\\d\\d(:?\\d\\d)?)");
     private static final Pattern AFTER_MIDNIGHT = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][0:.]*[1-9]");
@@ -48,6 +49,12 @@ final class GuessedValueChecks {
 
     private static String adviceForList(ParameterPlace place) {
         String name = place.written();
+        if (place.standsForRows()) {
+            return "write (select (e ->> 0)::TYPE, (e ->> 1)::TYPE from jsonb_array_elements(" + name
+                    + "::jsonb) e) in place of (" + name
+                    + "), with each column's type as TYPE. For objects, write ->> 'field'. After not in, add and "
+                    + name + "::jsonb is not null";
+        }
         return switch (place.list()) {
             case "in" -> "write = any(" + name + ") in place of in (" + name + ")";
             case "not in" -> "write <> all(" + name + ") in place of not in (" + name + ")";
@@ -79,12 +86,14 @@ final class GuessedValueChecks {
         private final Optional<String> laterCast;
         private final boolean isAppended;
         private final boolean isOrdered;
+        private final boolean equalsParameter;
 
         GuessedText(StatementParameter parameter) {
             this.parameter = parameter;
             this.laterCast = parameter.place().laterCast();
             this.isAppended = parameter.place().isBeside("||");
             this.isOrdered = parameter.place().isOrdered();
+            this.equalsParameter = parameter.place().equalsParameter();
         }
 
         @Override
@@ -111,7 +120,8 @@ final class GuessedValueChecks {
         /** A whole number is appended with the same digits in any type. Headers have their numbers as texts. */
         private boolean isNumber(Object value) {
             if (value instanceof String text) {
-                return isOrdered && NUMBER.matcher(text).matches();
+                return (isOrdered && NUMBER.matcher(text).matches())
+                        || (equalsParameter && FRACTION.matcher(text).matches());
             }
             return value instanceof Number && !(isAppended && (value instanceof Long || value instanceof Integer));
         }

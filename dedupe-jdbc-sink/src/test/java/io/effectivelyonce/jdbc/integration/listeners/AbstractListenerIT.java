@@ -123,6 +123,29 @@ abstract class AbstractListenerIT {
     }
 
     @Test
+    void advisesSubqueryForListOfRows() {
+        String sql = "delete from products where (id, sku) not in (:pairs)";
+        SinkRecord event = event(0, Map.of("pairs", List.of(List.of(1, "lamp"), List.of(2, "sofa"))));
+        String query = server.pick(
+                "(select (e ->> 0)::TYPE, (e ->> 1)::TYPE from jsonb_array_elements(:pairs::jsonb) e)",
+                "(select a, b from json_table(:pairs, '$[*]' columns (a TYPE path '$[0]', b TYPE path '$[1]')) elements)");
+        String guard = server.pick("and :pairs::jsonb is not null", "and :pairs is not null");
+        try (SinkTaskHarness task = statement(sql)
+                .set("errors.tolerance", "none")
+                .without("errors.deadletterqueue.topic.name")
+                .start()) {
+            assertThat(task.awaitFailureAt(event)).hasMessageContainingAll(query, guard);
+        }
+
+        String advised = query.replaceFirst("TYPE", "int").replace("TYPE", "varchar(40)") + " " + guard;
+        Result result =
+                ofSink(statement(sql.replace("(:pairs)", advised)), event, event(1, SinkRecords.fields("pairs", null)));
+
+        assertThat(result.messages()).isEmpty();
+        assertThat(db.rows("SELECT sku FROM products")).containsExactly("lamp");
+    }
+
+    @Test
     void reportsWarningOfStartToCli() {
         JdbcSinkProperties setup = statement(server.pick(
                 "update products set price = :n / 100, qty = :n / 10", "insert into totals (id, n) values (0, :n)"));

@@ -3,10 +3,15 @@ package io.effectivelyonce.jdbc.integration.listeners;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +51,36 @@ abstract class AbstractMySqlListenerIT extends AbstractListenerIT {
                 event(1, Map.of("type", "credit", "amount", "")));
         assertThat(result.rejections()).hasSize(1);
         assertThat(db.rows("SELECT balance FROM products WHERE id = 2")).containsExactly(BALANCE);
+    }
+
+    /** Most of these errors have the general SQLSTATE, with which the task would wait as for an outage. */
+    @ParameterizedTest
+    @ValueSource(strings = {"(id, sku) = :pair", "-point(id, 1) = :pair"})
+    void failsAtOperandOfWrongType(String condition) {
+        try (SinkTaskHarness task =
+                statement("delete from products where " + condition).start()) {
+            assertThat(task.awaitFailureAt(event(0, Map.of("pair", List.of(1, "lamp")))))
+                    .hasMessageFindingMatch("error (1210|1241|4078|4079)");
+        }
+    }
+
+    @Test
+    void readsOwnEventsCountWithoutOrderBy() {
+        JdbcSinkProperties setup = statement("update products set qty = qty + 1 where id = :id")
+                .set("statements", "one,note")
+                .set("statements.note.sql", "insert into log (qty) values (row_count())")
+                .set("statements.note.when.in", "Noted");
+        SinkRecord[] events = {
+            event(0, Map.of("id", 9)), SinkRecords.event(1, UUID.randomUUID(), "Noted", Map.of("id", 2))
+        };
+        ofSink(setup.set("statements.one.order.by", "value.id"), events);
+        assertThat(db.rows("SELECT qty FROM log"))
+                .as("the count of the other event")
+                .containsExactly("0");
+
+        ofSink(setup.without("statements.one.order.by").set("dedupe.mode", "none"), events);
+
+        assertThat(db.rows("SELECT qty FROM log")).containsExactly("1");
     }
 
     @Test

@@ -54,6 +54,10 @@ record Idiom(String sql, String event, String types, Optional<Advice> advice) {
 
     /** Returns the event as the sink gets it. */
     Map<?, ?> value() {
+        return parse(event);
+    }
+
+    static Map<?, ?> parse(String event) {
         ExactJsonConverter converter = new ExactJsonConverter();
         converter.configure(Map.of("schemas.enable", "false"), false);
         return (Map<?, ?>)
