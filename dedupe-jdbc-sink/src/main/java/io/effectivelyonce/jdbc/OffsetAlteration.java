@@ -8,7 +8,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
-import io.effectivelyonce.jdbc.offsets.MarkPolicy;
+import io.effectivelyonce.jdbc.offsets.CheckpointPolicy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class OffsetAlteration {
             connection.setAutoCommit(false);
             Dialect dialect = Dialects.of(config);
             dialect.limitWaits(connection);
-            dialect.offsetsTable().orElseThrow().alter(connection, offsets, MarkPolicy.of(config));
+            dialect.offsetsTable().orElseThrow().alter(connection, offsets, CheckpointPolicy.of(config));
             connection.commit();
         } catch (SQLException e) {
             DatabaseException error = SqlStateClassifier.beforeAnyRecord(

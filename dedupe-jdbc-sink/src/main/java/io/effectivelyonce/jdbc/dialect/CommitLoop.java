@@ -25,10 +25,11 @@ public interface CommitLoop {
      * @param progress the change to the offsets table that shows that the event was committed, if events are not
      *     claimed
      */
-    record Event(Optional<EventId> id, Optional<LocalDate> day, Optional<Progress> progress, PlannedChange change) {}
+    record Event(
+            Optional<EventId> id, Optional<LocalDate> day, Optional<LoopCounterStep> progress, PlannedChange change) {}
 
     /** Changes a row of the offsets table. The event is not committed unless the row has the value {@code before}. */
-    record Progress(TopicPartition row, long before, long after) {}
+    record LoopCounterStep(TopicPartition row, long before, long after) {}
 
     /**
      * Sets the progress counters in these rows of the offsets table to this even value. An earlier loop that is still

@@ -43,8 +43,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     private static final Duration NOTHING_TO_DO = Duration.ofHours(1);
 
-    private final MarkPolicy policy;
-    private final LogChangeRecovery logChanges;
+    private final CheckpointPolicy policy;
+    private final TopicChangeRecovery logChanges;
     private final Scheduler clock;
     private final Runnable wakeWriter;
     private final Map<PartitionAssignment, PartitionOffsetState<E>> partitions = new LinkedHashMap<>();
@@ -52,7 +52,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private final SeenRows seen = new SeenRows();
 
     /** The marks that were stored when a row last caused a rewind. The task's thread can't read the table itself. */
-    private final Map<TopicPartition, StoredMark> lastFound = new HashMap<>();
+    private final Map<TopicPartition, StoredCheckpoint> lastFound = new HashMap<>();
 
     private long lastWrite;
     private long lastCheck;
@@ -65,9 +65,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
      *
      * @param wakeWriter runs when offsets have advanced, but there are no records whose transaction would store them
      */
-    public JdbcOffsetStore(Scheduler clock, MarkPolicy policy, Runnable wakeWriter) {
+    public JdbcOffsetStore(Scheduler clock, CheckpointPolicy policy, Runnable wakeWriter) {
         this.policy = policy;
-        this.logChanges = new LogChangeRecovery(policy, clock);
+        this.logChanges = new TopicChangeRecovery(policy, clock);
         this.clock = clock;
         this.wakeWriter = wakeWriter;
         this.lastWrite = clock.nanoTime() - BETWEEN_WRITES.toNanos();
@@ -119,7 +119,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         if (offset >= done.origin()) {
             return; // Kafka has no record between the target and where the task was.
         }
-        StoredMark stored = lastFound.get(assignment.partition());
+        StoredCheckpoint stored = lastFound.get(assignment.partition());
         if (done.reason() == Reason.GAP) {
             Rewind loss = LostCommitDetector.loss(assignment.partition(), done.origin(), done.stored());
             assignment.requestRewind(logChanges.includeMarkedRecord(loss, stored, offset));
@@ -295,7 +295,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         }
         Optional<Rewind> rewind = lostCommits.checkRow(partition, update, updates);
         if (rewind.isPresent()) {
-            StoredMark stored = updates.storedMark(partition.name());
+            StoredCheckpoint stored = updates.storedMark(partition.name());
             lastFound.put(partition.name(), stored);
             update.assignment()
                     .requestRewind(logChanges.includeMarkedRecord(rewind.get(), stored, partition.watermark()));

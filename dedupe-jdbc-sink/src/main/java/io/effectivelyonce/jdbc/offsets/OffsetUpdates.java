@@ -77,12 +77,12 @@ public final class OffsetUpdates {
         required.forEach(row -> rows.put(row, OptionalLong.empty()));
         if (store.hasMarks()) {
             for (PartitionAssignment assignment : assignments()) {
-                StoredMark.SUFFIXES.forEach(
-                        suffix -> rows.put(StoredMark.row(assignment.partition(), suffix), OptionalLong.empty()));
+                StoredCheckpoint.SUFFIXES.forEach(
+                        suffix -> rows.put(StoredCheckpoint.row(assignment.partition(), suffix), OptionalLong.empty()));
             }
         }
-        positions.forEach((partition, position) ->
-                StoredMark.values(partition, position).forEach((row, value) -> rows.put(row, OptionalLong.of(value))));
+        positions.forEach((partition, position) -> StoredCheckpoint.values(partition, position)
+                .forEach((row, value) -> rows.put(row, OptionalLong.of(value))));
         updates.forEach(update -> rows.put(update.row(), update.next()));
         return rows;
     }
@@ -129,10 +129,12 @@ public final class OffsetUpdates {
     public void lower(PartitionStarts.Rows rows) throws SQLException {
         for (Map.Entry<PartitionAssignment, Long> each : toLower.entrySet()) {
             TopicPartition partition = each.getKey().partition();
-            StoredMark found = storedMark(partition);
+            StoredCheckpoint found = storedMark(partition);
             rows.lower(partition, found.offset().next(), Math.min(found.offset().next(), each.getValue()));
             rows.lower(
-                    StoredMark.row(partition, StoredMark.UNTIL), found.until().next(), 0);
+                    StoredCheckpoint.row(partition, StoredCheckpoint.UNTIL),
+                    found.until().next(),
+                    0);
         }
     }
 
@@ -183,7 +185,7 @@ public final class OffsetUpdates {
             }
             if (commits[i] > 0 && positions.containsKey(row)) {
                 int needed = commits[i];
-                StoredMark.values(row, records.get(i).readBefore())
+                StoredCheckpoint.values(row, records.get(i).readBefore())
                         .forEach((name, value) -> bounds.add(new Bound(name, value, needed)));
             }
         }
@@ -258,8 +260,8 @@ public final class OffsetUpdates {
         return updates.stream().map(OffsetUpdate::assignment).distinct().toList();
     }
 
-    StoredMark storedMark(TopicPartition partition) {
-        return StoredMark.in(previous, partition);
+    StoredCheckpoint storedMark(TopicPartition partition) {
+        return StoredCheckpoint.in(previous, partition);
     }
 
     /** Returns the marks that the record's partition had before the transaction. */

@@ -154,7 +154,8 @@ public abstract class OffsetsTable extends OwnTable {
      * <p>It also clears the mark, so that a replay doesn't look like a move to another cluster. With offsets as ids or
      * versions, the mark stays.
      */
-    public void alter(Connection connection, Map<TopicPartition, Long> offsets, MarkPolicy policy) throws SQLException {
+    public void alter(Connection connection, Map<TopicPartition, Long> offsets, CheckpointPolicy policy)
+            throws SQLException {
         if (!exists(connection)) {
             return;
         }
@@ -205,10 +206,10 @@ public abstract class OffsetsTable extends OwnTable {
     }
 
     private void clearMark(Connection connection, TopicPartition partition) throws SQLException {
-        for (String suffix : List.of(StoredMark.NEWEST, StoredMark.UNTIL)) {
+        for (String suffix : List.of(StoredCheckpoint.NEWEST, StoredCheckpoint.UNTIL)) {
             Start found = read(connection, partition.topic() + suffix).get(partition);
             if (found != null) {
-                starts(connection).lower(StoredMark.row(partition, suffix), found.offset(), 0);
+                starts(connection).lower(StoredCheckpoint.row(partition, suffix), found.offset(), 0);
             }
         }
     }

@@ -11,14 +11,14 @@ import org.apache.kafka.common.TopicPartition;
 
 /** What the offset store knows about one assignment. */
 record PartitionOffsetState<E>(
-        PartitionAssignment assignment, UncommittedRecords<E> records, ConfirmedRows rows, MarkState mark) {
+        PartitionAssignment assignment, UncommittedRecords<E> records, ConfirmedRows rows, CheckpointState mark) {
 
     PartitionOffsetState(PartitionAssignment assignment, PartitionProgress progress, InstantSource clock) {
         this(
                 assignment,
                 new UncommittedRecords<>(progress),
                 new ConfirmedRows(assignment, progress.begin(), clock),
-                new MarkState());
+                new CheckpointState());
     }
 
     void update(PartitionProgress progress) {

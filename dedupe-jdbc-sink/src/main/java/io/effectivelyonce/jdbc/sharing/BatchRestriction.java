@@ -17,14 +17,14 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
      */
     public enum Need {
         /** Each event gets a transaction that the sink begins and commits, and the sink waits for the flush of each. */
-        OWN_TRANSACTION,
+        SEPARATE_TRANSACTION,
         /**
          * Each event gets a transaction that a loop on the server commits, and the sink waits for one flush for many
          * events.
          */
-        OWN_COMMIT,
+        SEPARATE_COMMIT,
         /** Events share a transaction, but several executions are never combined into one SQL statement. */
-        OWN_STATEMENTS,
+        SEPARATE_STATEMENTS,
         /**
          * Events share a transaction, but their statements are not reordered, because a statement depends on session
          * state that the previous statement left.
@@ -46,9 +46,9 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
     /** Returns the kind of commit that the events need. */
     public Attempt.CommitKind commit() {
         return switch (need) {
-            case OWN_TRANSACTION -> Attempt.CommitKind.ALONE;
-            case OWN_COMMIT -> Attempt.CommitKind.LOOP;
-            case OWN_STATEMENTS, EVENT_ORDER -> Attempt.CommitKind.SHARED;
+            case SEPARATE_TRANSACTION -> Attempt.CommitKind.ALONE;
+            case SEPARATE_COMMIT -> Attempt.CommitKind.LOOP;
+            case SEPARATE_STATEMENTS, EVENT_ORDER -> Attempt.CommitKind.SHARED;
         };
     }
 
@@ -62,12 +62,12 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
     public String toString() {
         String advice = cause == Cause.TRIGGER ? ADVICE_FOR_TRIGGERS : "";
         return switch (need) {
-            case OWN_TRANSACTION ->
+            case SEPARATE_TRANSACTION ->
                 "Each event gets a transaction of its own, which is slow, because " + reason + "." + advice;
-            case OWN_COMMIT ->
+            case SEPARATE_COMMIT ->
                 "Each event commits separately in a loop on the server, with one flush for many events, because "
                         + reason + "." + advice;
-            case OWN_STATEMENTS, EVENT_ORDER ->
+            case SEPARATE_STATEMENTS, EVENT_ORDER ->
                 "Events share a transaction, and their statements run one at a time, in the order of the events, whatever batch.order says, because "
                         + reason + ".";
         };

@@ -13,7 +13,8 @@ public enum TransactionPerEvent {
 
     public static final String OPTION = "transaction.per.event";
 
-    static final BatchRestriction CONFIGURED = new BatchRestriction(Need.OWN_TRANSACTION, "the configuration says so");
+    static final BatchRestriction CONFIGURED =
+            new BatchRestriction(Need.SEPARATE_TRANSACTION, "the configuration says so");
 
     /**
      * Returns the strictest of the restrictions found that applies under this setting, or empty if events may be

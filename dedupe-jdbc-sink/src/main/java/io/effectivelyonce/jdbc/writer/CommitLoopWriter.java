@@ -35,7 +35,7 @@ final class CommitLoopWriter {
     private static final int FEWEST_RECORDS = 16;
 
     private final TransactionWriter transactions;
-    private final Optional<CommitLoopProgress> progress;
+    private final Optional<LoopCounters> progress;
 
     /**
      * Holds the records of a failed message, each with the result that applies if the server committed the record
@@ -58,7 +58,7 @@ final class CommitLoopWriter {
         this.transactions = transactions;
         this.progress = task.config().claims().isPresent()
                 ? Optional.empty()
-                : Optional.of(new CommitLoopProgress(writer, task.scheduler().random()));
+                : Optional.of(new LoopCounters(writer, task.scheduler().random()));
     }
 
     /** Drops the records of a failed message, because a worker keeps a stopped task that has failed. */

@@ -7,8 +7,8 @@ import io.effectivelyonce.jdbc.claims.ClaimsCleanerThread;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.SessionSource;
+import io.effectivelyonce.jdbc.offsets.CheckpointPolicy;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
-import io.effectivelyonce.jdbc.offsets.MarkPolicy;
 import io.effectivelyonce.jdbc.statement.ExplanationLog;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Limits;
@@ -72,7 +72,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             queues.add(new BatchQueue(config.batchSize(), config.linger(), scheduler));
         }
         this.offsets = config.offsets()
-                .map(table -> new JdbcOffsetStore<>(scheduler, MarkPolicy.of(config), queues.get(0)::wakeUp));
+                .map(table -> new JdbcOffsetStore<>(scheduler, CheckpointPolicy.of(config), queues.get(0)::wakeUp));
         WriterMetrics metrics = new WriterMetrics(shown);
         metrics.registerDays(
                 () -> cleaner.flatMap(ClaimsCleanerThread::cutoff),

@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import io.effectivelyonce.jdbc.offsets.MarkPolicy;
+import io.effectivelyonce.jdbc.offsets.CheckpointPolicy;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.repeat.RepeatException;
@@ -38,7 +38,7 @@ final class RecreatedTopicCheck {
     private final Set<String> checkedTopics = ConcurrentHashMap.newKeySet();
 
     RecreatedTopicCheck(JdbcSinkConfig config, TaskMetrics metrics, InstantSource clock) {
-        this.needed = MarkPolicy.of(config).stops();
+        this.needed = CheckpointPolicy.of(config).stops();
         this.offsetsAreVersions = config.offsetsAreVersions();
         this.hasOneTable = config.hasOneTable();
         this.reused = new ReusedOffsetDetector(metrics, clock);

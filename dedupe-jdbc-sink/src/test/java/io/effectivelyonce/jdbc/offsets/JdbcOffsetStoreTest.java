@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Three records from offset 10, and their offsets in the offsets table. */
 class JdbcOffsetStoreTest {
     private final SteppedClock clock = new SteppedClock(Duration.ZERO);
-    private final JdbcOffsetStore<String> store = new JdbcOffsetStore<>(clock, MarkPolicy.NONE, () -> {});
+    private final JdbcOffsetStore<String> store = new JdbcOffsetStore<>(clock, CheckpointPolicy.NONE, () -> {});
     private final PendingRecords<String> records = new PendingRecords<>("event");
     private List<PendingRecord<String>> delivered;
     private PartitionAssignment assignment;

@@ -162,7 +162,7 @@ final class MemoryLoop implements CommitLoop {
         return !(server.read(MemorySession.CUTOFF) instanceof LocalDate cutoff && cutoff.isAfter(day));
     }
 
-    private boolean advance(Client server, Progress progress) throws SQLException {
+    private boolean advance(Client server, LoopCounterStep progress) throws SQLException {
         server.lock(progress.row(), true);
         boolean own = valueOf(server, progress.row()) == progress.before();
         store(server, progress.row(), progress.after());

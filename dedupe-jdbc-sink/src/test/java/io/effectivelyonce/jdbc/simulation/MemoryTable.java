@@ -113,7 +113,7 @@ final class MemoryTable {
 
     /** What the catalog shows. */
     Optional<BatchRestriction> batchRestriction() {
-        return Optional.of(new BatchRestriction(BatchRestriction.Need.OWN_COMMIT, "orders has a trigger"))
+        return Optional.of(new BatchRestriction(BatchRestriction.Need.SEPARATE_COMMIT, "orders has a trigger"))
                 .filter(any -> hasTrigger);
     }
 

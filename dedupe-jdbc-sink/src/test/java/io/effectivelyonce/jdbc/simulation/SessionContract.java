@@ -10,8 +10,8 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.offsets.CheckpointPolicy;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
-import io.effectivelyonce.jdbc.offsets.MarkPolicy;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.sharing.Attempt;
@@ -103,7 +103,7 @@ public abstract class SessionContract {
     }
 
     private JdbcOffsetStore<String> newStore() {
-        return new JdbcOffsetStore<>(scheduler(), MarkPolicy.NONE, () -> {});
+        return new JdbcOffsetStore<>(scheduler(), CheckpointPolicy.NONE, () -> {});
     }
 
     private Optional<OffsetUpdates> noOffsets() {

@@ -50,7 +50,7 @@ record MySqlStatementFootprint(
         List<BatchRestriction> found = new ArrayList<>();
         // A full-text search finds only committed rows.
         if (all.calls().contains("against") || all.names().contains("innodb_trx")) {
-            found.add(new BatchRestriction(Need.OWN_TRANSACTION, this + " reads what only a commit changes"));
+            found.add(new BatchRestriction(Need.SEPARATE_TRANSACTION, this + " reads what only a commit changes"));
         }
         unknownCode().ifPresent(code -> found.add(TableCatalogEntry.ownStatements(this + " " + code)));
         return Stream.concat(found.stream(), tables.stream().flatMap(TableCatalogEntry::batchRestrictions));

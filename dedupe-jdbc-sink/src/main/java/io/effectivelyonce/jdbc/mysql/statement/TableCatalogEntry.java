@@ -84,7 +84,7 @@ public record TableCatalogEntry(
         List<BatchRestriction> found = new ArrayList<>();
         if (type.equals("SYSTEM VERSIONED")) {
             // MariaDB may keep only one version of a row for each transaction.
-            found.add(new BatchRestriction(Need.OWN_TRANSACTION, "table " + name + " is system-versioned"));
+            found.add(new BatchRestriction(Need.SEPARATE_TRANSACTION, "table " + name + " is system-versioned"));
         }
         triggers.forEach(trigger -> found.add(ownStatements("table " + name + " has the trigger " + trigger)));
         if (!type.equals("BASE TABLE")) {
@@ -203,6 +203,6 @@ public record TableCatalogEntry(
     }
 
     static BatchRestriction ownStatements(String reason) {
-        return new BatchRestriction(Need.OWN_STATEMENTS, reason);
+        return new BatchRestriction(Need.SEPARATE_STATEMENTS, reason);
     }
 }

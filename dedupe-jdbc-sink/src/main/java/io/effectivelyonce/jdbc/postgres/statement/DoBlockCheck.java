@@ -120,7 +120,7 @@ public final class DoBlockCheck {
 
     static BatchRestriction withoutLoop(BatchRestriction ownCommit, String obstacle) {
         return new BatchRestriction(
-                Need.OWN_TRANSACTION,
+                Need.SEPARATE_TRANSACTION,
                 ownCommit.cause(),
                 ownCommit.reason() + ". A loop on the server would be faster, but " + obstacle);
     }

@@ -204,7 +204,7 @@ public final class ReachedTables {
     Optional<BatchRestriction> obstacle() {
         return obstacles.stream()
                 .findFirst()
-                .map(first -> new BatchRestriction(Need.OWN_COMMIT, first.cause(), first.reason()));
+                .map(first -> new BatchRestriction(Need.SEPARATE_COMMIT, first.cause(), first.reason()));
     }
 
     /** Returns a clause that says why even the rows of a shared transaction need a statement each, if they do. */

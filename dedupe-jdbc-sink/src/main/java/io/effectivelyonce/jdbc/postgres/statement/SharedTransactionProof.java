@@ -53,7 +53,7 @@ public final class SharedTransactionProof {
                 }
                 proof.add(connection, statement, table);
             } catch (NotCombinableException e) {
-                return Optional.of(new BatchRestriction(Need.OWN_COMMIT, notPlain + e.getMessage()));
+                return Optional.of(new BatchRestriction(Need.SEPARATE_COMMIT, notPlain + e.getMessage()));
             }
         }
         return proof.timeObstacle();
@@ -123,6 +123,6 @@ public final class SharedTransactionProof {
                 .findFirst()
                 .map(column -> "column " + column
                         + " gets the time of the transaction, and a statement or a constraint looks at it")
-                .map(reason -> new BatchRestriction(Need.OWN_COMMIT, reason));
+                .map(reason -> new BatchRestriction(Need.SEPARATE_COMMIT, reason));
     }
 }

@@ -163,7 +163,7 @@ final class PostgresTableCatalog implements TableCatalog {
             return List.of(new BatchRestriction(BatchRestriction.Need.EVENT_ORDER, AppendingTriggers.REASON));
         }
         return rows.rowByRow().stream()
-                .map(reason -> new BatchRestriction(BatchRestriction.Need.OWN_STATEMENTS, reason))
+                .map(reason -> new BatchRestriction(BatchRestriction.Need.SEPARATE_STATEMENTS, reason))
                 .toList();
     }
 

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
  * row of its partition in the event's own transaction. An event commits only if it finds the number that the previous
  * event left, so a loop that is still running after a lost connection can't overtake a later loop.
  */
-final class CommitLoopProgress {
+final class LoopCounters {
     /**
      * The progress numbers of one message differ only in this many low bits. They rise by two, because an odd number
      * tells the loop to stop.
@@ -27,9 +27,9 @@ final class CommitLoopProgress {
 
     private final int writer;
     private final RandomGenerator random;
-    private final IdentityHashMap<PendingRecord<JdbcEvent>, CommitLoop.Progress> steps = new IdentityHashMap<>();
+    private final IdentityHashMap<PendingRecord<JdbcEvent>, CommitLoop.LoopCounterStep> steps = new IdentityHashMap<>();
 
-    CommitLoopProgress(int writer, RandomGenerator random) {
+    LoopCounters(int writer, RandomGenerator random) {
         this.writer = writer;
         this.random = random;
     }
@@ -45,12 +45,12 @@ final class CommitLoopProgress {
             TopicPartition row = OffsetUpdates.progressRow(record.assignment().partition(), writer);
             long before = values.getOrDefault(row, first);
             values.put(row, before + 2);
-            steps.put(record, new CommitLoop.Progress(row, before, before + 2));
+            steps.put(record, new CommitLoop.LoopCounterStep(row, before, before + 2));
         }
         loop.startProgress(values.keySet(), first);
     }
 
-    CommitLoop.Progress of(PendingRecord<JdbcEvent> record) {
+    CommitLoop.LoopCounterStep of(PendingRecord<JdbcEvent> record) {
         return steps.get(record);
     }
 

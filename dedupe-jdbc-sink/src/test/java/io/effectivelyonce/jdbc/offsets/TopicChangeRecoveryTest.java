@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class LogChangeRecoveryTest {
+class TopicChangeRecoveryTest {
     private Instant now = Instant.EPOCH;
-    private final LogChangeRecovery recovery =
-            new LogChangeRecovery(new MarkPolicy(MarkPolicy.Response.READ_AGAIN, true, Optional.empty()), () -> now);
+    private final TopicChangeRecovery recovery = new TopicChangeRecovery(
+            new CheckpointPolicy(CheckpointPolicy.Response.READ_AGAIN, true, Optional.empty()), () -> now);
 
     @Test
     void scansAgainOnlyAfterADayWithoutDoubt() {
@@ -24,7 +24,7 @@ class LogChangeRecoveryTest {
 
     private boolean scansAfterHours(int hours) {
         now = now.plus(Duration.ofHours(hours));
-        return recovery.doubt(PARTITION, StoredMark.in(Map.of(), PARTITION), 10, false, "a record is newer")
+        return recovery.doubt(PARTITION, StoredCheckpoint.in(Map.of(), PARTITION), 10, false, "a record is newer")
                 .isPresent();
     }
 }

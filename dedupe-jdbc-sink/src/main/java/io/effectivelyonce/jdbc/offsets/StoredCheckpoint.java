@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <p>Earlier versions and operators move the partition's offset without these rows, so the mark has its own offset.
  */
-record StoredMark(Row offset, Row until, Row newest, Row counter) {
+record StoredCheckpoint(Row offset, Row until, Row newest, Row counter) {
 
     static final String UNTIL = " (read until)";
     static final String NEWEST = " (newest)";
@@ -29,9 +29,10 @@ record StoredMark(Row offset, Row until, Row newest, Row counter) {
     /** Without timestamps, the sink is assumed to have been at most this far behind at its last transaction. */
     private static final Duration ASSUMED_LAG = Duration.ofHours(1);
 
-    static StoredMark in(Map<TopicPartition, Row> rows, TopicPartition partition) {
+    static StoredCheckpoint in(Map<TopicPartition, Row> rows, TopicPartition partition) {
         Function<String, Row> find = suffix -> rows.getOrDefault(row(partition, suffix), MISSING);
-        return new StoredMark(find.apply(""), find.apply(UNTIL), find.apply(NEWEST), find.apply(OffsetUpdate.COUNTER));
+        return new StoredCheckpoint(
+                find.apply(""), find.apply(UNTIL), find.apply(NEWEST), find.apply(OffsetUpdate.COUNTER));
     }
 
     static TopicPartition row(TopicPartition partition, String suffix) {

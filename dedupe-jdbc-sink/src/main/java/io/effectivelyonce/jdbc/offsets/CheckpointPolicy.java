@@ -12,10 +12,10 @@ import java.util.Optional;
  * @param seeksBeginning whether the consumer continues at the oldest record if it seeks to an offset that has expired
  * @param retention how long claims are kept; empty if they don't expire
  */
-public record MarkPolicy(Response response, boolean seeksBeginning, Optional<Duration> retention) {
+public record CheckpointPolicy(Response response, boolean seeksBeginning, Optional<Duration> retention) {
 
     /** The policy of a sink that stores no marks. */
-    public static final MarkPolicy NONE = new MarkPolicy(Response.NONE, false, Optional.empty());
+    public static final CheckpointPolicy NONE = new CheckpointPolicy(Response.NONE, false, Optional.empty());
 
     public enum Response {
         /** The sink has the producer's ids or versions, so it may read records again. */
@@ -26,7 +26,7 @@ public record MarkPolicy(Response response, boolean seeksBeginning, Optional<Dur
         NONE
     }
 
-    public static MarkPolicy of(JdbcSinkConfig config) {
+    public static CheckpointPolicy of(JdbcSinkConfig config) {
         boolean claims = config.claims().isPresent();
         // The offsets of a dead letter queue are not part of any id or version, and an operator chooses what to
         // re-drive.
@@ -34,7 +34,7 @@ public record MarkPolicy(Response response, boolean seeksBeginning, Optional<Dur
             return NONE;
         }
         boolean ofOffsets = (claims && config.eventId().isOfCoordinates()) || config.offsetsAreVersions();
-        return new MarkPolicy(
+        return new CheckpointPolicy(
                 ofOffsets ? Response.STOP : Response.READ_AGAIN,
                 config.offsets().get().resetsToEarliest(),
                 config.claims().flatMap(ClaimsConfig::retention).flatMap(RetentionConfig::keep));

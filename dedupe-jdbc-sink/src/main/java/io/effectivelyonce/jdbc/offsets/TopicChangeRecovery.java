@@ -23,17 +23,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the place of a sink with the producer's ids or versions, when its stored offset may belong to another log. Such
  * an offset says nothing about which of this log's records the database has. So the task scans the partition from its
- * beginning, writes again from {@link StoredMark#resumeAt}, and lowers the stored offset, which ends the doubt. For a
- * sink with offsets as ids or versions, which stops instead, this class only preserves the mark.
+ * beginning, writes again from {@link StoredCheckpoint#resumeAt}, and lowers the stored offset, which ends the doubt.
+ * For a sink with offsets as ids or versions, which stops instead, this class only preserves the mark.
  *
  * <p>{@link JdbcOffsetStore} calls this class under its lock.
  *
  * <p>The doubt can also arise in the same topic: if it is compacted and the database has lost commits, or if a
  * transform that dropped records was removed and the timestamps are out of order.
  */
-final class LogChangeRecovery {
+final class TopicChangeRecovery {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LogChangeRecovery.class);
+    private static final Logger LOG = LoggerFactory.getLogger(TopicChangeRecovery.class);
 
     /**
      * A task scans a partition at most this often. Connectors that share a consumer name on two clusters, or a
@@ -50,20 +50,20 @@ final class LogChangeRecovery {
     /** If Kafka delivers nothing for this long although the stored offset is ahead, the log may end before it. */
     private static final Duration WAIT_FOR_RECORDS = Duration.ofSeconds(10);
 
-    private final MarkPolicy policy;
+    private final CheckpointPolicy policy;
     private final InstantSource clock;
     private final Map<TopicPartition, Doubts> doubts = new HashMap<>();
 
     private record Doubts(int count, Instant last) {}
 
-    LogChangeRecovery(MarkPolicy policy, InstantSource clock) {
+    TopicChangeRecovery(CheckpointPolicy policy, InstantSource clock) {
         this.policy = policy;
         this.clock = clock;
     }
 
     /** Compares what the task has read with the mark that a transaction has found. */
     Decision checkMark(PartitionOffsetState<?> partition, OffsetUpdates updates) {
-        StoredMark stored = updates.storedMark(partition.name());
+        StoredCheckpoint stored = updates.storedMark(partition.name());
         if (policy.stops()) {
             return keepIfContradicted(partition, stored);
         }
@@ -92,7 +92,7 @@ final class LogChangeRecovery {
     }
 
     /** The transaction is repeated without its position, which would overwrite the evidence. */
-    private static Decision keepIfContradicted(PartitionOffsetState<?> partition, StoredMark stored) {
+    private static Decision keepIfContradicted(PartitionOffsetState<?> partition, StoredCheckpoint stored) {
         for (OffsetMark mark : stored.marks()) {
             if (mark.to() > partition.mark().keptUpTo && partition.contradicts(mark)) {
                 partition.mark().keptUpTo = mark.to();
@@ -102,7 +102,7 @@ final class LogChangeRecovery {
         return Decision.CONTINUE;
     }
 
-    private void requestScan(PartitionOffsetState<?> partition, StoredMark stored, long reached, String reason) {
+    private void requestScan(PartitionOffsetState<?> partition, StoredCheckpoint stored, long reached, String reason) {
         boolean hasReadAll = partition.begin() == 0
                 && partition.assignment().begunBy().isEmpty()
                 && !partition.mark().storedOffsetChanged;
@@ -116,7 +116,7 @@ final class LogChangeRecovery {
      *
      * @param watermark the scan must not pass over this offset, whose record may still wait for its dead letter
      */
-    Rewind includeMarkedRecord(Rewind rewind, StoredMark stored, long watermark) {
+    Rewind includeMarkedRecord(Rewind rewind, StoredCheckpoint stored, long watermark) {
         long marked = stored.mark().to();
         boolean isLoss =
                 rewind.reason() == Reason.LOST_COMMITS && rewind.target() == rewind.stored() && !rewind.hasScan();
@@ -127,7 +127,7 @@ final class LogChangeRecovery {
     }
 
     /** Requests a scan unless the first record after {@link #includeMarkedRecord} can be the marked one. */
-    void checkMarkedRecord(PartitionAssignment assignment, StoredMark stored, SinkRecord record) {
+    void checkMarkedRecord(PartitionAssignment assignment, StoredCheckpoint stored, SinkRecord record) {
         ReadPosition found = ReadPosition.NONE.after(record);
         if (found.offset() != stored.mark().to() || stored.mark().isContradictedBy(found.offset(), found.newest())) {
             long until = Math.min(assignment.begunBy().orElseThrow().stored(), record.originalKafkaOffset());
@@ -183,7 +183,8 @@ final class LogChangeRecovery {
      * @param until the offset from which all records must be written in any case
      * @param hasReadAll whether the database already has the outcomes of all records below that offset
      */
-    Optional<Rewind> doubt(TopicPartition partition, StoredMark stored, long until, boolean hasReadAll, String reason) {
+    Optional<Rewind> doubt(
+            TopicPartition partition, StoredCheckpoint stored, long until, boolean hasReadAll, String reason) {
         boolean ignored = !mayScan(partition);
         doubts.put(partition, new Doubts(recentDoubts(partition) + (ignored ? 0 : 1), clock.instant()));
         if (ignored) {
@@ -225,7 +226,7 @@ final class LogChangeRecovery {
         return Optional.of(rewind.withScan(from, new Scan(until, resumeAt.toEpochMilli())));
     }
 
-    private long resumeAt(StoredMark stored) {
+    private long resumeAt(StoredCheckpoint stored) {
         return stored.resumeAt(
                 policy.retention().map(kept -> clock.millis() - kept.toMillis()).orElse(0L));
     }

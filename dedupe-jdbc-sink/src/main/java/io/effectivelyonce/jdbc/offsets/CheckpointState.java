@@ -3,11 +3,14 @@ package io.effectivelyonce.jdbc.offsets;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What one assignment has learnt about its partition's {@link StoredMark}. {@link LogChangeRecovery} acts on it. */
-final class MarkState {
+/**
+ * What one assignment has learnt about its partition's {@link StoredCheckpoint}. {@link TopicChangeRecovery} acts on
+ * it.
+ */
+final class CheckpointState {
 
     /** The rows as the last transaction has found them. */
-    Optional<StoredMark> found = Optional.empty();
+    Optional<StoredCheckpoint> found = Optional.empty();
 
     /** Whether two transactions have found different offsets, so that a restore may have come in between. */
     boolean storedOffsetChanged;
@@ -21,7 +24,7 @@ final class MarkState {
     /** The time of the first empty poll since the partition's last record, in nanoseconds. */
     OptionalLong idleSince = OptionalLong.empty();
 
-    void noteFound(StoredMark now) {
+    void noteFound(StoredCheckpoint now) {
         storedOffsetChanged |= found.isPresent() && !found.get().offset().equals(now.offset());
         found = Optional.of(now);
     }
