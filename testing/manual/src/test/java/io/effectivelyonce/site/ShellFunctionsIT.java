@@ -32,6 +32,9 @@ class ShellFunctionsIT {
             }
             """;
 
+    /** Prints the configuration that the function would give the worker. */
+    private static final String RENAME = "connect() { echo \"${3-$CONFIG}\"; }; set_generation sink v2";
+
     @BeforeAll
     static void requireJq() throws Exception {
         Prerequisites.require(
@@ -66,15 +69,33 @@ class ShellFunctionsIT {
 
     @Test
     void renamesEveryIndex() throws Exception {
-        String rename = "connect() { echo \"${3-$CONFIG}\"; }; set_generation sink v2";
         String sink = "{'connector.class': 'VersionedElasticsearchSinkConnector', %s}";
 
-        assertThat(run(rename, sink.formatted("'topic.index.map': 'a:one, b:two-v2'")))
+        assertThat(run(RENAME, sink.formatted("'topic.index.map': 'a:one, b:two-v2'")))
                 .contains("a:one-v2,b:two-v2", "${topic}-v2", "b:two-v2 keeps its name")
                 .endsWith("exit 0");
-        assertThat(run(rename, sink.formatted("'data.stream.type': 'logs'")))
+        assertThat(run(RENAME, sink.formatted("'data.stream.type': 'logs'")))
                 .contains("\"data.stream.namespace\": \"${topic}-v2\"")
                 .doesNotContain("index.name.format");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"topic.to.external.resource.mapping", "topic.to.existing.resource.mapping"})
+    void renamesIndicesOfConfluentsOptions(String option) throws Exception {
+        assertThat(run(RENAME, "{'connector.class': 'VersionedElasticsearchSinkConnector', '" + option + "': 'a:one'}"))
+                .contains("a:one-v2");
+    }
+
+    @Test
+    void warnsOfSecretsThatItCannotSee() throws Exception {
+        String sink = "{'connector.class': 'IdempotentHttpSinkConnector', 'credentials.file': 'secrets'%s}";
+
+        assertThat(run(RENAME, sink.formatted("")))
+                .contains("set a new idempotency.key.prefix yourself")
+                .endsWith("exit 0");
+        assertThat(run(RENAME, sink.formatted(", 'idempotency.key.header': 'Key'")))
+                .contains("key-v2")
+                .doesNotContain("Warning");
     }
 
     private static String run(String command, String config) throws Exception {

@@ -28,6 +28,7 @@ abstract class AbstractOffsetVersionsIT {
     private Database copy;
     private ClusterMove move;
     private Map<String, String> tableOptions = Map.of();
+    private boolean mapsIndex;
 
     /** Selects the rows of the copy that must equal those of the source. */
     private String copiedRows = ROWS;
@@ -57,6 +58,8 @@ abstract class AbstractOffsetVersionsIT {
     @Test
     @Tag("slow")
     void repairsCopiesOnEmptyTopic() throws Exception {
+        // The test on the mirror has the sample's index.name.format instead.
+        mapsIndex = true;
         copyOnOldCluster("empty_rows");
         move.to().kafka().createTopic(topic, 1);
         redeployUntilStopped();
@@ -120,7 +123,12 @@ abstract class AbstractOffsetVersionsIT {
         Map<String, String> table = new HashMap<>(tableOptions);
         table.putAll(Map.of("topics", topic, "connection.url", copy.jdbcUrl()));
         register(sinks.get(0), "sink-tables", table);
-        register(sinks.get(1), "sink-indices", Map.of("topics", topic, "index.name.format", name));
+        register(
+                sinks.get(1),
+                "sink-indices",
+                mapsIndex
+                        ? Map.of("topics", topic, "topic.index.map", topic + ":" + name)
+                        : Map.of("topics", topic, "index.name.format", name));
         assertCopied(name);
         for (int round = 0; round < 10; round++) {
             source.run("update orders set total = total + 1");

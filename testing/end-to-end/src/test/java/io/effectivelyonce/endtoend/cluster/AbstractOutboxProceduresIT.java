@@ -15,6 +15,7 @@ import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 abstract class AbstractOutboxProceduresIT {
+    private static final String TAKE_OVER = "guides/outbox-debezium.md#Take over an existing outbox";
     private static final String TO_POLLING = "guides/migrating.md#Between polling and Debezium";
     private static final String HAND_OVER = "runbook/failover.md#Wait until Debezium has published everything";
     private static final String SNAPSHOT = "runbook/failover.md#If Debezium reads the database";
@@ -92,6 +94,39 @@ abstract class AbstractOutboxProceduresIT {
         assertThat(topic().records()).hasSize(5);
         assertThat(outbox.labelsIn("outbox")).containsExactly("kept", "unpublished", "without slot", "polled");
         awaitSuccess("verify " + outbox.name + " --since " + rowsStay);
+    }
+
+    /** The condition alone would also choose the published row. */
+    @Test
+    void movesToDebeziumWithoutCancelledRow() throws Exception {
+        String condition = "not cancelled";
+        outbox = new Outbox(clusters, "cancelling");
+        outbox.prepareForPolling();
+        outbox.write("cancelled");
+        outbox.database.run(
+                "alter table outbox add cancelled boolean not null default false",
+                "update outbox set cancelled = true");
+        outbox.write("polled");
+        outbox.startPolling(Map.of("pending.condition", condition));
+        String sink = outbox.startRecorder("offsets", "topic,partition,offset");
+        eventually(() ->
+                assertThat(outbox.labelsIn("outbox where published_at is null")).containsExactly("cancelled"));
+
+        connect.stop(outbox.name);
+        connect.resetOffsets(outbox.name);
+        connect.delete(outbox.name);
+        outbox.write("unpublished");
+        assertThat(PageConfig.text(TO_POLLING)).contains("add it to the `where`", "Keep `published_at is null`");
+        String query = PageConfig.blocks(TAKE_OVER, "properties")
+                .get(0)
+                .replaceFirst("(?s).*=select", "select")
+                .replace("outbox_event", "outbox")
+                .replace(" where ", " where " + condition + " and ");
+        outbox.startDebezium(Map.of("snapshot.select.statement.overrides.public.outbox", query));
+        awaitStreaming();
+        outbox.write("streamed");
+
+        outbox.awaitRecorded(sink, "polled", "unpublished", "streamed");
     }
 
     /** Debezium has failed three days ago, and the alias has rolled over since. */
@@ -176,7 +211,8 @@ abstract class AbstractOutboxProceduresIT {
     void failsOverWithScheduledRow() throws Exception {
         outbox = new Outbox(clusters, "scheduled");
         outbox.prepareForPolling();
-        outbox.write("reminder", Instant.now().minus(60, DAYS));
+        // The reminder's id is lower than that of the manual's examples, so a delete by id would remove it.
+        outbox.write("reminder", Instant.parse("2020-01-01T00:00:00Z"));
         outbox.database.run(
                 "alter table outbox add available_at timestamptz",
                 "update outbox set available_at = now() + interval '7 days'");
@@ -198,10 +234,10 @@ abstract class AbstractOutboxProceduresIT {
         }
         move.followFromColdStart("Start the connectors", 0);
 
+        assertThat(outbox.labelsIn("outbox")).containsExactly("reminder", "mirrored", "not mirrored");
         outbox.awaitRecorded(sink, "mirrored", "not mirrored");
         outbox.database.run("update outbox set available_at = now() where available_at is not null");
         outbox.awaitRecorded(sink, "mirrored", "not mirrored", "reminder");
-        assertThat(outbox.labelsIn("outbox")).containsExactly("reminder", "mirrored", "not mirrored");
     }
 
     @Test
@@ -258,16 +294,13 @@ abstract class AbstractOutboxProceduresIT {
     void publishesQuarantinedRowWithStatus() throws Exception {
         outbox = new Outbox(clusters, "quarantined");
         outbox.prepareForPolling();
-        clusters.first().kafka().createTopic("outbox.quarantine", 1);
         outbox.database.run(
                 "alter table outbox add status text not null default 'pending'",
                 outbox.insert("order form", "o-1", "invalid", Instant.now()));
         outbox.write("valid");
-        outbox.startPolling(Map.of(
-                "pending.condition", "status = 'pending'",
-                "published.assignments", "status = 'sent'",
-                "transforms.outbox.behavior.on.invalid.row", "quarantine",
-                "transforms.outbox.quarantine.topic", "outbox.quarantine"));
+        Map<String, String> options = createQuarantine();
+        options.putAll(Map.of("pending.condition", "status = 'pending'", "published.assignments", "status = 'sent'"));
+        outbox.startPolling(options);
         String sink = outbox.startRecorder("ids", "header.id");
         outbox.awaitRecorded(sink, "valid");
         eventually(() ->
@@ -286,6 +319,34 @@ abstract class AbstractOutboxProceduresIT {
 
         assertThat(outbox.labelsIn("outbox")).containsExactly("invalid", "valid");
         awaitSuccess("status " + outbox.name);
+    }
+
+    @Test
+    void insertsQuarantinedRowAgain() throws Exception {
+        outbox = new Outbox(clusters, "reinserted");
+        outbox.database.run(outbox.insert("sales order", "o-1", "invalid", Instant.now()));
+        outbox.write("valid");
+        outbox.startDebezium(createQuarantine());
+        String sink = outbox.startRecorder("ids", "header.id");
+        outbox.awaitRecorded(sink, "valid");
+
+        List<String> blocks = PageConfig.blocks(QUARANTINE, "sql");
+        outbox.database.run(blocks.get(1), blocks.get(2));
+
+        outbox.awaitRecorded(sink, "valid", "invalid");
+        assertThat(outbox.labelsIn("outbox")).containsExactly("invalid", "valid");
+        assertThat(outbox.labelsIn("repaired")).containsExactly("invalid");
+    }
+
+    /** Creates a topic for invalid rows, and returns the source's options that name it. */
+    private Map<String, String> createQuarantine() {
+        String topic = outbox.name + ".quarantine";
+        clusters.first().kafka().createTopic(topic, 1);
+        return new HashMap<>(Map.of(
+                "transforms.outbox.behavior.on.invalid.row",
+                "quarantine",
+                "transforms.outbox.quarantine.topic",
+                topic));
     }
 
     /** Follows the steps that remove rows, with the id of the oldest row since this time. */
@@ -377,7 +438,8 @@ abstract class AbstractOutboxProceduresIT {
 
     /** Pastes a block with this outbox's names in place of the samples'. */
     private String paste(String block) throws IOException, InterruptedException {
-        return shell().paste(block.replaceAll("source-outbox|outbox_slot|(?<=psql )shop", outbox.name));
+        return shell().paste(block.replaceAll(
+                "source-outbox|outbox_slot|outbox(?=\\.quarantine)|(?<=psql )shop", outbox.name));
     }
 
     /** Returns a shell whose commands act on the first cluster and its database server. */

@@ -61,9 +61,14 @@ final class Outbox {
     }
 
     void startDebezium() {
+        startDebezium(Map.of());
+    }
+
+    void startDebezium(Map<String, String> options) {
         Map<String, String> config = Checkout.find().config(Connector.SOURCE_OUTBOX);
         List.of("database.dbname", "topic.prefix", "slot.name").forEach(option -> config.put(option, name));
         config.putAll(Map.of("heartbeat.interval.ms", "200", "status.update.interval.ms", "200"));
+        config.putAll(options);
         startSource(config);
     }
 

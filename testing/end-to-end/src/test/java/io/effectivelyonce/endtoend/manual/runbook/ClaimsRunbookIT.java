@@ -68,13 +68,13 @@ class ClaimsRunbookIT extends Runbook {
         pipeline.business()
                 .run("create table remembered as select * from processed_offsets where consumer = 'business'");
         int kept = orders;
+        List<String> lastKept =
+                pipeline.business().rows("select max(processed_at) from processed_events where consumer = 'business'");
         placeOrders(4);
         awaitInvoices(orders);
         // the sink has committed their offsets to Kafka
         awaitEnd("sink-business", Topic.ORDERS);
-        assertThat(pipeline.business()
-                        .rows(page("If the sink stores no offsets", 0).replace("'2026-12-01 08:00:00+00:00'", "now()")))
-                .hasSize(1);
+        String failover = pipeline.business().rows("select now()").get(0);
         lose(kept);
         assertThat(number("select count(*) from invoices where order_id like '" + prefix + "%'"))
                 .isEqualTo(kept);
@@ -85,6 +85,10 @@ class ClaimsRunbookIT extends Runbook {
             assertThat(number("select count(*) from invoices where order_id in (" + lost(kept) + ")"))
                     .isEqualTo(4);
         });
+        // The sink has written since, and the query for a sink without offsets still finds the last commit before.
+        assertThat(pipeline.business()
+                        .rows(page("If the sink stores no offsets", 0).replace("2026-12-01 08:00:00+00:00", failover)))
+                .isEqualTo(lastKept);
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
     }
 
