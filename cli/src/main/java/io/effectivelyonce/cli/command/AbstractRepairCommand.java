@@ -52,7 +52,7 @@ abstract class AbstractRepairCommand extends AbstractCommand {
         this.sink = stopsConnector() ? cluster.deployedSink(connector) : cluster.sink(connector);
         this.report = report;
         if (sink.traits().reliesOnOffsets()) {
-            report.note("This sink recognises records by their offsets, and so does this command"
+            report.message("This sink recognises records by their offsets, and so does this command"
                     + ReusedOffsets.PRECAUTION + ".");
         }
         try (LiveRepairSteps opened = new LiveRepairSteps(sink, report)) {

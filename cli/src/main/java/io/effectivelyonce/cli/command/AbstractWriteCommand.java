@@ -48,7 +48,7 @@ abstract class AbstractWriteCommand extends AbstractRepairCommand {
             return ExitCodes.okIf(done == records.size());
         } finally {
             report.summary("outcomes", rows, row -> row.has("why"));
-            report.note(done + " of " + records.size() + " have their effect.");
+            report.message(done + " of " + records.size() + " have their effect.");
         }
     }
 }

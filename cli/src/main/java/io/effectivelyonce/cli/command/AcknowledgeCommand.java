@@ -21,7 +21,7 @@ final class AcknowledgeCommand extends AbstractRepairCommand {
     @Override
     int repair() {
         List<OffsetRange> lost = new ArrayList<>(new RemovedRecords(sink).lost());
-        for (RecordPosition skipped : new SinkEvidence(sink).openSkips(sink.reader())) {
+        for (RecordPosition skipped : new SinkEvidence(sink).pendingSkips(sink.reader())) {
             if (sink.reader().find(skipped).isEmpty()) {
                 lost.add(skipped.range());
             }

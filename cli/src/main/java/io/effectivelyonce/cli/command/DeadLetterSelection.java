@@ -37,7 +37,8 @@ final class DeadLetterSelection {
      * left out.
      */
     SinkEvidence read(Sink sink, Report report) {
-        DroppedRecords.warning(sink.connector()).ifPresent(warning -> report.note(sink.name() + ": " + warning + "."));
+        DroppedRecords.warning(sink.connector())
+                .ifPresent(warning -> report.message(sink.name() + ": " + warning + "."));
         AtomicLong earlier = new AtomicLong();
         SinkEvidence evidence = new SinkEvidence(sink, original -> {
             boolean chosen = search.isEmpty() || search.chooses(original, List.of(sink.records()));
@@ -47,12 +48,13 @@ final class DeadLetterSelection {
             return chosen && !isEarlier;
         });
         if (earlier.get() > 0) {
-            report.note(earlier + " dead letters of " + sink.name() + " are left out by --since. It goes by the time of"
-                    + " the event, so they may have been rejected later, and may be open.");
+            report.message(
+                    earlier + " dead letters of " + sink.name() + " are left out by --since. It goes by the time of"
+                            + " the event, so they may have been rejected later, and may be open.");
         }
         if (evidence.queue().withoutHeaders() > 0) {
 
-            report.note(evidence.queue().withoutHeaders() + " records in the queue of " + sink.name()
+            report.message(evidence.queue().withoutHeaders() + " records in the queue of " + sink.name()
                     + " are left out, because they don't say where they come from."
                     + " Set errors.deadletterqueue.context.headers.enable=true, and plan a replay with:"
                     + " effectively-once replay " + sink.name() + " --from beginning");
@@ -88,7 +90,7 @@ final class DeadLetterSelection {
      */
     int noneIsOpen(List<RecordEvidence> chosen, Predicate<RecordState> wanted, Report report) {
         report.table("found", ReplayPlan.states(chosen));
-        report.note("No such dead letter is open.");
+        report.message("No such dead letter is open.");
         return ExitCodes.okIf((search.isEmpty() && reason.isEmpty())
                 || (!chosen.isEmpty()
                         && chosen.stream().map(RecordEvidence::state).allMatch(wanted)));

@@ -71,7 +71,7 @@ final class DecideCommand extends AbstractRepairCommand {
         }
         report.field("decided", chosen.size());
         if (!done) {
-            report.note("A " + sink.deliveryKind().noun()
+            report.message("A " + sink.deliveryKind().noun()
                     + " that the sink has already passed is sent by: effectively-once reapply " + connector
                     + " --id ID");
         }
@@ -91,6 +91,6 @@ final class DecideCommand extends AbstractRepairCommand {
         if (stored.state() == RecordState.UNKNOWN || (done && stored.state() != RecordState.APPLIED)) {
             throw CommandException.refused(state);
         }
-        report.note(state);
+        report.message(state);
     }
 }

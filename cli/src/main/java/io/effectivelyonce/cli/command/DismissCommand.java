@@ -44,7 +44,7 @@ final class DismissCommand extends AbstractRepairCommand {
             for (int i = 0; i < due.size(); i++) {
                 String problem =
                         "A replay will try " + due.get(i).position() + " again, because its event id can't be stored: ";
-                repairs(evidence).dismiss(due.get(i)).ifPresent(why -> report.note(problem + why));
+                repairs(evidence).dismiss(due.get(i)).ifPresent(why -> report.message(problem + why));
                 report.progress("Dismissing", i + 1, due.size());
             }
             report.field("dismissed", due.size());
@@ -63,7 +63,7 @@ final class DismissCommand extends AbstractRepairCommand {
     }
 
     private ReportRow row(RecordEvidence record) {
-        boolean recorded = record.consumer().isPresent();
+        boolean recorded = record.consumerName().isPresent();
         String again = sink.inspector().table().isPresent()
                 ? "tries it again, because it has no event id by which the sink could recognise it"
                 : "tries it again, because this sink stores no event ids";

@@ -10,7 +10,7 @@ final class ExecuteOption {
 
     /** Prints the plan, and returns whether the subcommand is to carry it out. */
     boolean confirms(String plan, Report report) {
-        report.note("Plan: " + plan + (given ? "." : ". Nothing was changed; add --execute."));
+        report.message("Plan: " + plan + (given ? "." : ". Nothing was changed; add --execute."));
         return given;
     }
 }

@@ -49,12 +49,12 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
             List<RecordEvidence> chosen = selection.of(evidence);
             if (evidence.decisions().readError().isPresent() && !chosen.isEmpty()) {
                 known = false;
-                report.note("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
+                report.message("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
                         + evidence.decisions().readError().get() + ".");
             }
             // With false, the notice is urgent only if Kafka has already removed dead letters.
             Optional<Notice> removed = DeadLetterRetention.of(sink, false).filter(Notice::urgent);
-            removed.ifPresent(notice -> report.note(notice.text() + "."));
+            removed.ifPresent(notice -> report.message(notice.text() + "."));
             known &= removed.isEmpty() && evidence.queue().withoutHeaders() == 0;
             for (RecordEvidence open :
                     chosen.stream().filter(RecordEvidence::isOpen).toList()) {
@@ -79,7 +79,7 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
             report.table("events", events);
         }
         if (!events.isEmpty() && !values) {
-            report.note("Add --values to see the records and their whole errors. If a value is wrong, dead-letters"
+            report.message("Add --values to see the records and their whole errors. If a value is wrong, dead-letters"
                     + " redrive takes the corrected one with --value-file; see docs/runbook/dead-letters.md.");
         }
         return ExitCodes.okIf(events.isEmpty() && known);

@@ -44,9 +44,9 @@ final class ListDecisionsCommand extends AbstractQueryCommand {
                     .forEach(decision -> rows.add(row(sink, decision)));
         }
         report.table("decisions", rows);
-        readErrors.forEach(report::note);
+        readErrors.forEach(report::message);
         if (rows.isEmpty() && readErrors.isEmpty()) {
-            report.note("No decision is stored.");
+            report.message("No decision is stored.");
         }
         return ExitCodes.okIf(readErrors.isEmpty());
     }

@@ -67,7 +67,7 @@ final class MoveIndexCommand extends AbstractCommand {
         boolean moved = hasMoved(sink);
         if (moved && copy.isReplaced()) {
             changes.ifPresent(copy::requireCreatedWith);
-            report.note("Nothing is left to do: " + from + " names " + to + ".");
+            report.message("Nothing is left to do: " + from + " names " + to + ".");
             return ExitCodes.OK;
         }
         copy.requireWholeSource();
@@ -96,7 +96,7 @@ final class MoveIndexCommand extends AbstractCommand {
         }
         report.field("documents", copy.count(from));
         if (copy.hidesDocuments()) {
-            report.note(
+            report.message(
                     "The alias " + from + " has a filter or routing, and the documents that it hides are not copied."
                             + " To copy them too, first set " + INDEX + " to the index's own name.");
         }
@@ -114,7 +114,7 @@ final class MoveIndexCommand extends AbstractCommand {
             copy.requireUnchanged();
             copy.replaceOld();
         }
-        report.note(connector + " writes to " + to + ". " + from
+        report.message(connector + " writes to " + to + ". " + from
                 + (removeOld
                         ? " is now its alias."
                         : " gets no more changes: switch its readers, or run this again with --remove-old."));

@@ -126,10 +126,10 @@ final class PreviewCommand extends AbstractCommand {
         if (preview.outcome() == Outcome.INVALID) {
             report.field("why", preview.why());
             if (valueFile.isPresent() && (key.isEmpty() || headers.isEmpty())) {
-                report.note(
+                report.message(
                         "The file is only the value. If the sink needs more, add --key TEXT or --header NAME=TEXT.");
             } else if (valueFile.isEmpty() && position.isEmpty()) {
-                report.note("This is the newest record. If the record itself is at fault, choose another with"
+                report.message("This is the newest record. If the record itself is at fault, choose another with"
                         + " --record or --value-file.");
             }
             return;

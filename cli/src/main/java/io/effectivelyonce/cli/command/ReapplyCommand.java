@@ -97,14 +97,14 @@ final class ReapplyCommand extends AbstractWriteCommand {
         report.summary(
                 "effects",
                 due.stream()
-                        .flatMap(each -> preview.of(each.corrected()).orElseThrow().stream())
+                        .flatMap(each -> preview.of(each.recordToWrite()).orElseThrow().stream())
                         .toList(),
                 row -> false);
         refuseRisks(rows);
         List<RecordEvidence> claimed =
                 due.stream().filter(RecordEvidence::isClaimed).toList();
         if (!claimed.stream().allMatch(this::wasApplied)) {
-            report.note("Nothing was changed. To run ALL of this a second time, add: " + confirmation(claimed));
+            report.message("Nothing was changed. To run ALL of this a second time, add: " + confirmation(claimed));
             return execute.given ? ExitCodes.USAGE : ExitCodes.OK;
         }
         return execute.confirms("write all of this as " + sink.name() + " from this machine", report)
@@ -160,7 +160,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
         report.summary("omitted", leftOut, row -> false);
         evidence.prepareWriting(possible);
         Map<Object, RecordEvidence> due = new LinkedHashMap<>();
-        possible.forEach(each -> due.putIfAbsent(each.consumer().isPresent() ? each.id() : each.position(), each));
+        possible.forEach(each -> due.putIfAbsent(each.consumerName().isPresent() ? each.id() : each.position(), each));
         return List.copyOf(due.values());
     }
 
@@ -187,7 +187,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
             }
         }
         try {
-            return new Preview(sink, false).of(record.corrected()).isPresent()
+            return new Preview(sink, false).of(record.recordToWrite()).isPresent()
                     ? Optional.empty()
                     : Optional.of("it is filtered");
         } catch (RecordException e) {

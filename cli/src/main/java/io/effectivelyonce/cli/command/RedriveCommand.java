@@ -60,7 +60,7 @@ final class RedriveCommand extends AbstractWriteCommand {
         if (value.isPresent() && due.get(0).invalid().isEmpty()) {
             report.table(
                     "effects",
-                    new Preview(sink, true).of(due.get(0).corrected()).orElse(List.of()));
+                    new Preview(sink, true).of(due.get(0).recordToWrite()).orElse(List.of()));
         }
         refuseRisks(rows);
         String what = valueFile
@@ -80,7 +80,7 @@ final class RedriveCommand extends AbstractWriteCommand {
     /** --force doesn't lift this refusal, because the sink would write a wrong version, day or name for certain. */
     private void refuseTimestampsOfQueue(List<RecordEvidence> due) {
         List<RecordEvidence> refused = due.stream()
-                .filter(each -> sink.records().refusesTimestampOf(each.corrected()))
+                .filter(each -> sink.records().refusesTimestampOf(each.recordToWrite()))
                 .toList();
         if (!refused.isEmpty()) {
             throw CommandException.refused("nothing was changed, because " + refused.size() + " of " + due.size()
@@ -124,7 +124,7 @@ final class RedriveCommand extends AbstractWriteCommand {
     /** Returns whether two records are equal, and the sink would give only one of their corrections an effect. */
     private boolean areCopies(RecordEvidence one, RecordEvidence other, byte[] value) {
         Optional<Long> version = versionedIdentity(one, value);
-        boolean hasOneEffect = one.consumer().isPresent()
+        boolean hasOneEffect = one.consumerName().isPresent()
                 ? one.id().equals(other.id())
                 : version.isPresent() && version.equals(versionedIdentity(other, value));
         return hasOneEffect && DeadLetter.checksum(one.raw()).equals(DeadLetter.checksum(other.raw()));
@@ -137,10 +137,10 @@ final class RedriveCommand extends AbstractWriteCommand {
     }
 
     private RecordEvidence corrected(SinkEvidence evidence, RecordEvidence original, byte[] value) {
-        RecordEvidence corrected = evidence.corrected(original, value);
+        RecordEvidence corrected = evidence.withCorrection(original, value);
         if (original.id().isPresent()
                 && corrected.invalid().isEmpty()
-                && !original.id().equals(sink.records().id(corrected.corrected()))) {
+                && !original.id().equals(sink.records().id(corrected.recordToWrite()))) {
             throw CommandException.refused("the corrected value must keep the event id "
                     + original.id().get() + ", or a replay could apply the event again");
         }

@@ -76,7 +76,7 @@ final class Replay {
             sink.connect().requireAccessToOffsets(sink.connector());
             sink.connect().stopFor(sink.connector(), () -> move(moved, reading.outdated()), () -> true);
         }
-        report.note(
+        report.message(
                 sink.connect().restore(sink.connector())
                         ? "Resumed. Follow it with: effectively-once status " + connector
                         : connector + " stays paused, and reads from there when you resume it.");
@@ -135,7 +135,7 @@ final class Replay {
     }
 
     private void move(List<OffsetRange> moved, List<Decision> outdated) {
-        new RemovedRecords(sink.cluster().deployedSink(connector)).keep().ifPresent(report::note);
+        new RemovedRecords(sink.cluster().deployedSink(connector)).keep().ifPresent(report::message);
         command.steps.store(
                 Stream.concat(outdated.stream(), checkAgain(moved).stream()).toList());
         OffsetMover.to(moved.stream().map(OffsetRange::first).toList(), sink);
@@ -159,11 +159,11 @@ final class Replay {
                         && all.stream().anyMatch(whole -> whole.first().equals(range.first())))
                 .flatMap(range -> sink.reader().firstOfEach(List.of(range)).stream())
                 .max(Comparator.comparingLong(ConsumerRecord::timestamp))
-                .ifPresent(first -> report.note("Kafka has removed the records before " + RecordPosition.of(first)
+                .ifPresent(first -> report.message("Kafka has removed the records before " + RecordPosition.of(first)
                         + " of " + Instant.ofEpochMilli(first.timestamp())
                         + ", so the replay begins later than --from."));
         if (sink.connector().isStandingStill() && offsets.committed().isEmpty() && moved.isEmpty()) {
-            report.note(
+            report.message(
                     connector + " has no committed offsets: it is new, or they have expired. Kafka lets it begin at "
                             + offsets.reset() + " (auto.offset.reset), whatever --from says.");
         }

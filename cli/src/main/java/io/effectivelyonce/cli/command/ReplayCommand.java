@@ -86,6 +86,6 @@ final class ReplayCommand extends AbstractRepairCommand {
         if (!force) {
             throw CommandException.refused(risk + "; " + remedy + ", or accept the risk with --force");
         }
-        report.note("Accepted with --force: " + risk + ".");
+        report.message("Accepted with --force: " + risk + ".");
     }
 }

@@ -70,7 +70,7 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
                     && (search.recordPositions().contains(position.get())
                             || decision.eventId().filter(otherIds::contains).isPresent())
                     && described.add(position.get())) {
-                evidence.expired(decision.record(), decision.eventId())
+                evidence.expired(decision.recordFingerprint(), decision.eventId())
                         .ifPresent(record -> rows.add(row(position, record)));
                 decision.eventId().ifPresent(otherIds::remove);
             }

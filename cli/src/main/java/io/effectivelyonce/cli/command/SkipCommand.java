@@ -82,7 +82,7 @@ final class SkipCommand extends AbstractRepairCommand {
         ReplayPlan plan = plan(evidence.withOffsets(offsets), position, keepsRunning ? List.of() : all);
         boolean unsafe = !plan.isSafe() && !force;
         if (given.isEmpty()) {
-            report.note("Nothing was changed. To skip it"
+            report.message("Nothing was changed. To skip it"
                     + (unsafe ? ", if you have checked that the above does no harm" : "")
                     + ": effectively-once skip " + connector + " --record " + position
                     + (plan.isSafe() ? "" : " --force") + " --execute");
@@ -98,7 +98,7 @@ final class SkipCommand extends AbstractRepairCommand {
                 : "stop " + connector
                         + ", write the uncommitted records before it from this machine, and resume after it";
         if (execute.confirms(action, report)) {
-            new RemovedRecords(sink).keep().ifPresent(report::note);
+            new RemovedRecords(sink).keep().ifPresent(report::message);
             if (passed) {
                 restartFailedTasks();
             } else {
@@ -106,7 +106,7 @@ final class SkipCommand extends AbstractRepairCommand {
                 sink.connect().requireAccessToOffsets(sink.connector());
                 sink.connect().stopFor(sink.connector(), () -> pass(record, all), () -> !hasWritten);
             }
-            report.note((sink.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + position
+            report.message((sink.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + position
                     + ". A replay would meet the record again.");
         }
         return ExitCodes.OK;
@@ -145,7 +145,7 @@ final class SkipCommand extends AbstractRepairCommand {
     /** A converter can fail on a later record of a batch before the task has seen the record that it would refuse. */
     private boolean isObstacleToSkip(RecordEvidence record, List<RecordPosition> failedRecords) {
         return failedRecords.stream().anyMatch(failed -> isBefore(record.position(), failed))
-                && EarlierRecord.of(record, sink.settings()).isRefusedByWorker();
+                && EarlierRecord.of(record, sink.settings()).isRejectedByWorker();
     }
 
     private static boolean isBefore(RecordPosition one, RecordPosition other) {
@@ -194,7 +194,7 @@ final class SkipCommand extends AbstractRepairCommand {
         boolean wasDropped = step == EarlierRecord.UNREADABLE
                 && ReplayEffect.of(record) == ReplayEffect.UNREADABLE
                 && committed.of(record.position()) == ReadProgress.PASSED;
-        return wasDropped ? EarlierRecord.PASS : step;
+        return wasDropped ? EarlierRecord.NOTHING_TO_WRITE : step;
     }
 
     private CommandException refusal(RecordEvidence earlier, String obstacle) {
@@ -221,7 +221,8 @@ final class SkipCommand extends AbstractRepairCommand {
             throw CommandException.refused("nothing was changed: " + situation
                     + ", so it may never read this record. To let it read all that follow, add --force");
         }
-        report.note(situation + ", so no earlier record is written. For those that came since its start, use replay.");
+        report.message(
+                situation + ", so no earlier record is written. For those that came since its start, use replay.");
         return offsets.committedAt(position);
     }
 
@@ -291,7 +292,7 @@ final class SkipCommand extends AbstractRepairCommand {
         }
         if (step == EarlierRecord.WRITE) {
             hasWritten = true;
-            if (steps.write(record.corrected(), Optional.empty()).outcome() == Outcome.REJECTED) {
+            if (steps.write(record.recordToWrite(), Optional.empty()).outcome() == Outcome.REJECTED) {
                 throw refusal(record, "it was rejected; skip that first");
             }
         }

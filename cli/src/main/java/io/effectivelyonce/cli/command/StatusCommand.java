@@ -120,9 +120,9 @@ final class StatusCommand extends AbstractCommand {
                     "connectors",
                     all.stream().map(each -> each.row(json || verbose)).toList());
             if (all.isEmpty()) {
-                report.note("Connect has no connectors.");
+                report.message("Connect has no connectors.");
             } else if (!json && !verbose && all.stream().anyMatch(ConnectorStatus::hasAdvice)) {
-                report.note("There is advice for production; add --verbose to see it.");
+                report.message("There is advice for production; add --verbose to see it.");
             }
         }
     }

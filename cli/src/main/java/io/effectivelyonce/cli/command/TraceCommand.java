@@ -93,9 +93,9 @@ final class TraceCommand extends AbstractQueryCommand {
                     .filter(sink -> !failed.contains(sink))
                     .flatMap(sink -> new KafkaTransactions(sink.admin()).open(sink.ranges()).stream())
                     .findFirst()
-                    .ifPresent(open -> report.note("An open transaction in "
+                    .ifPresent(open -> report.message("An open transaction in "
                             + open.heldBack().partition().topic() + " may hide the newest records."));
-            report.note("No such event is in " + (sinks.isEmpty() ? "the outbox" : topics)
+            report.message("No such event is in " + (sinks.isEmpty() ? "the outbox" : topics)
                     + ". Its key or id may be spelt otherwise, it may have expired, or the source may not have"
                     + " published it: see status.");
         }

@@ -61,7 +61,7 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
                         problems.add(new ReportRow().cell("option", option).below("why", problem.message())));
         if (!problems.isEmpty()) {
             report.table("problems", problems);
-            report.note("The configuration is not valid for this target, so no record was delivered."
+            report.message("The configuration is not valid for this target, so no record was delivered."
                     + " Its address and login are those of --target, --delivery-table, --user and the password.");
         }
         return problems.isEmpty();
@@ -114,7 +114,7 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
         long unexpected =
                 results.stream().filter(result -> !result.isAsExpected()).count();
         long repeated = results.stream().filter(RecordResult::isRepeated).count();
-        report.note("Records: " + results.size() + ". Unexpected outcomes: " + unexpected + ". "
+        report.message("Records: " + results.size() + ". Unexpected outcomes: " + unexpected + ". "
                 + (withRetries
                         ? "Not recognised when they came again: " + repeated + "."
                         : "They were not delivered again."));

@@ -62,7 +62,7 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
      * Returns a record's position with a checksum, which distinguishes it from the record at the same offset of a
      * recreated topic.
      */
-    public static String identity(ConsumerRecord<byte[], byte[]> original) {
+    public static String fingerprint(ConsumerRecord<byte[], byte[]> original) {
         return RecordPosition.of(original) + ":" + checksum(original);
     }
 

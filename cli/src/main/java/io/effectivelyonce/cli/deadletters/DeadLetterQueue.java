@@ -69,7 +69,7 @@ public final class DeadLetterQueue {
     }
 
     public void add(DeadLetter deadLetter, RecordPosition queuedAt, boolean wanted) {
-        String identity = DeadLetter.identity(deadLetter.original());
+        String identity = DeadLetter.fingerprint(deadLetter.original());
         if (wanted) {
             deadLetters.put(identity, deadLetter);
         }
@@ -93,10 +93,10 @@ public final class DeadLetterQueue {
 
     /** Returns the whole error of a wanted record's last dead letter, which may contain values. */
     public String messageOf(ConsumerRecord<byte[], byte[]> original) {
-        return deadLetters.get(DeadLetter.identity(original)).message();
+        return deadLetters.get(DeadLetter.fingerprint(original)).message();
     }
 
-    /** Returns what the dead letters say of the record with this {@link DeadLetter#identity}. */
+    /** Returns what the dead letters say of the record with this {@link DeadLetter#fingerprint}. */
     public Optional<Rejection> rejection(String identity) {
         return Optional.ofNullable(rejections.get(identity));
     }

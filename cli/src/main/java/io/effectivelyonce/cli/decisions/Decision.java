@@ -16,11 +16,11 @@ import java.util.UUID;
  * finished, so that an interrupted run of the CLI leaves a trace.
  *
  * @param key the decision's unique record key in its topic
- * @param record the record's {@link DeadLetter#identity}; empty for a request in doubt, of which only the event id is
- *     known
+ * @param recordFingerprint the record's {@link DeadLetter#fingerprint}; empty for a request in doubt, of which only the
+ *     event id is known
  * @param author is empty if version 0.2.0 stored the decision
  * @param value the corrected value that replaces the record's value
- * @param consumer the name under which the sink recorded events at that time
+ * @param consumerName the name under which the sink recorded events at that time
  * @param claimedAt the time of the claim that a dismissal wrote or that {@code reapply} removed
  * @param queueEnds the end offsets of the dead letter queue at that time, which show whether a dead letter is newer
  *     than the decision
@@ -31,12 +31,12 @@ public record Decision(
         String key,
         Kind kind,
         boolean finished,
-        Optional<String> record,
+        Optional<String> recordFingerprint,
         Optional<String> eventId,
         Instant at,
         Optional<Author> author,
         Optional<byte[]> value,
-        Optional<String> consumer,
+        Optional<String> consumerName,
         Optional<Instant> claimedAt,
         Map<String, Long> queueEnds,
         Optional<OffsetRange> removed,
@@ -122,11 +122,23 @@ public record Decision(
 
     private Decision finished(Kind as, Optional<OffsetRange> gap, Optional<String> why) {
         return new Decision(
-                key, as, true, record, eventId, at, author, value, consumer, claimedAt, queueEnds, gap, why);
+                key,
+                as,
+                true,
+                recordFingerprint,
+                eventId,
+                at,
+                author,
+                value,
+                consumerName,
+                claimedAt,
+                queueEnds,
+                gap,
+                why);
     }
 
     public Decision withValue(byte[] corrected) {
-        return with(Optional.of(corrected), consumer, claimedAt);
+        return with(Optional.of(corrected), consumerName, claimedAt);
     }
 
     public Decision withClaim(Optional<String> name, Optional<Instant> time) {
@@ -135,7 +147,19 @@ public record Decision(
 
     private Decision with(Optional<byte[]> bytes, Optional<String> name, Optional<Instant> time) {
         return new Decision(
-                key, kind, finished, record, eventId, at, author, bytes, name, time, queueEnds, removed, reason);
+                key,
+                kind,
+                finished,
+                recordFingerprint,
+                eventId,
+                at,
+                author,
+                bytes,
+                name,
+                time,
+                queueEnds,
+                removed,
+                reason);
     }
 
     public boolean isFinishedWriteOrDismissal() {
@@ -148,7 +172,8 @@ public record Decision(
     }
 
     public Optional<RecordPosition> position() {
-        return record.flatMap(identity -> RecordPosition.parse(identity.substring(0, identity.lastIndexOf(':'))));
+        return recordFingerprint.flatMap(
+                identity -> RecordPosition.parse(identity.substring(0, identity.lastIndexOf(':'))));
     }
 
     /**

@@ -40,10 +40,10 @@ final class DecisionFormat {
                 .put("decision", Texts.word(decision.kind()))
                 .put("finished", decision.finished())
                 .put("at", decision.at().toString());
-        decision.record().ifPresent(record -> json.put("record", record));
+        decision.recordFingerprint().ifPresent(record -> json.put("record", record));
         decision.eventId().ifPresent(id -> json.put("id", id));
         decision.author().ifPresent(author -> json.put("by", author.name()).put("note", author.note()));
-        decision.consumer().ifPresent(consumer -> json.put("consumer", consumer));
+        decision.consumerName().ifPresent(consumer -> json.put("consumer", consumer));
         decision.claimedAt().ifPresent(at -> json.put("claimed", at.toString()));
         decision.removed()
                 .ifPresent(gap -> json.put("from", gap.first().toString()).put("until", gap.until()));

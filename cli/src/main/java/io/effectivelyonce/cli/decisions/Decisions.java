@@ -35,9 +35,9 @@ public final class Decisions {
         for (int i = 0; i < this.all.size(); i++) {
             Decision each = this.all.get(i);
             if (each.kind() == Decision.Kind.REJECTED) {
-                each.record().ifPresent(record -> rejected.put(record, each));
+                each.recordFingerprint().ifPresent(record -> rejected.put(record, each));
             } else {
-                index(byRecord, each.record(), i);
+                index(byRecord, each.recordFingerprint(), i);
                 index(byId, each.eventId(), i);
             }
         }
@@ -68,7 +68,7 @@ public final class Decisions {
 
     /** Returns whether no later decision is about the same record or event. */
     public boolean isLast(Decision decision) {
-        List<Decision> related = about(decision.record(), decision.eventId());
+        List<Decision> related = about(decision.recordFingerprint(), decision.eventId());
         return related.indexOf(decision) == related.size() - 1;
     }
 
@@ -103,7 +103,7 @@ public final class Decisions {
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        return correctionAmong(about(Optional.of(DeadLetter.identity(record)), eventId), record);
+        return correctionAmong(about(Optional.of(DeadLetter.fingerprint(record)), eventId), record);
     }
 
     /** Returns the last value with which an operator has corrected any record that has this one's key and value. */
@@ -114,7 +114,7 @@ public final class Decisions {
     private static Optional<byte[]> correctionAmong(List<Decision> decisions, ConsumerRecord<byte[], byte[]> record) {
         String checksum = ":" + DeadLetter.checksum(record);
         return decisions.stream()
-                .filter(decision -> decision.record().orElse("").endsWith(checksum))
+                .filter(decision -> decision.recordFingerprint().orElse("").endsWith(checksum))
                 .flatMap(decision -> decision.value().stream())
                 .reduce((earlier, later) -> later);
     }

@@ -184,7 +184,7 @@ record RecordEdits(Sink before, Sink after) {
             TopicPartition partition = record.position().partition();
             boolean leftNoTrace = record.isDropped()
                     || record.isAppliedDelete()
-                    || queue.rejection(DeadLetter.identity(record.raw())).isPresent();
+                    || queue.rejection(DeadLetter.fingerprint(record.raw())).isPresent();
             knowsEnd.put(
                     partition, record.isKnownToTarget() || (leftNoTrace && knowsEnd.getOrDefault(partition, false)));
         }

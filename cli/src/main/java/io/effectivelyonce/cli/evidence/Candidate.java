@@ -32,14 +32,14 @@ record Candidate(
     }
 
     /** A record of unknown order settles the search, except that a later one of the same partition tells more. */
-    boolean isSettledFor(TopicPartition searched) {
+    boolean isFinishedIn(TopicPartition searched) {
         return record.context()
                 .later
                 .filter(later -> later.isRead() && (later.order() == Order.LATER || !searched.equals(partition)))
                 .isPresent();
     }
 
-    void note(LaterRecord found) {
+    void recordAsLater(LaterRecord found) {
         if (record.context().later.map(found::tellsMoreThan).orElse(true)) {
             record.context().later = Optional.of(found);
         }

@@ -27,7 +27,7 @@ interface EvidenceSource {
      * Returns the consumer name under which the sink records events, or empty if the sink has no table of claims or
      * deliveries.
      */
-    Optional<String> consumer();
+    Optional<String> consumerName();
 
     Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record);
 

@@ -38,7 +38,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
         Optional<String> readError = record.sink().decisions().readError();
         if (readError.isPresent()
                 && !record.shows(Finding.IN_DOUBT)
-                && !(record.target().finding().isDone() && record.consumer().isEmpty())) {
+                && !(record.target().finding().isDone() && record.consumerName().isEmpty())) {
             return is(RecordState.CANNOT_KNOW, readError.get());
         }
         return switch (record.target().finding()) {
@@ -90,7 +90,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
 
     /** Judges a record that the sink has not passed yet. */
     private static Optional<Judgement> byOffsets(RecordEvidence record) {
-        if (record.isPassed()) {
+        if (record.isCommittedPast()) {
             return Optional.empty();
         }
         String shown = record.target().reason();

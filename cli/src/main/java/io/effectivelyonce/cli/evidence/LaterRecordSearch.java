@@ -71,7 +71,7 @@ final class LaterRecordSearch {
         if (among == Among.CLAIMED && !hasClaims.orElse(true)) {
             return false;
         }
-        Optional<WriteSet> writes = sink.source().writeSet(record.corrected());
+        Optional<WriteSet> writes = sink.source().writeSet(record.recordToWrite());
         boolean overwrites = writes.filter(known -> !known.overwrites().isEmpty())
                 .filter(known -> known.version().isEmpty() || record.mayPassVersionCheck())
                 .isPresent();
@@ -127,7 +127,7 @@ final class LaterRecordSearch {
         for (Candidate each : candidates) {
             long firstKept = starts.getOrDefault(each.partition(), Long.MAX_VALUE);
             if (each.offset() + 1 < firstKept && each.record().mayUndoRemovedRecord()) {
-                each.note(LaterRecord.EXPIRED);
+                each.recordAsLater(LaterRecord.EXPIRED);
             }
         }
         // A rebuild under a new consumer name has no claims, and would otherwise be searched for each of its records.
@@ -160,7 +160,7 @@ final class LaterRecordSearch {
     private void searchPartition(OffsetRange range, LongConsumer progress) {
         TopicPartition partition = range.partition();
         List<Candidate> open = candidates.stream()
-                .filter(each -> !each.isSettledFor(partition) && (each.among() == Among.ALL || hasClaims.orElseThrow()))
+                .filter(each -> !each.isFinishedIn(partition) && (each.among() == Among.ALL || hasClaims.orElseThrow()))
                 .sorted(Comparator.comparingLong(each -> each.firstOffsetIn(partition)))
                 .toList();
         if (open.isEmpty()) {
@@ -204,7 +204,7 @@ final class LaterRecordSearch {
         }
         RecordPosition position = other.position();
         boolean unread = other.state() == RecordState.NOT_READ_YET;
-        WriteSet writes = writeSetOf(other.corrected());
+        WriteSet writes = writeSetOf(other.recordToWrite());
         for (Object name : writes.touches()) {
             Iterator<Candidate> listed =
                     byName.containsKey(name) ? byName.get(name).iterator() : Collections.emptyIterator();
@@ -215,9 +215,9 @@ final class LaterRecordSearch {
                 }
                 Order order = order(candidate, other, writes);
                 if (counts(candidate, other, order)) {
-                    candidate.note(new LaterRecord(Optional.of(position), order, unread));
+                    candidate.recordAsLater(new LaterRecord(Optional.of(position), order, unread));
                 }
-                if (candidate.isSettledFor(position.partition())) {
+                if (candidate.isFinishedIn(position.partition())) {
                     listed.remove();
                 }
             }
@@ -252,7 +252,7 @@ final class LaterRecordSearch {
         return record.certainlyHadNoEffect()
                 && !(record.shows(Finding.ABSENT_OR_DELETED)
                         && record.state() == RecordState.NOT_APPLIED
-                        && writeSetOf(record.corrected()).deletes());
+                        && writeSetOf(record.recordToWrite()).deletes());
     }
 
     /**

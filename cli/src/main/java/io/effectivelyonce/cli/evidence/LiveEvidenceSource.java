@@ -58,7 +58,7 @@ final class LiveEvidenceSource implements EvidenceSource {
     }
 
     @Override
-    public Optional<String> consumer() {
+    public Optional<String> consumerName() {
         return sink.inspector().table().map(DedupeTable::consumer);
     }
 

@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 public final class LostOffsets {
 
     private final List<OffsetRange> acknowledged;
-    private final List<OffsetRange> open = new ArrayList<>();
+    private final List<OffsetRange> unacknowledged = new ArrayList<>();
     private final List<Decision> toKeep = new ArrayList<>();
 
     /** Starts with the losses that earlier runs of the CLI have stored as decisions. */
     public LostOffsets(Decisions decisions) {
         this.acknowledged = ranges(decisions, Decision.Kind.ACKNOWLEDGED);
-        ranges(decisions, Decision.Kind.LOST).forEach(gap -> open.addAll(newIn(gap)));
+        ranges(decisions, Decision.Kind.LOST).forEach(gap -> unacknowledged.addAll(newIn(gap)));
     }
 
     private static List<OffsetRange> ranges(Decisions decisions, Decision.Kind kind) {
@@ -43,7 +43,7 @@ public final class LostOffsets {
     public void add(OffsetRange gap, boolean certain, Predicate<OffsetRange> heldRecords) {
         for (OffsetRange part : newIn(gap)) {
             if (heldRecords.test(part)) {
-                open.add(part);
+                unacknowledged.add(part);
                 if (certain) {
                     toKeep.add(Decision.aboutLoss(Decision.Kind.LOST, part, new Decision.Author("", "")));
                 }
@@ -54,7 +54,7 @@ public final class LostOffsets {
     private List<OffsetRange> newIn(OffsetRange gap) {
         List<OffsetRange> parts = gap.size() == 0 ? List.of() : List.of(gap);
         for (OffsetRange known :
-                Stream.concat(acknowledged.stream(), open.stream()).toList()) {
+                Stream.concat(acknowledged.stream(), unacknowledged.stream()).toList()) {
             if (known.partition().equals(gap.partition())) {
                 parts = parts.stream()
                         .flatMap(part -> Stream.of(part.before(known.from()), part.notBefore(known.until())))
@@ -70,11 +70,12 @@ public final class LostOffsets {
     }
 
     /** Returns the open losses in offset order, with adjacent ranges joined. */
-    public List<OffsetRange> open() {
-        open.sort(Comparator.comparing((OffsetRange gap) -> gap.partition().toString())
-                .thenComparingLong(OffsetRange::from));
+    public List<OffsetRange> unacknowledged() {
+        unacknowledged.sort(
+                Comparator.comparing((OffsetRange gap) -> gap.partition().toString())
+                        .thenComparingLong(OffsetRange::from));
         Deque<OffsetRange> joined = new ArrayDeque<>();
-        for (OffsetRange gap : open) {
+        for (OffsetRange gap : unacknowledged) {
             OffsetRange last = joined.peekLast();
             boolean follows = last != null && last.partition().equals(gap.partition()) && last.until() == gap.from();
             long from = follows ? joined.removeLast().from() : gap.from();

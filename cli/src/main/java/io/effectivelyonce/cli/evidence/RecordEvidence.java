@@ -37,7 +37,7 @@ public record RecordEvidence(
         Evidence target,
         List<Decision> decisions,
         Optional<Rejection> rejection,
-        ReadProgress progress,
+        ReadProgress readState,
         Context context) {
 
     /**
@@ -81,7 +81,8 @@ public record RecordEvidence(
         // The identity is a checksum of the record, which most sinks have nothing to compare with.
         boolean needsIdentity =
                 !sink.decisions().all().isEmpty() || !sink.queue().isEmpty();
-        Optional<String> identity = needsIdentity ? Optional.of(DeadLetter.identity(record.raw())) : Optional.empty();
+        Optional<String> identity =
+                needsIdentity ? Optional.of(DeadLetter.fingerprint(record.raw())) : Optional.empty();
         Optional<String> id = record.id().or(corrected::id);
         Context context = new Context();
         context.byConfigHistory = sink.source().configHistory().judge(record, sink.offsets());
@@ -126,7 +127,7 @@ public record RecordEvidence(
     }
 
     /** Returns the record as the CLI would write it, that is, with its corrected value if it has one. */
-    public ConsumerRecord<byte[], byte[]> corrected() {
+    public ConsumerRecord<byte[], byte[]> recordToWrite() {
         return correction.map(value -> RecordPosition.withValue(raw(), value)).orElse(raw());
     }
 
@@ -139,7 +140,7 @@ public record RecordEvidence(
         return isOutdatedByReplay()
                 ? this
                 : new RecordEvidence(
-                        sink, small, id, Optional.empty(), target, decisions, rejection, progress, context);
+                        sink, small, id, Optional.empty(), target, decisions, rejection, readState, context);
     }
 
     /** Returns what the target shows of the record as a task would read it, without a correction. */
@@ -154,8 +155,8 @@ public record RecordEvidence(
      * Returns the consumer name under which the sink would record the event, or empty if the sink has no table or the
      * event no id.
      */
-    public Optional<String> consumer() {
-        return id.flatMap(known -> sink.source().consumer());
+    public Optional<String> consumerName() {
+        return id.flatMap(known -> sink.source().consumerName());
     }
 
     public Judgement judgement() {
@@ -198,7 +199,7 @@ public record RecordEvidence(
 
     /** Returns whether the sink's table has a claim or a completed delivery for the event. */
     public boolean isClaimed() {
-        return shows(Finding.APPLIED) && consumer().isPresent();
+        return shows(Finding.APPLIED) && consumerName().isPresent();
     }
 
     /** Returns whether the delivery table has a request or mail for the event, but no result of it. */
@@ -226,7 +227,7 @@ public record RecordEvidence(
         return shows(Finding.SUPERSEDED) && state() == RecordState.SUPERSEDED;
     }
 
-    /** Returns the error with which the sink would refuse the {@link #corrected} record as invalid. */
+    /** Returns the error with which the sink would refuse the {@link #recordToWrite} record as invalid. */
     public Optional<String> invalid() {
         return Optional.of(target.reason()).filter(reason -> shows(Finding.INVALID));
     }
@@ -286,7 +287,7 @@ public record RecordEvidence(
                     ABSENT,
                     ABSENT_OR_DELETED,
                     DELETED -> false;
-            case INVALID, FILTERED -> consumer().isEmpty();
+            case INVALID, FILTERED -> consumerName().isEmpty();
             case UNCOVERED, REPEATABLE, OVERWRITES, UNPROTECTED, TOO_OLD, STOPS_TASK -> true;
         };
     }
@@ -300,7 +301,7 @@ public record RecordEvidence(
     }
 
     private boolean hasIdAndConsumerOf(Decision decision) {
-        return decision.eventId().equals(id) && decision.consumer().equals(consumer());
+        return decision.eventId().equals(id) && decision.consumerName().equals(consumerName());
     }
 
     /**
@@ -308,7 +309,7 @@ public record RecordEvidence(
      * that id.
      */
     boolean hadAnotherId() {
-        if (consumer().isEmpty()) {
+        if (consumerName().isEmpty()) {
             return false;
         }
         String prefix = id.orElseThrow() + ": ";
@@ -322,8 +323,8 @@ public record RecordEvidence(
     }
 
     /** Returns whether the sink has committed an offset behind the record, or Kafka has removed the record. */
-    public boolean isPassed() {
-        return progress == ReadProgress.PASSED || progress == ReadProgress.EXPIRED;
+    public boolean isCommittedPast() {
+        return readState == ReadProgress.PASSED || readState == ReadProgress.EXPIRED;
     }
 
     /**
@@ -332,8 +333,8 @@ public record RecordEvidence(
      */
     boolean isUnread() {
         // Rows that are younger than the record show that the sink has run before and has lost its offsets.
-        return progress == ReadProgress.UNCOMMITTED
-                || (progress == ReadProgress.STARTING
+        return readState == ReadProgress.UNCOMMITTED
+                || (readState == ReadProgress.STARTING
                         && !(shows(Finding.UNCOVERED) && target.at().isPresent()));
     }
 
@@ -426,7 +427,7 @@ public record RecordEvidence(
      */
     public Optional<Decision> dismissalOfClaim() {
         return dismissalWithin(SAME_MOMENT)
-                .filter(decision -> progress != ReadProgress.EXPIRED || !decision.lacksDetails());
+                .filter(decision -> readState != ReadProgress.EXPIRED || !decision.lacksDetails());
     }
 
     /**
@@ -441,7 +442,7 @@ public record RecordEvidence(
     }
 
     private boolean mayHaveWrittenClaim(Decision dismissal, Duration tolerance) {
-        if (!dismissal.lacksDetails() && !dismissal.consumer().equals(consumer())) {
+        if (!dismissal.lacksDetails() && !dismissal.consumerName().equals(consumerName())) {
             return false;
         }
         if (dismissal.finished() && !dismissal.lacksDetails()) {

@@ -54,23 +54,23 @@ public record RepairAdvice(RecordEvidence record) {
 
     private Optional<String> riskBeforeItIsRead() {
         boolean unread = record.state() == RecordState.NOT_READ_YET;
-        if (record.context().overwrites && !record.isPassed()) {
+        if (record.context().overwrites && !record.isCommittedPast()) {
             return Optional.of(
                     "earlier records of its key may undo it: its offset is not committed; wait until the sink has passed it");
         }
         if (record.sink().decisions().readError().isPresent()
-                || (unread && record.progress() == ReadProgress.STARTING)) {
+                || (unread && record.readState() == ReadProgress.STARTING)) {
             return Optional.of(MAY_REPEAT + record.why());
         }
         // A missing claim proves nothing if the event ids have changed since a task wrote the record without committing
         // it.
         return Optional.of("the sink has yet to read it; wait until it has passed it")
-                .filter(risk -> unread && record.consumer().isPresent());
+                .filter(risk -> unread && record.consumerName().isPresent());
     }
 
     private Optional<String> riskOfSecondEffect() {
         if (record.shows(Finding.NOT_APPLIED) || record.shows(Finding.UNCOVERED)) {
-            return Optional.of(ReplayEffect.ofUnclaimed(record))
+            return Optional.of(ReplayEffect.ifTargetLacksIt(record))
                     .filter(effect -> effect.verdict != ReplayEffect.Verdict.SAFE)
                     .map(effect -> MAY_REPEAT
                             + (effect == ReplayEffect.REPEAT ? record.target().reason() : effect.why(record)));
@@ -178,7 +178,7 @@ public record RepairAdvice(RecordEvidence record) {
     private boolean isLostByIndex() {
         return record.state() == RecordState.NOT_APPLIED
                 && (record.shows(Finding.ABSENT) || record.shows(Finding.ABSENT_OR_DELETED))
-                && record.consumer().isEmpty()
+                && record.consumerName().isEmpty()
                 && record.decisions().isEmpty();
     }
 }

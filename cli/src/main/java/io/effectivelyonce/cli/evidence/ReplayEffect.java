@@ -105,11 +105,11 @@ public enum ReplayEffect {
             return MAY_REPEAT;
         }
         return switch (record.asRead().finding()) {
-            case UNPROTECTED -> record.isPassed() ? REPEAT : UNCOMMITTED;
+            case UNPROTECTED -> record.isCommittedPast() ? REPEAT : UNCOMMITTED;
             // Nothing bounds how long the sink takes, so the key window may end before the request is sent.
             case REPEATABLE -> record.asRead().protectedUntil().isPresent() ? RESENT_WITH_KEY : ofVersioned(record);
             case OVERWRITES, ABSENT_OR_DELETED, REPLACEABLE -> record.isUnread() ? FIRST : OVERWRITE;
-            default -> ofUnclaimed(record);
+            default -> ifTargetLacksIt(record);
         };
     }
 
@@ -118,7 +118,7 @@ public enum ReplayEffect {
     }
 
     /** Returns the effect of a record that the sink would record in its target, and that the target doesn't show. */
-    static ReplayEffect ofUnclaimed(RecordEvidence record) {
+    static ReplayEffect ifTargetLacksIt(RecordEvidence record) {
         // The delivery table has a row for each request that was rejected while the table was in use.
         boolean rejectedBeforeTheTable = record.shows(Finding.UNCOVERED)
                 && record.rejection().isPresent()
@@ -141,7 +141,7 @@ public enum ReplayEffect {
      * Tasks write in order, so only then can they undo an event.
      */
     static boolean isWrittenLate(RecordEvidence record) {
-        return record.consumer().isPresent()
+        return record.consumerName().isPresent()
                 && UNCLAIMED.contains(record.asRead().finding())
                 && record.invalid().isEmpty()
                 && (record.state() != RecordState.NOT_READ_YET

@@ -67,7 +67,7 @@ final class SharedIdComparison {
         if (!record.isClaimed()) {
             return;
         }
-        EventContent written = InspectedRecord.writtenContent(record.corrected());
+        EventContent written = InspectedRecord.writtenContent(record.recordToWrite());
         EventContent converted = record.inspected().content();
         Content first = contents.get(record.id().orElseThrow());
         if (first == null) {

@@ -124,7 +124,8 @@ public final class SharedVersionComparison {
                 || !record.decisions().isEmpty()) {
             return Optional.empty();
         }
-        boolean isWritten = record.consumer().isPresent() ? record.state() == RecordState.APPLIED : record.isPassed();
+        boolean isWritten =
+                record.consumerName().isPresent() ? record.state() == RecordState.APPLIED : record.isCommittedPast();
         return isWritten ? sink.records().versionedWrite(record.raw()) : Optional.empty();
     }
 

@@ -121,7 +121,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     }
 
     /** Returns the evidence for the record as if it had this corrected value. */
-    public RecordEvidence corrected(RecordEvidence original, byte[] value) {
+    public RecordEvidence withCorrection(RecordEvidence original, byte[] value) {
         return RecordEvidence.of(this, original.inspected(), Optional.of(value));
     }
 
@@ -143,7 +143,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
             return Optional.empty();
         }
         Evidence target = stored.orElse(
-                id.isPresent() && source.consumer().isPresent()
+                id.isPresent() && source.consumerName().isPresent()
                         ? new Evidence(Finding.NOT_APPLIED, "it has no claim")
                         : new Evidence(Finding.UNPROTECTED, "its record has expired"));
         return Optional.of(new RecordEvidence(
@@ -173,7 +173,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * Returns the skipped records that have since neither had their effect nor been given up. Kafka may have removed
      * some of them.
      */
-    public List<RecordPosition> openSkips(TopicReader reader) {
+    public List<RecordPosition> pendingSkips(TopicReader reader) {
         LostOffsets losses = new LostOffsets(decisions);
         return decisions.all().stream()
                 .filter(skip -> skip.kind() == Decision.Kind.SKIPPED && decisions.isLast(skip))
@@ -185,7 +185,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     private boolean isSettled(Decision skip, TopicReader reader) {
         RecordState state = reader.find(skip.position().orElseThrow())
                 .map(record -> assess(List.of(record)).get(0))
-                .or(() -> expired(skip.record(), skip.eventId()))
+                .or(() -> expired(skip.recordFingerprint(), skip.eventId()))
                 .orElseThrow()
                 .state();
         return state != RecordState.NOT_APPLIED && state != RecordState.CANNOT_KNOW;
@@ -212,7 +212,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
             List<OffsetRange> ranges, Predicate<RecordEvidence> isLeftOpen, Consumer<RecordEvidence> action) {
         ReplayPlan plan = new ReplayPlan();
         // Without claims, an absent row comes back only for a while, because the sink repeats its later delete too.
-        Set<UnversionedRow> harmful = source.consumer().isPresent()
+        Set<UnversionedRow> harmful = source.consumerName().isPresent()
                 ? Set.of(UnversionedRow.OVERWRITTEN, UnversionedRow.INSERTED)
                 : Set.of(UnversionedRow.OVERWRITTEN);
         LaterRecordSearch search = new LaterRecordSearch(
@@ -319,7 +319,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         }
         return decisions
                 .correctionOfEqual(record.raw())
-                .map(value -> corrected(record, value))
+                .map(value -> withCorrection(record, value))
                 .filter(copy -> copy.shows(Finding.APPLIED))
                 .orElse(record);
     }

@@ -33,7 +33,7 @@ enum UnversionedRow {
                 .filter(record -> !record.isUnread())
                 .toList();
         List<RowVersion> rows = source.rowVersions(
-                written.stream().map(RecordEvidence::corrected).toList());
+                written.stream().map(RecordEvidence::recordToWrite).toList());
         for (int i = 0; i < written.size(); i++) {
             written.get(i).context().unversionedRow = of(rows.get(i)).filter(harmful::contains);
         }

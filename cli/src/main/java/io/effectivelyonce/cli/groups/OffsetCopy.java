@@ -138,14 +138,15 @@ final class OffsetCopy {
         List<String> others =
                 groupsTopics.stream().filter(topic -> !topics.contains(topic)).toList();
         if (isUnknownGroup()) {
-            report.note("The " + group + " has no offsets in these topics. Unless it is new or they have expired,"
+            report.message("The " + group + " has no offsets in these topics. Unless it is new or they have expired,"
                     + " its name is wrong.");
         } else if (!others.isEmpty()) {
-            report.note(
+            report.message(
                     "The " + group + " also has offsets in " + others + ", which " + sink.name() + " doesn't read.");
         }
         if (sink.mayHaveHiddenTopics()) {
-            report.note("Check that no topic is missing above, because Kafka hides those that you may not describe.");
+            report.message(
+                    "Check that no topic is missing above, because Kafka hides those that you may not describe.");
         }
     }
 }

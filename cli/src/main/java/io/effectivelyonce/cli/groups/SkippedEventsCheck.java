@@ -67,7 +67,7 @@ record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, Str
     private void checkEffects(OffsetCopy copy) {
         List<RecordPosition> missed = new ArrayList<>();
         if (CommandException.fails(() -> missed.addAll(MissedRecords.in(copy.passedOnlyBySink(), sink)))) {
-            report.note("The effects of " + sink.name()
+            report.message("The effects of " + sink.name()
                     + " can't be checked here; for the reason, see: effectively-once verify " + sink.name());
         } else if (!missed.isEmpty()) {
             riskSkips("the target shows no effect of " + missed.get(0) + ", which " + sink.name()

@@ -38,7 +38,7 @@ public record SwitchFromGroup(Sink sink, ConsumerGroup group, BiConsumer<String,
                         + ", and may repeat its work; PUT /connectors/" + sink.name() + "/stop, and run this again");
             }
             skips.afterResume(copy);
-            report.note("Nothing is left to do: " + sink.name() + " was started, and isn't behind " + group
+            report.message("Nothing is left to do: " + sink.name() + " was started, and isn't behind " + group
                     + ". Follow it with: " + status);
             return;
         }
@@ -59,7 +59,7 @@ public record SwitchFromGroup(Sink sink, ConsumerGroup group, BiConsumer<String,
             OffsetMover.to(copy.changes(), sink);
         }
         sink.connect().resume(sink.name());
-        report.note("Resumed. Follow it with: " + status);
+        report.message("Resumed. Follow it with: " + status);
     }
 
     private void requireNoReaders() {

@@ -63,7 +63,8 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
         if (copy.changes().isEmpty()
                 && copy.withoutOffset().isEmpty()
                 && !group.members().isEmpty()) {
-            report.note("Nothing is left to copy: " + sink.name() + " is stopped, and " + group + " isn't behind it.");
+            report.message(
+                    "Nothing is left to copy: " + sink.name() + " is stopped, and " + group + " isn't behind it.");
             return;
         }
         requireNoMembers();
@@ -73,7 +74,7 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
         checkSkippedEvents(copy);
         checkGroupName(copy);
         if (copy.changes().isEmpty()) {
-            report.note("Nothing is left to copy.");
+            report.message("Nothing is left to copy.");
             printNextStep();
         } else if (confirms.test("copy the sink's last offsets to " + group)) {
             group.commit(copy.changes());
@@ -85,7 +86,7 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
         awaitLastCommit();
         OffsetCopy copy = new OffsetCopy(sink, group, OffsetCopy.Direction.TO_GROUP);
         if (!copy.changes().equals(planned.changes())) {
-            report.note("The sink has committed further offsets:");
+            report.message("The sink has committed further offsets:");
             copy.print(report);
             checkSkippedEvents(copy);
         }
@@ -103,18 +104,18 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
     }
 
     private void printNextStep() {
-        report.note(sink.name() + " stays stopped. Start the consumers of " + group + ".");
+        report.message(sink.name() + " stays stopped. Start the consumers of " + group + ".");
     }
 
     private void requireAccessToTopics() {
         if (!sink.admin().mayRead(sink.topics())) {
-            throw new CommandException(sink.consumerSettings().refusal("Read on the topics " + sink.topics()));
+            throw new CommandException(sink.consumerSettings().missingGrant("Read on the topics " + sink.topics()));
         }
     }
 
     private void checkUnfinishedWork() {
         UnfinishedWork work = new UnfinishedWork(sink);
-        work.notices().forEach(notice -> report.note("The group won't settle this: " + notice));
+        work.notices().forEach(notice -> report.message("The group won't settle this: " + notice));
         work.obstacle().ifPresent(this::riskRepeats);
     }
 
@@ -169,8 +170,9 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
         Optional<List<RecordPosition>> handled =
                 sink.check("the uncommitted effects", () -> UncommittedEffects.in(unread, sink), Optional.empty());
         if (handled.isEmpty()) {
-            report.note("Records are left for " + group + ". No table shows here whether some were in flight when the"
-                    + " sink stopped; the group would repeat those.");
+            report.message(
+                    "Records are left for " + group + ". No table shows here whether some were in flight when the"
+                            + " sink stopped; the group would repeat those.");
         } else if (!handled.get().isEmpty()) {
             riskRepeats("has handled " + handled.get().get(0) + " without committing it");
         }

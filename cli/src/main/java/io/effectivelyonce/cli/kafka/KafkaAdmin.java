@@ -219,7 +219,7 @@ public final class KafkaAdmin implements AutoCloseable {
      */
     public CommandException explain(Throwable cause, String grant) {
         return cause instanceof AuthorizationException || cause.getCause() instanceof AuthorizationException
-                ? new CommandException(settings.refusal(grant))
+                ? new CommandException(settings.missingGrant(grant))
                 : failure(problem(cause));
     }
 

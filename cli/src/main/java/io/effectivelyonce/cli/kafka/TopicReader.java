@@ -177,7 +177,7 @@ public final class TopicReader implements AutoCloseable {
             return request.get();
         } catch (TopicAuthorizationException e) {
             throw new AuthorizationException(
-                    settings.refusal("Read on topic " + String.join(", ", e.unauthorizedTopics())));
+                    settings.missingGrant("Read on topic " + String.join(", ", e.unauthorizedTopics())));
         } catch (TimeoutException e) {
             throw new TimeoutException(
                     "Kafka doesn't respond (" + e.getMessage() + "); check whether one of its brokers is down");

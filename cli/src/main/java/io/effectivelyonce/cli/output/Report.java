@@ -33,7 +33,7 @@ public final class Report implements AutoCloseable {
     private final PrintWriter err;
     private final boolean json;
     private final Map<String, Object> members = new LinkedHashMap<>();
-    private final List<String> notes = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
     private final Map<String, Long> lastProgress = new ConcurrentHashMap<>();
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private final LongSupplier nanoTime;
@@ -126,8 +126,8 @@ public final class Report implements AutoCloseable {
         }
     }
 
-    public void note(String sentence) {
-        notes.add(sentence);
+    public void message(String sentence) {
+        messages.add(sentence);
         separate();
         // A note that contains a command line is not wrapped, so that the operator can paste it.
         printWrapped(sentence, "", !sentence.contains("effectively-once ") && !sentence.contains(", add: "));
@@ -229,7 +229,7 @@ public final class Report implements AutoCloseable {
     @Override
     public void close() {
         if (json) {
-            members.put("notes", notes);
+            members.put("notes", messages);
             out.println(Texts.escaped(JsonObjects.text(members)));
         }
     }

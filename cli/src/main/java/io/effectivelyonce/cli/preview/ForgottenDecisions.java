@@ -52,7 +52,7 @@ final class ForgottenDecisions {
         return decisions.all().stream()
                         .anyMatch(each -> each.kind() == Decision.Kind.DISMISSED
                                 || each.value().isPresent())
-                || !new LostOffsets(decisions).open().isEmpty()
-                || !evidence.openSkips(sink.reader()).isEmpty();
+                || !new LostOffsets(decisions).unacknowledged().isEmpty()
+                || !evidence.pendingSkips(sink.reader()).isEmpty();
     }
 }

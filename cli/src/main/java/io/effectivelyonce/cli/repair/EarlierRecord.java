@@ -13,7 +13,7 @@ import io.effectivelyonce.sink.replay.TooOldBehavior;
  */
 public enum EarlierRecord {
     /** The record has its outcome already, or the sink would pass it without an effect. */
-    PASS(""),
+    NOTHING_TO_WRITE(""),
     WRITE(""),
     UNREADABLE("this machine can't read it; if the worker can, give the CLI the worker's converters and their servers."
             + " Otherwise stop the connector, and skip that first"),
@@ -30,14 +30,14 @@ public enum EarlierRecord {
 
     public static EarlierRecord of(RecordEvidence record, Settings sink) {
         if (record.rejection().isPresent() || record.state().isDone() || record.state() == RecordState.DISMISSED) {
-            return PASS;
+            return NOTHING_TO_WRITE;
         }
         if (record.inspected().unreadable().isPresent()) {
             return UNREADABLE;
         }
         return switch (ReplayEffect.of(record)) {
-            case FILTERED -> PASS;
-            case TOO_OLD -> sink.value(TooOldBehavior.OPTION).equalsIgnoreCase("skip") ? PASS : TOO_OLD;
+            case FILTERED -> NOTHING_TO_WRITE;
+            case TOO_OLD -> sink.value(TooOldBehavior.OPTION).equalsIgnoreCase("skip") ? NOTHING_TO_WRITE : TOO_OLD;
             case INVALID, STOP, UNREADABLE -> record.invalid().isPresent() ? INVALID : TOO_OLD;
             default -> record.target().rejected() && !resendsRejected(sink) ? REJECTED_BEFORE : WRITE;
         };
@@ -54,7 +54,7 @@ public enum EarlierRecord {
     }
 
     /** Returns whether the worker's task would refuse the record for certain, and not only this machine. */
-    public boolean isRefusedByWorker() {
+    public boolean isRejectedByWorker() {
         return isObstacle() && this != UNREADABLE;
     }
 

@@ -54,7 +54,7 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     public void recogniseRehearsal() {
         if (sink.connector().isFromFile() && sink.check("the deployed target", this::isRehearsal, false)) {
             stores = false;
-            report.note("The file names another target than the running " + sink.name()
+            report.message("The file names another target than the running " + sink.name()
                     + ". This counts as a rehearsal, so no decision is kept, and its dead letters stay open.");
         }
     }
@@ -117,7 +117,8 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
                 throw e;
             }
             stores = false;
-            report.note("This decision is not kept, because " + topic + " can't be written: " + e.getMessage() + ".");
+            report.message(
+                    "This decision is not kept, because " + topic + " can't be written: " + e.getMessage() + ".");
         }
     }
 
@@ -134,19 +135,21 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     public Optional<Instant> claim(String id, ConsumerRecord<byte[], byte[]> record) {
         table().dismiss(
                         id,
-                        sink.records().readablePart(withOwnTimestamp(record)).orElseThrow());
+                        sink.records()
+                                .readablePart(withTimestampOfTopic(record))
+                                .orElseThrow());
         return sink.records().stored(id).flatMap(Evidence::at);
     }
 
     /** A claim may take its day from the record's timestamp, which only the topic has if the queue has replaced it. */
-    private ConsumerRecord<byte[], byte[]> withOwnTimestamp(ConsumerRecord<byte[], byte[]> record) {
+    private ConsumerRecord<byte[], byte[]> withTimestampOfTopic(ConsumerRecord<byte[], byte[]> record) {
         if (!RecordPosition.isRestamped(record)
                 || !sink.option("event.time.from").equals("timestamp")) {
             return record;
         }
         return sink.reader()
                 .find(RecordPosition.of(record))
-                .filter(inTopic -> DeadLetter.identity(inTopic).equals(DeadLetter.identity(record)))
+                .filter(inTopic -> DeadLetter.fingerprint(inTopic).equals(DeadLetter.fingerprint(record)))
                 .orElse(record);
     }
 

@@ -34,9 +34,9 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         Decision dismissal = intended(Kind.DISMISSED, record, by);
         store(dismissal);
         try {
-            Optional<Instant> claimedAt =
-                    record.consumer().flatMap(any -> steps.claim(record.id().orElseThrow(), record.corrected()));
-            store(dismissal.withClaim(record.consumer(), claimedAt).done());
+            Optional<Instant> claimedAt = record.consumerName()
+                    .flatMap(any -> steps.claim(record.id().orElseThrow(), record.recordToWrite()));
+            store(dismissal.withClaim(record.consumerName(), claimedAt).done());
             return Optional.empty();
         } catch (RecordException e) {
             store(dismissal.withClaim(Optional.empty(), Optional.empty()).done());
@@ -61,7 +61,7 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
                             + " carried out the request, add --force");
         }
         store(decision);
-        DetachedTask.Result result = steps.write(record.corrected(), deadline);
+        DetachedTask.Result result = steps.write(record.recordToWrite(), deadline);
         if (succeeded(result)) {
             store(decision.done());
         } else if (result.outcome() == Outcome.FILTERED) {
@@ -80,10 +80,10 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         String id = record.id().orElseThrow();
         Instant claimedAt = record.target().at().orElse(appliedBefore);
         Decision decision =
-                intended(Kind.REAPPLIED, record, author).withClaim(record.consumer(), Optional.of(claimedAt));
+                intended(Kind.REAPPLIED, record, author).withClaim(record.consumerName(), Optional.of(claimedAt));
         store(decision);
         steps.removeClaim(id, appliedBefore);
-        DetachedTask.Result result = steps.write(record.corrected(), Optional.empty());
+        DetachedTask.Result result = steps.write(record.recordToWrite(), Optional.empty());
         if (succeeded(result)) {
             store(decision.done());
             return result;
@@ -93,7 +93,7 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         if (dismissal.isPresent()) {
             dismiss(record, dismissal.get().author().orElse(author));
         } else {
-            steps.claim(id, record.corrected());
+            steps.claim(id, record.recordToWrite());
         }
         steps.withdraw(decision);
         return result;
@@ -122,8 +122,8 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
     }
 
     private Decision intended(Kind kind, RecordEvidence record, Decision.Author by) {
-        Optional<String> identity = Optional.of(DeadLetter.identity(record.raw()));
+        Optional<String> identity = Optional.of(DeadLetter.fingerprint(record.raw()));
         return Decision.intended(kind, identity, record.id(), steps.now(), by, queueEnds)
-                .withClaim(record.consumer(), Optional.empty());
+                .withClaim(record.consumerName(), Optional.empty());
     }
 }

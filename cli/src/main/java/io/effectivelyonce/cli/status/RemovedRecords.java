@@ -95,7 +95,7 @@ public final class RemovedRecords {
 
     /** Returns the removed offsets whose loss no operator has acknowledged. */
     public List<OffsetRange> lost() {
-        return losses.open();
+        return losses.unacknowledged();
     }
 
     /**

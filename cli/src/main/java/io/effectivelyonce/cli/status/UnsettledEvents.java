@@ -53,7 +53,7 @@ final class UnsettledEvents {
         decisions.uncheckedSkips().ifPresent(what -> status.add(Notice.Kind.NOT_CHECKED, what, false));
         if (decisions.all().stream().anyMatch(decision -> decision.kind() == Decision.Kind.SKIPPED)) {
             LongSupplier skips =
-                    () -> new SinkEvidence(sink).openSkips(sink.reader()).size();
+                    () -> new SinkEvidence(sink).pendingSkips(sink.reader()).size();
             count(Notice.Kind.SKIPPED, "skipped records that are not settled", "verify", skips);
         }
         Optional<Long> inDoubt = sink.settings().has(DELIVERY_URL) ? countRequestsInDoubt() : Optional.of(0L);
@@ -92,7 +92,7 @@ final class UnsettledEvents {
         SinkEvidence evidence = readDeadLetters();
         return evidence.queue().originals().stream()
                         .filter(original ->
-                                !evidence.decisions().closes(DeadLetter.identity(original), evidence.queue()))
+                                !evidence.decisions().closes(DeadLetter.fingerprint(original), evidence.queue()))
                         .count()
                 + evidence.queue().withoutHeaders();
     }

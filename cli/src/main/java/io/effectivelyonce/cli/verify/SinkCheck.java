@@ -108,7 +108,7 @@ final class SinkCheck {
         evidence.deadLetters().stream()
                 .filter(each -> each.isOpen() && older.test(each.position()))
                 .forEach(this::count);
-        evidence.openSkips(sink.reader()).stream()
+        evidence.pendingSkips(sink.reader()).stream()
                 .filter(older)
                 .forEach(skipped -> sink.reader()
                         .find(skipped)
@@ -218,8 +218,8 @@ final class SinkCheck {
             return;
         }
         if (judgement.gap() == Judgement.Gap.UNRECORDED
-                && record.isPassed()
-                && record.consumer().isPresent()) {
+                && record.isCommittedPast()
+                && record.consumerName().isPresent()) {
             tally.leaveOut(describeUnrecorded(record));
         }
         RecordState state = judgement.state();
@@ -275,7 +275,9 @@ final class SinkCheck {
                 switch (judgement.gap()) {
                     case MISSING -> Grade.WRONG;
                     case UNRECORDED ->
-                        sink.connector().hasNoLiveTask() && !record.isPassed() ? Grade.DOUBTFUL : Grade.UNCHECKABLE;
+                        sink.connector().hasNoLiveTask() && !record.isCommittedPast()
+                                ? Grade.DOUBTFUL
+                                : Grade.UNCHECKABLE;
                     case NONE -> !overdue && isBeingSent(record) ? Grade.PENDING : Grade.DOUBTFUL;
                 };
         };

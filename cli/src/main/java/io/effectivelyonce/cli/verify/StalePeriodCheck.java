@@ -57,7 +57,7 @@ final class StalePeriodCheck {
         if (mayHaveEffect || !(record.hasNewerDocument() || record.state() == RecordState.APPLIED)) {
             return;
         }
-        ConsumerRecord<byte[], byte[]> raw = record.corrected();
+        ConsumerRecord<byte[], byte[]> raw = record.recordToWrite();
         Optional<VersionedWrite> found = sink.records().versionedWrite(raw);
         if (found.isEmpty() || !(record.hasNewerDocument() || record.isClaimed())) {
             mayHaveEffect = true;

@@ -44,7 +44,7 @@ final class SupersededRecords {
     boolean intercept(RecordEvidence record) {
         boolean superseded = record.hasNewerDocument();
         if (superseded || !held.isEmpty()) {
-            Optional<WriteSet> writes = sink.records().writeSet(record.corrected());
+            Optional<WriteSet> writes = sink.records().writeSet(record.recordToWrite());
             writes.ifPresent(this::release);
             if (superseded) {
                 hold(record, writes.orElseThrow());

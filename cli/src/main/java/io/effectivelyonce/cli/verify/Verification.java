@@ -213,7 +213,7 @@ public final class Verification {
                 "examples", all.stream().flatMap(each -> each.examples(heading)).toList());
         long omitted = all.stream().mapToLong(Tally::omittedExamples).sum();
         if (omitted > 0) {
-            report.note("And " + omitted + " more; --verbose lists all.");
+            report.message("And " + omitted + " more; --verbose lists all.");
         }
         List<Omission> leftOut = Stream.concat(all.stream().map(Tally::omission), uncheckedConnectors.stream())
                 .filter(each -> !each.parts().isEmpty())
@@ -237,7 +237,8 @@ public final class Verification {
                                 unnamedConnectors.stream().map(name -> name + " (not named)"))
                         .toList());
         report.json("summary", summary);
-        report.note(correct + " correct, " + wrong + " wrong, " + unchecked + " not checked" + period + ". " + verdict);
+        report.message(
+                correct + " correct, " + wrong + " wrong, " + unchecked + " not checked" + period + ". " + verdict);
         printLeftOut(leftOut);
         return !alarm && !uncheckable;
     }

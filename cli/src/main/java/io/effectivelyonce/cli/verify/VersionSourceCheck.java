@@ -64,10 +64,10 @@ final class VersionSourceCheck {
 
     /** Must be called for every record of the period. */
     void add(RecordEvidence record) {
-        if (!isComplete || record.rejection().isPresent() || !(record.isClaimed() || record.isPassed())) {
+        if (!isComplete || record.rejection().isPresent() || !(record.isClaimed() || record.isCommittedPast())) {
             return;
         }
-        ConsumerRecord<byte[], byte[]> raw = record.corrected();
+        ConsumerRecord<byte[], byte[]> raw = record.recordToWrite();
         sink.records()
                 .writeSet(raw)
                 .ifPresent(write -> unchecked.merge(

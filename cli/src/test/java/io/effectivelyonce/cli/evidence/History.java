@@ -177,7 +177,7 @@ final class History {
         anyOpen(evidence).ifPresent(open -> {
             boolean corrects = random.nextBoolean();
             RecordEvidence due =
-                    corrects ? evidence.corrected(open, new Value(event(open), Content.VALID).bytes()) : open;
+                    corrects ? evidence.withCorrection(open, new Value(event(open), Content.VALID).bytes()) : open;
             evidence.prepareWriting(List.of(due));
             if (new RepairAdvice(due).riskOfRedriving().isEmpty()) {
                 write("redrive", due, corrects ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN);
@@ -196,7 +196,7 @@ final class History {
         any(evidence.assess(sink.topic.subList(sink.logStart, sink.topic.size())))
                 .ifPresent(due -> {
                     evidence.prepareWriting(List.of(due));
-                    if (sink.writeSet(due.corrected()).isEmpty()) {
+                    if (sink.writeSet(due.recordToWrite()).isEmpty()) {
                         return;
                     }
                     if (!due.wouldBeDropped()
@@ -318,7 +318,7 @@ final class History {
             RecordState state = each.state();
             answers.merge(state, 1, Integer::sum);
             boolean hadEffect = sink.kind == SimulatedSink.Kind.INDEX
-                    ? sink.indexShows(each.corrected())
+                    ? sink.indexShows(each.recordToWrite())
                     : sink.effects.containsKey(event(each));
             String answer = each.position() + " is " + state + ": " + each.why();
             require(state == streamed.get(each.position()), answer + ", but not in the stream");
@@ -343,9 +343,9 @@ final class History {
         sink.notedGap.ifPresent(gap -> lost.add(gap, true, part -> true));
         sink.gap().ifPresent(gap -> lost.add(gap, !works, part -> true));
         sink.keep(lost.toKeep());
-        if (!lost.open().isEmpty()) {
+        if (!lost.unacknowledged().isEmpty()) {
             if (random.nextInt(4) == 0) {
-                lost.open().forEach(this::acknowledge);
+                lost.unacknowledged().forEach(this::acknowledge);
             }
         } else if (works
                 && evidence.offsets().start(sink.all()) == sink.topic.size()

@@ -170,7 +170,7 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
     }
 
     @Override
-    public Optional<String> consumer() {
+    public Optional<String> consumerName() {
         return Optional.of("consumer " + consumer).filter(name -> kind.hasTable());
     }
 
