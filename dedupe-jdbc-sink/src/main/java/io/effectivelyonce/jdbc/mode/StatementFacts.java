@@ -48,7 +48,7 @@ final class StatementFacts {
                     assignments.put(lower(column), value);
                 }
             });
-            VersionGuard.guardsByColumn(known).forEach((column, guard) -> guards.put(lower(column), lower(guard)));
+            VersionCondition.guardsByColumn(known).forEach((column, guard) -> guards.put(lower(column), lower(guard)));
         });
     }
 
@@ -149,7 +149,7 @@ final class StatementFacts {
     List<Token> subtracted() {
         return assignments.values().stream()
                 .filter(value -> value.has(value.find("+", "-"), "-"))
-                .map(value -> VersionGuard.eventValue(value.from(value.find("-") + 1), parsed.orElseThrow()))
+                .map(value -> VersionCondition.eventValue(value.from(value.find("-") + 1), parsed.orElseThrow()))
                 .flatMap(amount -> amount.tokens().stream())
                 .filter(token -> token.isParameter() || token.source().endsWith("'"))
                 .toList();

@@ -33,7 +33,7 @@ final class StatementMode implements WriteMode {
     private final StatementWriteSets writeSets;
 
     /** The guards by the positions of their statements. */
-    private final Map<Integer, VersionGuard> guards = new HashMap<>();
+    private final Map<Integer, VersionCondition> guards = new HashMap<>();
 
     StatementMode(JdbcSinkConfig config, Dialect dialect, MetadataFields metadata) {
         this.config = config;
@@ -50,7 +50,7 @@ final class StatementMode implements WriteMode {
         for (StatementConfig statement : config.statements()) {
             TableStatement.find(statement.sql())
                     .filter(parsed -> deletedFrom.stream().noneMatch(parsed.table()::equalsIgnoreCase))
-                    .flatMap(VersionGuard::of)
+                    .flatMap(VersionCondition::of)
                     .ifPresent(guard -> guards.put(statement.position(), guard));
         }
     }
@@ -105,7 +105,7 @@ final class StatementMode implements WriteMode {
     @Override
     public Optional<VersionedWrite> versionedWrite(SinkRecord record, Change change) {
         for (StatementRun run : Change.Executions.in(change)) {
-            VersionGuard guard = guards.get(run.statement().position());
+            VersionCondition guard = guards.get(run.statement().position());
             if (guard != null) {
                 return guard.writeOf(run, record, metadata);
             }

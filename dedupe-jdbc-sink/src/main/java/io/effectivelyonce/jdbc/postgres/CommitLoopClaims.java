@@ -37,7 +37,7 @@ final class CommitLoopClaims {
         this.statement = claims.map(known -> claim(known, layout.orElseThrow())).orElseGet(() -> progress(offsets));
         this.cutoffCheck = claims.filter(any -> config.tooOld() != TooOldBehavior.APPLY)
                 .flatMap(known -> new PostgresClaimsTable(known).cutoffQuery(variable(0)))
-                .map(query -> LoopStatement.own(
+                .map(query -> LoopStatement.internal(
                         "PERFORM WHERE ((" + query + ")::date > " + day(1) + ") IS NOT TRUE", 2, ExpectedRows.ONE));
     }
 
@@ -49,7 +49,7 @@ final class CommitLoopClaims {
         boolean dated = claims.retention().isPresent();
         String values =
                 variable(0) + ", " + variable(1) + "::" + claims.type().columnType() + (dated ? ", " + day(2) : "");
-        return LoopStatement.own(
+        return LoopStatement.internal(
                 new PostgresClaimsTable(claims).insert(layout, values), dated ? 3 : 2, ExpectedRows.ONE);
     }
 
@@ -58,7 +58,7 @@ final class CommitLoopClaims {
     }
 
     private static LoopStatement progress(OffsetsConfig offsets) {
-        return LoopStatement.own(
+        return LoopStatement.internal(
                 "UPDATE " + offsets.table().sql() + " SET next_offset = " + variable(4) + "::bigint WHERE consumer = "
                         + variable(0) + " AND topic = " + variable(1) + " AND partition = " + variable(2)
                         + "::int AND next_offset = " + variable(3) + "::bigint",

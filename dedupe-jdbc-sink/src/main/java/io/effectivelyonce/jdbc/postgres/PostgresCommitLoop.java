@@ -96,7 +96,7 @@ final class PostgresCommitLoop implements CommitLoop {
                 AS bound (topic, partition, next_offset, commits)
             WHERE commits > "loop commits" GROUP BY topic, partition""";
 
-    private static final LoopStatement TAKE_TURN = LoopStatement.own(
+    private static final LoopStatement TAKE_TURN = LoopStatement.internal(
             "PERFORM " + PostgresTransactionStarter.CONSUMER_LOCK.replace("?", LoopStatement.variable(0)),
             1,
             StatementConfig.ExpectedRows.ANY);

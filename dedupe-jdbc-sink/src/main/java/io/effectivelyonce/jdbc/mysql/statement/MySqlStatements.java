@@ -41,7 +41,7 @@ public final class MySqlStatements implements Statements {
     private final Map<TableName, String> versions = new HashMap<>();
     private final PacketLimit packets;
     private final MultiStatementSender sender;
-    private final ProcedureGuard procedures;
+    private final ProcedureCheck procedures;
     private final Optional<BatchRestriction> restriction;
     private final IndependentStatementGroups groups;
     private final boolean seesAllTriggers;
@@ -57,7 +57,7 @@ public final class MySqlStatements implements Statements {
         try {
             this.packets = PacketLimit.read(connection);
             this.sender = new MultiStatementSender(connection, packets, running);
-            this.procedures = new ProcedureGuard(connection);
+            this.procedures = new ProcedureCheck(connection);
             MySqlGrants grants = new MySqlGrants(connection);
             List<MySqlStatementFootprint> footprints = new ArrayList<>();
             for (StatementConfig statement : config.statements()) {
@@ -175,7 +175,8 @@ public final class MySqlStatements implements Statements {
     public boolean isCurrent() throws DatabaseException {
         try {
             for (Map.Entry<TableName, String> table : versions.entrySet()) {
-                if (!ShowCreateTable.version(connection, table.getKey()).equals(table.getValue())) {
+                if (!ShowCreateTable.definitionDigest(connection, table.getKey())
+                        .equals(table.getValue())) {
                     return false;
                 }
             }

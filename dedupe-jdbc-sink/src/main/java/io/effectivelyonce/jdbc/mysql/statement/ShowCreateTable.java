@@ -35,7 +35,7 @@ public final class ShowCreateTable {
     }
 
     /** Returns a text that changes when the table is altered, or gains or loses a trigger. */
-    public static String version(Connection connection, TableName table) throws SQLException {
+    public static String definitionDigest(Connection connection, TableName table) throws SQLException {
         return NEXT_NUMBER.matcher(shown(connection, table)).replaceAll("") + MySqlCatalog.triggers(connection, table);
     }
 

@@ -65,7 +65,7 @@ public record TableCatalogEntry(
         if (type.isEmpty()) {
             return Optional.empty();
         }
-        String version = ShowCreateTable.version(connection, name);
+        String version = ShowCreateTable.definitionDigest(connection, name);
         String definition = type.get().endsWith("VIEW") ? "" : ShowCreateTable.full(connection, name);
         return Optional.of(new TableCatalogEntry(
                 name,

@@ -142,7 +142,7 @@ final class MySqlTableCatalog implements TableCatalog {
     public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
         Map<TableName, String> digests = new HashMap<>();
         for (TableName table : tables) {
-            digests.put(table, ShowCreateTable.version(connection, table));
+            digests.put(table, ShowCreateTable.definitionDigest(connection, table));
         }
         return digests;
     }

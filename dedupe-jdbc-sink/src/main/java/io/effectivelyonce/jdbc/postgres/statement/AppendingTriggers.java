@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  *
  * @param versions the versions of the tables that get the rows; empty if there are no such triggers
  */
-public record AppendingTriggers(Set<CatalogVersion> versions) {
+public record AppendingTriggers(Set<CatalogDigest> versions) {
     public static final AppendingTriggers NONE = new AppendingTriggers(Set.of());
 
     public static final String REASON = "the table's triggers only append rows to other tables";
@@ -51,7 +51,7 @@ public record AppendingTriggers(Set<CatalogVersion> versions) {
                     THEN 'has a foreign key to the rows of the events'
                 WHEN relrowsecurity THEN 'has row security'
                 WHEN %1$s AND (SELECT %1$s %2$s WHERE c.oid = to_regclass(?)) THEN 'logical decoding may read too' END
-            %2$s, (SELECT ?::text[]::oid[]) AS given (written) WHERE c.oid = to_regclass(?)""".formatted(RowOrder.DECODED, RowOrder.FROM_TABLE);
+            %2$s, (SELECT ?::text[]::oid[]) AS given (written) WHERE c.oid = to_regclass(?)""".formatted(RowOrder.CAPTURED, RowOrder.FROM_TABLE);
 
     private static final String USABLE =
             "SELECT has_schema_privilege(oid, 'USAGE') FROM pg_namespace WHERE nspname = ?";
@@ -67,7 +67,7 @@ public record AppendingTriggers(Set<CatalogVersion> versions) {
             throws SQLException, NotCombinableException {
         Sql.RowReader<Trigger> reader = row ->
                 new Trigger(row.getString(1), row.getString(2), row.getString(3), row.getBoolean(4), row.getString(5));
-        Set<CatalogVersion> versions = new HashSet<>();
+        Set<CatalogDigest> versions = new HashSet<>();
         for (Trigger trigger : Sql.query(connection, TRIGGERS, reader, Catalog.array(connection, oids))) {
             try {
                 versions.add(prove(connection, reached, trigger));
@@ -79,7 +79,7 @@ public record AppendingTriggers(Set<CatalogVersion> versions) {
         return new AppendingTriggers(versions);
     }
 
-    private static CatalogVersion prove(Connection connection, ReachedTables reached, Trigger trigger)
+    private static CatalogDigest prove(Connection connection, ReachedTables reached, Trigger trigger)
             throws SQLException, NotCombinableException {
         refuseIf(trigger.obstacle() != null, trigger.obstacle());
         AppendingBody body = AppendingBody.of(trigger.definition(), trigger.source());
@@ -100,7 +100,7 @@ public record AppendingTriggers(Set<CatalogVersion> versions) {
             tables.add(new TableName(name).sql());
         }
         // The version is read first, so that any migration during the following steps makes the version outdated.
-        CatalogVersion version = CatalogVersion.read(connection, tables, List.copyOf(calls));
+        CatalogDigest version = CatalogDigest.read(connection, tables, List.copyOf(calls));
         Set<String> sources = sources(connection, reached.table());
         refuseIf(calls.contains("nextval") && !sources.isEmpty(), "it may use the sequence of its own table");
         List<String> types = new ArrayList<>(reached.types());
@@ -134,10 +134,10 @@ public record AppendingTriggers(Set<CatalogVersion> versions) {
 
     /**
      * Requests a repeat if a table that gets the rows has been altered. Must be called after the writes of a batch. The
-     * triggers themselves are part of the {@link CatalogVersion} of their own table.
+     * triggers themselves are part of the {@link CatalogDigest} of their own table.
      */
     public void checkCurrent(Connection connection) throws SQLException, RepeatException {
-        for (CatalogVersion version : versions) {
+        for (CatalogDigest version : versions) {
             boolean current = false;
             try {
                 current = version.isCurrent(connection);

@@ -58,7 +58,7 @@ public final class LoopStatement {
      * Creates one of the sink's own statements, which returns no rows. Its parameters are all texts, and its SQL names
      * them with {@link #variable}.
      */
-    public static LoopStatement own(String command, int parameters, ExpectedRows rows) {
+    public static LoopStatement internal(String command, int parameters, ExpectedRows rows) {
         return new LoopStatement(command, false, Collections.nCopies(parameters, "text"), rows);
     }
 

@@ -53,8 +53,8 @@ public final class PostgresStatements implements Statements {
     private final LockTimeout lockTimeout;
     private final List<StatementExecutor> byPosition = new ArrayList<>();
     private final StatementGroups groups;
-    private final CatalogVersion version;
-    private final DefinitionVersion definitions;
+    private final CatalogDigest version;
+    private final DefinitionDigest definitions;
     private final SingleEventMigrationCheck singleEvents = new SingleEventMigrationCheck();
 
     /** Is true if {@link SharedTransactionProof} has accepted all statements. */
@@ -73,7 +73,7 @@ public final class PostgresStatements implements Statements {
             // The version is read first, so that any migration during the following steps makes the version outdated.
             this.version = readVersion(config.statements());
             this.definitions =
-                    DefinitionVersion.read(connection, version.digests().keySet(), version.functions());
+                    DefinitionDigest.read(connection, version.digests().keySet(), version.functions());
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
                 byPosition.add(new StatementExecutor(
@@ -120,7 +120,7 @@ public final class PostgresStatements implements Statements {
         }
     }
 
-    private CatalogVersion readVersion(List<StatementConfig> statements) throws SQLException {
+    private CatalogDigest readVersion(List<StatementConfig> statements) throws SQLException {
         Set<String> tables = new HashSet<>();
         Set<String> functions = new TreeSet<>();
         for (StatementConfig statement : statements) {
@@ -144,7 +144,7 @@ public final class PostgresStatements implements Statements {
             // some table too.
             tables.add("pg_catalog.pg_proc");
         }
-        return CatalogVersion.read(connection, tables, List.copyOf(functions));
+        return CatalogDigest.read(connection, tables, List.copyOf(functions));
     }
 
     /** @param runsOtherCode whether the statements may run code that is not in their own text, such as triggers */

@@ -23,7 +23,7 @@ import java.util.Set;
 /**
  * Reads from the catalog what a {@link TableWrite} can run in its table, and in the tables that it reaches through
  * partitions, inheritance and cascades. Whatever can run, and is not one of the known harmless forms, is an obstacle.
- * The query is in {@code reached-tables.sql}, and {@link CatalogVersion} has to cover everything that it reads.
+ * The query is in {@code reached-tables.sql}, and {@link CatalogDigest} has to cover everything that it reads.
  */
 public final class ReachedTables {
     private static final String QUERY = readQuery();

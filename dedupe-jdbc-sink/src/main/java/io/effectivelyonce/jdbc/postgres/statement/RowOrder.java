@@ -44,7 +44,7 @@ public final class RowOrder {
      * This condition is true if logical decoding may read the table. Its consumers see each change, in the order in
      * which the sink wrote the changes.
      */
-    public static final String DECODED = """
+    public static final String CAPTURED = """
             (EXISTS (SELECT FROM pg_publication, pg_get_publication_tables(pubname::text) AS member
                      WHERE member.relid = ANY (family) OR member.relid IN (SELECT relid FROM pg_partition_ancestors(c.oid)))
              OR EXISTS (SELECT""" + SLOTS_OF_ALL_TABLES + "))";

@@ -37,7 +37,7 @@ final class TargetTableReader {
                 relkind = 'p' OR relispartition
                     OR EXISTS (SELECT FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '')
                     OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND (indexprs IS NOT NULL OR indpred IS NOT NULL)),
-            """ + RowOrder.DECODED + ", " + RowOrder.IMMEDIATE_KEYS + RowOrder.FROM_TABLE + OF_TABLE;
+            """ + RowOrder.CAPTURED + ", " + RowOrder.IMMEDIATE_KEYS + RowOrder.FROM_TABLE + OF_TABLE;
 
     private static final String CONSTRAINTS =
             RowOrder.FROM_TABLE + " JOIN pg_constraint k ON conrelid = ANY (family)" + OF_TABLE;

@@ -91,8 +91,8 @@ public final class CommitLoopRowStatements {
         boolean counts = locked && write.setsAnyColumn() && write.definition().countsRows();
         return writes.computeIfAbsent(
                         new Write(write.form(), counts ? ExpectedRows.ONE : ExpectedRows.ANY),
-                        first ->
-                                LoopStatement.own(sql.of(write), write.columns().size(), first.rows()))
+                        first -> LoopStatement.internal(
+                                sql.of(write), write.columns().size(), first.rows()))
                 .with(write.textValues());
     }
 
@@ -106,7 +106,7 @@ public final class CommitLoopRowStatements {
         Collections.addAll(arguments, more);
         return helpers.computeIfAbsent(
                         new Helper(purpose, row.definition(), row.keyNames()),
-                        first -> LoopStatement.own(
+                        first -> LoopStatement.internal(
                                 command(first, row(arguments.size())),
                                 arguments.size(),
                                 purpose == Purpose.SAVE_DELETE ? ExpectedRows.ANY : ExpectedRows.ONE))

@@ -10,8 +10,8 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.statement.AppendingTriggers;
-import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
-import io.effectivelyonce.jdbc.postgres.statement.DefinitionVersion;
+import io.effectivelyonce.jdbc.postgres.statement.CatalogDigest;
+import io.effectivelyonce.jdbc.postgres.statement.DefinitionDigest;
 import io.effectivelyonce.jdbc.postgres.statement.DoBlockCheck;
 import io.effectivelyonce.jdbc.postgres.statement.ReachedTables;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
@@ -54,7 +54,7 @@ final class PostgresTableCatalog implements TableCatalog {
     private static final String TABLE = "SELECT quote_ident(nspname) || '.' || quote_ident(relname), " + COUNTS_ROWS
             + ", EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]),"
             + " relkind = 'v', relkind = 'p', "
-            + RowOrder.DECODED
+            + RowOrder.CAPTURED
             // Upserts aren't safe on a table with inheriting tables: ON CONFLICT doesn't see the rows that a trigger
             // sends there.
             + ", relkind <> 'r' OR NOT EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid)"
@@ -97,7 +97,7 @@ final class PostgresTableCatalog implements TableCatalog {
 
     @Override
     public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
-        CatalogVersion version = CatalogVersion.read(
+        CatalogDigest version = CatalogDigest.read(
                 connection, tables.stream().map(TableName::sql).collect(Collectors.toSet()), List.of());
         return tables.stream()
                 .collect(Collectors.toMap(
@@ -106,7 +106,7 @@ final class PostgresTableCatalog implements TableCatalog {
 
     @Override
     public Map<TableName, String> definitionDigests(Set<TableName> tables) throws SQLException {
-        DefinitionVersion version = DefinitionVersion.read(
+        DefinitionDigest version = DefinitionDigest.read(
                 connection, tables.stream().map(TableName::sql).collect(Collectors.toSet()), List.of());
         return tables.stream()
                 .collect(Collectors.toMap(

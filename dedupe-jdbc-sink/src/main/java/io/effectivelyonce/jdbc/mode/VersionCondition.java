@@ -28,7 +28,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param key the indexes of the parameters that identify the row
  * @param version the index of the parameter with the version
  */
-record VersionGuard(List<Integer> key, int version) {
+record VersionCondition(List<Integer> key, int version) {
     private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d{1,18}");
 
     /** The functions and keywords that only give a value another type. */
@@ -73,7 +73,7 @@ record VersionGuard(List<Integer> key, int version) {
      * Returns the statement's guard. The compared column must have "version" in its name, because equal values are no
      * mistake in a statement that keeps a highest score or a latest time.
      */
-    static Optional<VersionGuard> of(TableStatement statement) {
+    static Optional<VersionCondition> of(TableStatement statement) {
         List<Integer> key = key(statement);
         Map<String, Expression> written = statement.upserts() ? statement.inserted(List.of()) : statement.assignments();
         return statement.assignments().keySet().stream()
@@ -81,7 +81,7 @@ record VersionGuard(List<Integer> key, int version) {
                 .filter(column -> !key.isEmpty() && isGuardedBy(statement, column))
                 .flatMap(column -> written.getOrDefault(column, Expression.NONE).parameter().stream())
                 .findFirst()
-                .map(version -> new VersionGuard(key, version));
+                .map(version -> new VersionCondition(key, version));
     }
 
     /** Returns whether the statement changes its row only if the new value of the column is higher, and not equal. */
@@ -141,7 +141,7 @@ record VersionGuard(List<Integer> key, int version) {
         Optional<TableStatement.Insert> unlisted =
                 statement.insert().filter(insert -> insert.columns().isEmpty());
         if (unlisted.isPresent() && compared.isExcluded(comparison.column())) {
-            return unlisted.get().values().stream().allMatch(VersionGuard::onlyConverts);
+            return unlisted.get().values().stream().allMatch(VersionCondition::onlyConverts);
         }
         return isOfEvent(compared);
     }
@@ -179,7 +179,7 @@ record VersionGuard(List<Integer> key, int version) {
                             .map(comparison -> eventValue(comparison.higher(), statement))
                             .filter(compared -> isSameValue(compared, eventValue(set.value(), statement))));
         }
-        return value.filter(VersionGuard::isOfEvent);
+        return value.filter(VersionCondition::isOfEvent);
     }
 
     private static boolean isOfEvent(Expression value) {

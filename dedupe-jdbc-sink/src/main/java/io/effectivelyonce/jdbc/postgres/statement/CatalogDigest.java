@@ -24,7 +24,7 @@ import java.util.Set;
  *     rows
  * @param functions the names of the functions whose definitions are part of each digest
  */
-public record CatalogVersion(Map<String, String> digests, List<String> functions) {
+public record CatalogDigest(Map<String, String> digests, List<String> functions) {
     /**
      * Computes the digests without locking the tables, which pg_partition_tree would do. A foreign key of another table
      * appears as a trigger, and if that key cascades, the other table is included. The array parameters are wrapped in
@@ -80,9 +80,9 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                     + ") AS now (name, digest) WHERE name || ' ' || digest <> ALL ((SELECT ?::text[])::text[]); COMMIT";
 
     /** Reads the current version of these tables and functions. */
-    public static CatalogVersion read(Connection connection, Set<String> tables, List<String> functions)
+    public static CatalogDigest read(Connection connection, Set<String> tables, List<String> functions)
             throws SQLException {
-        return new CatalogVersion(digests(connection, DIGESTS, tables, functions), functions);
+        return new CatalogDigest(digests(connection, DIGESTS, tables, functions), functions);
     }
 
     static Map<String, String> digests(Connection connection, String query, Set<String> tables, List<String> functions)

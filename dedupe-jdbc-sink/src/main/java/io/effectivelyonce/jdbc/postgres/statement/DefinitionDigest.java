@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The part of a {@link CatalogVersion} on which a single event depends: the definitions of the named tables and
+ * The part of a {@link CatalogDigest} on which a single event depends: the definitions of the named tables and
  * functions. It stays the same while partitions are added or indexes are rebuilt, because such maintenance can change
  * the catalog faster than a session reads it, and would hold up every event.
  *
- * <p>Batches compare the whole {@link CatalogVersion}, so REINDEX CONCURRENTLY of a table with many partitions can
- * still nearly stop the sink, which catches up afterwards.
+ * <p>Batches compare the whole {@link CatalogDigest}, so REINDEX CONCURRENTLY of a table with many partitions can still
+ * nearly stop the sink, which catches up afterwards.
  */
-public record DefinitionVersion(Map<String, String> digests, List<String> functions) {
+public record DefinitionDigest(Map<String, String> digests, List<String> functions) {
     /**
      * Covers the columns, the unique keys, the triggers with those of foreign keys, a view's query, whether other
      * tables inherit, and the functions. A unique index counts only by its columns, because REINDEX CONCURRENTLY writes
@@ -32,9 +32,9 @@ public record DefinitionVersion(Map<String, String> digests, List<String> functi
             FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""";
 
     /** Reads the current version of these tables and functions. */
-    public static DefinitionVersion read(Connection connection, Set<String> tables, List<String> functions)
+    public static DefinitionDigest read(Connection connection, Set<String> tables, List<String> functions)
             throws SQLException {
-        return new DefinitionVersion(CatalogVersion.digests(connection, DIGESTS, tables, functions), functions);
+        return new DefinitionDigest(CatalogDigest.digests(connection, DIGESTS, tables, functions), functions);
     }
 
     boolean isCurrent(Connection connection) throws SQLException {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class VersionGuardTest {
+class VersionConditionTest {
     private static final String INSERT = "insert into t (id, a, version) values (:id, :a, :v) ";
     private static final String UPSERT =
             INSERT + "on conflict (id) do update set a = excluded.a, version = excluded.version";
@@ -19,15 +19,15 @@ class VersionGuardTest {
 
     @Test
     void findsKeyAndVersion() {
-        assertThat(guard(UPSERT + " where t.version < excluded.version")).contains(new VersionGuard(List.of(0), 2));
-        assertThat(guard(UPDATE + ":v > version")).contains(new VersionGuard(List.of(2), 1));
+        assertThat(guard(UPSERT + " where t.version < excluded.version")).contains(new VersionCondition(List.of(0), 2));
+        assertThat(guard(UPDATE + ":v > version")).contains(new VersionCondition(List.of(2), 1));
         assertThat(guard(INSERT + "on duplicate key update a = if(values(version) > version, values(a), a),"
                         + " version = greatest(version, values(version))"))
-                .contains(new VersionGuard(List.of(0), 2));
+                .contains(new VersionCondition(List.of(0), 2));
         assertThat(guard(INSERT
                         + "as new on duplicate key update a = case when new.version > version then new.a else a end,"
                         + " version = greatest(version, new.version)"))
-                .contains(new VersionGuard(List.of(0), 2));
+                .contains(new VersionCondition(List.of(0), 2));
     }
 
     @ParameterizedTest
@@ -44,8 +44,9 @@ class VersionGuardTest {
         assertThat(guard(sql)).isEmpty();
     }
 
-    private static Optional<VersionGuard> guard(String sql) {
+    private static Optional<VersionCondition> guard(String sql) {
         IdentifierSyntax syntax = sql.contains("duplicate") ? IdentifierSyntax.MYSQL : IdentifierSyntax.POSTGRES;
-        return VersionGuard.of(TableStatement.find(ParsedSql.parse(sql, syntax)).orElseThrow());
+        return VersionCondition.of(
+                TableStatement.find(ParsedSql.parse(sql, syntax)).orElseThrow());
     }
 }

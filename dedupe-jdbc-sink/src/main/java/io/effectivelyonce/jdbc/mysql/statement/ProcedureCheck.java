@@ -29,7 +29,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  *       that may have reached it.
  * </ul>
  */
-final class ProcedureGuard {
+final class ProcedureCheck {
     /** Matches the counters of the commands that begin or end a transaction, also by an implicit commit. */
     private static final Pattern ENDS_TRANSACTION = Pattern.compile("Com_(begin|commit|rollback|xa_(?!recover).*"
             + "|(alter|create|drop|rename)_(?!temporary).*|truncate|lock_tables"
@@ -46,7 +46,7 @@ final class ProcedureGuard {
         void send(List<StatementRun> part) throws DatabaseException;
     }
 
-    ProcedureGuard(Connection connection) throws SQLException {
+    ProcedureCheck(Connection connection) throws SQLException {
         this.connection = connection;
         // MySQL counts temporary tables together with permanent ones, and refuses both only with this setting.
         boolean countsOnlyRefusedTables = MySqlSessions.isMariaDb(connection)
