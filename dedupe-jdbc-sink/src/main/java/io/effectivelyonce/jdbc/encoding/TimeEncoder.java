@@ -20,7 +20,7 @@ import org.apache.kafka.connect.data.Struct;
  * sign, and with BC before year 1.
  */
 public final class TimeEncoder {
-    private static final long DAY = 86_400_000_000_000L;
+    private static final long NANOS_PER_DAY = 86_400_000_000_000L;
 
     private static final Instant YEAR_1 = Instant.parse("0001-01-01T00:00:00Z");
     private static final Instant YEAR_10000 = Instant.parse("+10000-01-01T00:00:00Z");
@@ -45,7 +45,7 @@ public final class TimeEncoder {
     }
 
     public static String date(LocalDate date) {
-        if (ordinary(date)) {
+        if (hasFourDigitYear(date)) {
             return date.toString();
         }
         if (date.equals(LocalDate.MAX)) {
@@ -72,7 +72,9 @@ public final class TimeEncoder {
 
     /** Formats a time of day. The end of the day is 24:00:00, not 00:00:00. */
     static String timeOfDay(long nanos) {
-        return nanos == DAY ? "24:00:00" : LocalTime.ofNanoOfDay(nanos).toString();
+        return nanos == NANOS_PER_DAY
+                ? "24:00:00"
+                : LocalTime.ofNanoOfDay(nanos).toString();
     }
 
     /** Formats a duration, which may be negative or longer than a day. */
@@ -104,7 +106,7 @@ public final class TimeEncoder {
         return BigDecimal.valueOf(ConnectValues.part(parts, name) instanceof Number number ? number.longValue() : 0);
     }
 
-    private static boolean ordinary(LocalDate date) {
+    private static boolean hasFourDigitYear(LocalDate date) {
         return date.getYear() > 0 && date.getYear() < 10_000;
     }
 

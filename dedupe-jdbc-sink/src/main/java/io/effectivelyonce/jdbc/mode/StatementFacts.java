@@ -29,7 +29,7 @@ final class StatementFacts {
     private final String verb;
     private final String table;
     private final Map<String, Expression> assignments = new HashMap<>();
-    private final Map<String, String> guards = new HashMap<>();
+    private final Map<String, String> versionColumns = new HashMap<>();
 
     StatementFacts(StatementConfig statement, IdentifierSyntax syntax) {
         this.position = statement.position();
@@ -48,7 +48,8 @@ final class StatementFacts {
                     assignments.put(lower(column), value);
                 }
             });
-            VersionCondition.guardsByColumn(known).forEach((column, guard) -> guards.put(lower(column), lower(guard)));
+            VersionCondition.guardsByColumn(known)
+                    .forEach((column, guard) -> versionColumns.put(lower(column), lower(guard)));
         });
     }
 
@@ -113,12 +114,12 @@ final class StatementFacts {
     }
 
     /** Returns the column whose version keeps a late event from changing this column. */
-    Optional<String> guardOf(String column) {
-        return Optional.ofNullable(guards.get(column));
+    Optional<String> versionColumnOf(String column) {
+        return Optional.ofNullable(versionColumns.get(column));
     }
 
-    boolean isGuarded() {
-        return !guards.isEmpty();
+    boolean hasVersionColumns() {
+        return !versionColumns.isEmpty();
     }
 
     boolean onlyAdds() {

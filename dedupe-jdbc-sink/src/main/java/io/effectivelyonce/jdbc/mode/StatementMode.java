@@ -33,7 +33,7 @@ final class StatementMode implements WriteMode {
     private final StatementWriteSets writeSets;
 
     /** The guards by the positions of their statements. */
-    private final Map<Integer, VersionCondition> guards = new HashMap<>();
+    private final Map<Integer, VersionCondition> versionConditions = new HashMap<>();
 
     StatementMode(JdbcSinkConfig config, Dialect dialect, MetadataFields metadata) {
         this.config = config;
@@ -51,7 +51,7 @@ final class StatementMode implements WriteMode {
             TableStatement.find(statement.sql())
                     .filter(parsed -> deletedFrom.stream().noneMatch(parsed.table()::equalsIgnoreCase))
                     .flatMap(VersionCondition::of)
-                    .ifPresent(guard -> guards.put(statement.position(), guard));
+                    .ifPresent(guard -> versionConditions.put(statement.position(), guard));
         }
     }
 
@@ -99,13 +99,13 @@ final class StatementMode implements WriteMode {
 
     @Override
     public boolean hasVersionedRows() {
-        return !guards.isEmpty();
+        return !versionConditions.isEmpty();
     }
 
     @Override
     public Optional<VersionedWrite> versionedWrite(SinkRecord record, Change change) {
         for (StatementRun run : Change.Executions.in(change)) {
-            VersionCondition guard = guards.get(run.statement().position());
+            VersionCondition guard = versionConditions.get(run.statement().position());
             if (guard != null) {
                 return guard.writeOf(run, record, metadata);
             }

@@ -29,24 +29,25 @@ final class StatementWriteSets {
     /**
      * Another statement, or the same one, that may write a statement's table.
      *
-     * @param shared the columns by which both identify a row, each with the index of the first statement's parameter
+     * @param sharedKeyColumns the columns by which both identify a row, each with the index of the first statement's
+     *     parameter
      */
-    private record Neighbour(int position, Map<String, Integer> shared) {}
+    private record Neighbour(int position, Map<String, Integer> sharedKeyColumns) {}
 
     /**
      * What follows for one statement from all statements of the connector.
      *
      * @param tables the tables that it may write
-     * @param overwrites whether it overwrites, whatever its arguments are
+     * @param alwaysOverwrites whether it overwrites, whatever its arguments are
      * @param subtracted the operands that make it overwrite unless they are numbers
-     * @param needsKey whether only the record's key can show that another event writes its row
+     * @param needsRecordKey whether only the record's key can show that another event writes its row
      */
     private record Analysis(
             Set<String> tables,
             List<Neighbour> neighbours,
-            boolean overwrites,
+            boolean alwaysOverwrites,
             List<Token> subtracted,
-            boolean needsKey) {}
+            boolean needsRecordKey) {}
 
     /** The row that the statement at this position writes, as far as one of its neighbours identifies rows too. */
     private record Row(int position, Map<String, String> values) {}
@@ -73,10 +74,10 @@ final class StatementWriteSets {
         for (StatementRun run : runs) {
             int position = run.statement().position();
             Analysis analysis = analyses.get(position);
-            boolean mayOverwrite = analysis.overwrites() || !subtractsNumbers(analysis, run);
-            boolean overwritesKey = mayOverwrite && (record.key() != null || analysis.needsKey());
+            boolean mayOverwrite = analysis.alwaysOverwrites() || !subtractsNumbers(analysis, run);
+            boolean overwritesKey = mayOverwrite && (record.key() != null || analysis.needsRecordKey());
             for (Neighbour neighbour : analysis.neighbours()) {
-                Map<String, String> values = values(neighbour.shared(), run);
+                Map<String, String> values = values(neighbour.sharedKeyColumns(), run);
                 touches.add(new Row(position, values));
                 if (mayOverwrite) {
                     overwrites.add(new Row(neighbour.position(), values));
@@ -126,13 +127,13 @@ final class StatementWriteSets {
                 .toList();
         List<Neighbour> neighbours = writers.stream()
                 .filter(other -> !onlyAddsRows(statement) || !onlyAddsRows(other))
-                .map(other -> new Neighbour(other.position(), shared(statement, other)))
-                .filter(neighbour -> !neighbour.shared().isEmpty())
+                .map(other -> new Neighbour(other.position(), sharedKeyColumns(statement, other)))
+                .filter(neighbour -> !neighbour.sharedKeyColumns().isEmpty())
                 .toList();
         return new Analysis(
                 tables,
                 neighbours,
-                overwrites(statement, writers),
+                alwaysOverwrites(statement, writers),
                 statement.onlyAdds() ? statement.subtracted() : List.of(),
                 !statement.namesKey() || neighbours.size() < writers.size());
     }
@@ -141,14 +142,14 @@ final class StatementWriteSets {
         return statement.onlyInserts() && !statement.namesKey();
     }
 
-    private static Map<String, Integer> shared(StatementFacts statement, StatementFacts other) {
+    private static Map<String, Integer> sharedKeyColumns(StatementFacts statement, StatementFacts other) {
         Map<String, Integer> parameters = statement.rowParameters();
         parameters.keySet().retainAll(other.rowParameters().keySet());
         return parameters;
     }
 
     /** @param writers the statements that may write this statement's table, including itself */
-    private static boolean overwrites(StatementFacts statement, List<StatementFacts> writers) {
+    private static boolean alwaysOverwrites(StatementFacts statement, List<StatementFacts> writers) {
         // An insert would bring a deleted row back, and any other statement may find a newer row in its place.
         if (writers.stream().anyMatch(StatementFacts::deletes)
                 && writers.stream().anyMatch(StatementFacts::inserts)) {
@@ -161,17 +162,21 @@ final class StatementWriteSets {
             return statement.columns().stream()
                     .anyMatch(column -> writers.stream().anyMatch(other -> other.mayReplace(column)));
         }
-        return !statement.isGuarded()
+        return !statement.hasVersionColumns()
                 || !statement.columns().stream()
-                        .allMatch(column -> haveGuard(
-                                writers, column, statement.guardOf(column).orElseThrow()));
+                        .allMatch(column -> allStoreVersion(
+                                writers,
+                                column,
+                                statement.versionColumnOf(column).orElseThrow()));
     }
 
     /** Returns whether every statement that gives the column a value also stores the version of that value. */
-    private static boolean haveGuard(List<StatementFacts> writers, String column, String guard) {
+    private static boolean allStoreVersion(List<StatementFacts> writers, String column, String guard) {
         return writers.stream()
                 .noneMatch(other -> other.insertsWithout(column, guard)
                         || (other.mayChange(column)
-                                && other.guardOf(column).filter(guard::equals).isEmpty()));
+                                && other.versionColumnOf(column)
+                                        .filter(guard::equals)
+                                        .isEmpty()));
     }
 }

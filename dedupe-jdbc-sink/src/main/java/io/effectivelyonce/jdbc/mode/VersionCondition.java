@@ -78,14 +78,14 @@ record VersionCondition(List<Integer> key, int version) {
         Map<String, Expression> written = statement.upserts() ? statement.inserted(List.of()) : statement.assignments();
         return statement.assignments().keySet().stream()
                 .filter(column -> column.toLowerCase(Locale.ROOT).contains("version"))
-                .filter(column -> !key.isEmpty() && isGuardedBy(statement, column))
+                .filter(column -> !key.isEmpty() && requiresHigherValue(statement, column))
                 .flatMap(column -> written.getOrDefault(column, Expression.NONE).parameter().stream())
                 .findFirst()
                 .map(version -> new VersionCondition(key, version));
     }
 
     /** Returns whether the statement changes its row only if the new value of the column is higher, and not equal. */
-    private static boolean isGuardedBy(TableStatement statement, String column) {
+    private static boolean requiresHigherValue(TableStatement statement, String column) {
         if (statement.condition().isEmpty()) {
             return statement.assignments().size() > 1
                     && statement.assignments().keySet().stream()

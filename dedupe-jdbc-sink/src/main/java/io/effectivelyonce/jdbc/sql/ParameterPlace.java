@@ -37,31 +37,32 @@ public final class ParameterPlace {
     };
 
     /** These functions return an argument, with at most a few characters replaced. */
-    private static final Set<String> PASS_ON = Set.of("coalesce", "ifnull", "nullif", "if", "trim", "btrim", "replace");
+    private static final Set<String> RETURN_AN_ARGUMENT =
+            Set.of("coalesce", "ifnull", "nullif", "if", "trim", "btrim", "replace");
 
     /** The tokens from the index {@code from} to before the index {@code to}. */
     private record Span(int from, int to) {}
 
-    private final Expression all;
-    private final int at;
+    private final Expression statement;
+    private final int tokenIndex;
 
     /** This is the parameter with the needless parentheses around it. */
     private final Span bare;
 
     /** @param index the parameter's index among the parameters of the statement */
     public ParameterPlace(ParsedSql sql, int index) {
-        this.all = sql.expression();
+        this.statement = sql.expression();
         int token = 0;
-        while (all.tokens().get(token).parameter() != index) {
+        while (statement.tokens().get(token).parameter() != index) {
             token++;
         }
-        this.at = token;
-        this.bare = withParentheses(new Span(at, at + 1));
+        this.tokenIndex = token;
+        this.bare = withParentheses(new Span(tokenIndex, tokenIndex + 1));
     }
 
     /** Returns the parameter as the statement has it, with its colon. */
     public String written() {
-        return all.tokens().get(at).source();
+        return statement.tokens().get(tokenIndex).source();
     }
 
     public boolean hasCast() {
@@ -73,13 +74,13 @@ public final class ParameterPlace {
      * column, or is directly compared with or appended to a column.
      */
     public boolean isPlain() {
-        Span value = passedOn();
+        Span value = withEnclosingChoices();
         return hasCast() || isInserted(value) || followsColumn(value) || precedesColumn(value) || isListedAfterColumn();
     }
 
     /** Returns the type to which the parameter's value is cast later, as in {@code nullif(:at, '')::timestamp}. */
     public Optional<String> laterCast() {
-        return castOf(passedOn());
+        return castOf(withEnclosingChoices());
     }
 
     /**
@@ -99,8 +100,8 @@ public final class ParameterPlace {
     }
 
     public boolean precedesTimeZone() {
-        return (all.has(bare.to(), "AT") && all.has(bare.to() + 1, "TIME"))
-                || (functionOf(bare).equals("timezone") && all.has(bare.to(), ")"));
+        return (statement.has(bare.to(), "AT") && statement.has(bare.to() + 1, "TIME"))
+                || (functionOf(bare).equals("timezone") && statement.has(bare.to(), ")"));
     }
 
     /** Returns whether one of these operators stands directly before or after the parameter. */
@@ -111,7 +112,9 @@ public final class ParameterPlace {
 
     /** Returns whether the parameter is compared by its order. Of a BETWEEN, the value and the lower bound count. */
     public boolean isOrdered() {
-        return isBeside("<", "<=", ">", ">=") || all.has(bare.from() - 1, "BETWEEN") || all.has(bare.to(), "BETWEEN");
+        return isBeside("<", "<=", ">", ">=")
+                || statement.has(bare.from() - 1, "BETWEEN")
+                || statement.has(bare.to(), "BETWEEN");
     }
 
     /**
@@ -130,12 +133,16 @@ public final class ParameterPlace {
         if (isJson(bare)) {
             return false;
         }
-        for (Span span = hasCast() ? withCast() : new Span(at, at + 1); span != null; span = around(span)) {
+        for (Span span = hasCast() ? withCast() : new Span(tokenIndex, tokenIndex + 1);
+                span != null;
+                span = around(span)) {
             if (isJson(span)) {
                 return false;
             }
-            if (all.has(span.from(), "IN", "ANY", "SOME", "ALL")
-                    || (all.has(span.from(), "(") && EQUALITIES.contains(signsBefore(span)) && !isAssigned(span))) {
+            if (statement.has(span.from(), "IN", "ANY", "SOME", "ALL")
+                    || (statement.has(span.from(), "(")
+                            && EQUALITIES.contains(signsBefore(span))
+                            && !isAssigned(span))) {
                 return true;
             }
             if (followsColumn(span) || precedesColumn(span)) {
@@ -149,7 +156,7 @@ public final class ParameterPlace {
     public boolean standsForRows() {
         String list = functionOf(bare);
         int close = opener(bare.from()) - (list.equals("in") ? 2 : 3);
-        if (!list.matches("(not )?in") || !all.has(close, ")")) {
+        if (!list.matches("(not )?in") || !statement.has(close, ")")) {
             return false;
         }
         int open = opener(close);
@@ -167,41 +174,44 @@ public final class ParameterPlace {
 
     /** Returns whether the parameter is the only element of its {@link #list}. */
     public boolean isAloneInList() {
-        return all.has(withCast().from() - 1, "(", "[") && all.has(withCast().to(), ")", "]");
+        return statement.has(withCast().from() - 1, "(", "[")
+                && statement.has(withCast().to(), ")", "]");
     }
 
     private Span withCast() {
         if (!hasCast()) {
             return bare;
         }
-        if (!all.has(bare.to(), "::")) {
+        if (!statement.has(bare.to(), "::")) {
             return around(bare);
         }
         // The name of a type can have several words, and parentheses or brackets.
         int end = bare.to() + 1;
-        while (all.has(end, "(", "[") || isName(end)) {
-            end = all.after(end);
+        while (statement.has(end, "(", "[") || isName(end)) {
+            end = statement.after(end);
         }
         return new Span(bare.from(), end);
     }
 
     /** Returns the first word of the type, or {@code timestamptz} for any type with a time zone. */
     private Optional<String> castOf(Span span) {
-        boolean isInCast = all.has(span.from() - 1, "(") && all.has(span.from() - 2, "CAST", "CONVERT");
-        if (!all.has(span.to(), "::") && !(isInCast && all.has(span.to(), "AS", ",", "USING"))) {
+        boolean isInCast = statement.has(span.from() - 1, "(") && statement.has(span.from() - 2, "CAST", "CONVERT");
+        if (!statement.has(span.to(), "::") && !(isInCast && statement.has(span.to(), "AS", ",", "USING"))) {
             return Optional.empty();
         }
         int type = span.to() + 1;
-        boolean hasZone = all.has(type, "timetz") || all.has(all.has(type + 1, "(") ? type + 4 : type + 1, "WITH");
-        return Optional.of(hasZone ? "timestamptz" : all.tokens().get(type).name());
+        boolean hasZone = statement.has(type, "timetz")
+                || statement.has(statement.has(type + 1, "(") ? type + 4 : type + 1, "WITH");
+        return Optional.of(
+                hasZone ? "timestamptz" : statement.tokens().get(type).name());
     }
 
     /** Returns the largest expression whose result can be the parameter's value, such as {@code coalesce(:a, b)}. */
-    private Span passedOn() {
+    private Span withEnclosingChoices() {
         Span span = bare;
-        while (PASS_ON.contains(functionOf(span))
-                || (all.has(span.from() - 1, "THEN", "ELSE")
-                        && all.has(span.to(), "WHEN", "ELSE", "END")
+        while (RETURN_AN_ARGUMENT.contains(functionOf(span))
+                || (statement.has(span.from() - 1, "THEN", "ELSE")
+                        && statement.has(span.to(), "WHEN", "ELSE", "END")
                         && around(span) != null)) {
             span = withParentheses(around(span));
         }
@@ -212,46 +222,48 @@ public final class ParameterPlace {
     private boolean isInserted(Span span) {
         int open = opener(span.from());
         if (contentOf(open).contains("INSERT", "REPLACE")) {
-            return all.has(span.from() - 1, "SELECT", "DISTINCT", ",")
-                    && (span.to() == all.size() || all.has(span.to(), ",", ")", "AS", "FROM", "WHERE", "ON", "UNION"));
+            return statement.has(span.from() - 1, "SELECT", "DISTINCT", ",")
+                    && (span.to() == statement.size()
+                            || statement.has(span.to(), ",", ")", "AS", "FROM", "WHERE", "ON", "UNION"));
         }
         return isElement(span)
-                && all.has(open - 1, "VALUES", "VALUE", ",")
+                && statement.has(open - 1, "VALUES", "VALUE", ",")
                 && contentOf(opener(open)).contains("INSERT", "REPLACE");
     }
 
     /** Returns whether the expression is a call of a JSON function, or is cast to JSON. */
     private boolean isJson(Span span) {
-        String function = isName(span.from()) ? all.tokens().get(span.from()).name() : "";
+        String function =
+                isName(span.from()) ? statement.tokens().get(span.from()).name() : "";
         return function.startsWith("json")
                 || castOf(span).filter(type -> type.startsWith("json")).isPresent();
     }
 
     /** Returns whether the expression follows the equals sign of an assignment. */
     private boolean isAssigned(Span span) {
-        int target = all.has(span.from() - 2, ")") ? opener(span.from() - 2) : span.from() - 2;
-        while (all.has(target - 1, ".")) {
+        int target = statement.has(span.from() - 2, ")") ? opener(span.from() - 2) : span.from() - 2;
+        while (statement.has(target - 1, ".")) {
             target -= 2;
         }
-        return all.has(span.from() - 1, "=") && all.has(target - 1, "SET", "UPDATE", ",");
+        return statement.has(span.from() - 1, "=") && statement.has(target - 1, "SET", "UPDATE", ",");
     }
 
     private boolean followsColumn(Span span) {
         String signs = signsBefore(span);
-        boolean isTyped = TYPED_BY_COLUMN.contains(signs) || all.has(span.from() - 1, "LIKE", "ILIKE");
+        boolean isTyped = TYPED_BY_COLUMN.contains(signs) || statement.has(span.from() - 1, "LIKE", "ILIKE");
         return isTyped
                 && isColumn(span.from() - Math.max(1, signs.length()) - 1)
                 && signsAfter(span).isEmpty()
-                && !all.has(span.to(), "BETWEEN");
+                && !statement.has(span.to(), "BETWEEN");
     }
 
     private boolean precedesColumn(Span span) {
         String signs = signsAfter(span);
         int column = span.to() + signs.length();
-        column += all.has(column + 1, ".") ? 2 : 0;
+        column += statement.has(column + 1, ".") ? 2 : 0;
         return TYPED_BY_COLUMN.contains(signs)
                 && isColumn(column)
-                && !all.has(column + 1, OPERATOR_SIGNS)
+                && !statement.has(column + 1, OPERATOR_SIGNS)
                 && signsBefore(span).isEmpty();
     }
 
@@ -262,31 +274,34 @@ public final class ParameterPlace {
     }
 
     private boolean isColumn(int index) {
-        return isName(index) && !all.has(index, "CASE", "END") && !all.has(index - 1, "::") && !all.has(index + 1, "(");
+        return isName(index)
+                && !statement.has(index, "CASE", "END")
+                && !statement.has(index - 1, "::")
+                && !statement.has(index + 1, "(");
     }
 
     /** Skips the factors that follow the expression, because {@code :a * b / c} divides their product. */
     private boolean isDivided(Span span) {
         int next = span.to();
-        while (all.has(next, "*", "%", "::", ".", "(")) {
-            next = all.after(all.has(next, "(") ? next : next + (all.has(next + 1, "-") ? 2 : 1));
+        while (statement.has(next, "*", "%", "::", ".", "(")) {
+            next = statement.after(statement.has(next, "(") ? next : next + (statement.has(next + 1, "-") ? 2 : 1));
         }
-        return all.has(next, "/");
+        return statement.has(next, "/");
     }
 
     /** Each character of an operator is a token, so the operator is the whole run of signs. */
     private String signsBefore(Span span) {
         StringBuilder signs = new StringBuilder();
-        for (int i = span.from() - 1; all.has(i, OPERATOR_SIGNS); i--) {
-            signs.insert(0, all.tokens().get(i).source());
+        for (int i = span.from() - 1; statement.has(i, OPERATOR_SIGNS); i--) {
+            signs.insert(0, statement.tokens().get(i).source());
         }
         return signs.toString();
     }
 
     private String signsAfter(Span span) {
         StringBuilder signs = new StringBuilder();
-        for (int i = span.to(); all.has(i, OPERATOR_SIGNS); i++) {
-            signs.append(all.tokens().get(i).source());
+        for (int i = span.to(); statement.has(i, OPERATOR_SIGNS); i++) {
+            signs.append(statement.tokens().get(i).source());
         }
         return signs.toString();
     }
@@ -296,18 +311,20 @@ public final class ParameterPlace {
         if (!isElement(span) || !followsFunction(open)) {
             return "";
         }
-        return all.has(open - 1, "IN") && all.has(open - 2, "NOT")
+        return statement.has(open - 1, "IN") && statement.has(open - 2, "NOT")
                 ? "not in"
-                : all.tokens().get(open - 1).name();
+                : statement.tokens().get(open - 1).name();
     }
 
     private boolean isElement(Span span) {
-        return all.has(span.from() - 1, "(", "[", ",") && all.has(span.to(), ")", "]", ",");
+        return statement.has(span.from() - 1, "(", "[", ",") && statement.has(span.to(), ")", "]", ",");
     }
 
     private Span withParentheses(Span inner) {
         Span span = inner;
-        while (all.has(span.from() - 1, "(") && all.has(span.to(), ")") && !followsFunction(span.from() - 1)) {
+        while (statement.has(span.from() - 1, "(")
+                && statement.has(span.to(), ")")
+                && !followsFunction(span.from() - 1)) {
             span = new Span(span.from() - 1, span.to() + 1);
         }
         return span;
@@ -316,31 +333,35 @@ public final class ParameterPlace {
     /** Returns the call, parentheses or CASE around the expression, or null if there is none. */
     private Span around(Span span) {
         int open = opener(span.from());
-        return open < 0 ? null : new Span(followsFunction(open) ? open - 1 : open, all.after(open));
+        return open < 0 ? null : new Span(followsFunction(open) ? open - 1 : open, statement.after(open));
     }
 
     private boolean followsFunction(int open) {
-        return all.has(open, "(", "[") && isName(open - 1) && !all.has(open - 1, BEFORE_EXPRESSION);
+        return statement.has(open, "(", "[") && isName(open - 1) && !statement.has(open - 1, BEFORE_EXPRESSION);
     }
 
     /** Returns the index of the innermost parenthesis, bracket or CASE around a token, or -1 if there is none. */
     private int opener(int index) {
         int open = index - 1;
-        while (open >= 0 && !(all.has(open, "(", "[", "CASE") && all.after(open) > index)) {
+        while (open >= 0 && !(statement.has(open, "(", "[", "CASE") && statement.after(open) > index)) {
             open--;
         }
         return open;
     }
 
     private Expression contentOf(int opener) {
-        return opener < 0 ? all : all.part(opener + 1, all.after(opener) - 1);
+        return opener < 0 ? statement : statement.part(opener + 1, statement.after(opener) - 1);
     }
 
     private boolean isParameter(int index) {
-        return index >= 0 && index < all.size() && all.tokens().get(index).isParameter();
+        return index >= 0
+                && index < statement.size()
+                && statement.tokens().get(index).isParameter();
     }
 
     private boolean isName(int index) {
-        return index >= 0 && index < all.size() && all.tokens().get(index).isName();
+        return index >= 0
+                && index < statement.size()
+                && statement.tokens().get(index).isName();
     }
 }

@@ -38,16 +38,16 @@ final class TableStatementParser {
         }
         if (accept("INSERT") || accept("REPLACE")) {
             expect("INTO");
-            return insert();
+            return readInsert();
         }
         if (accept("DELETE")) {
             expect("FROM");
-            target("WHERE", "USING");
+            readTableAndAlias("WHERE", "USING");
             return finish(Optional.empty(), Map.of());
         }
         expect("UPDATE");
-        target("SET");
-        return finish(Optional.empty(), assignments("SET"));
+        readTableAndAlias("SET");
+        return finish(Optional.empty(), readAssignments("SET"));
     }
 
     /**
@@ -55,39 +55,39 @@ final class TableStatementParser {
      *
      * @param next the keywords that may follow the name, and must not be taken for an alias
      */
-    private void target(String... next) throws NotCombinableException {
+    private void readTableAndAlias(String... next) throws NotCombinableException {
         refuseIf(rest.has(0, "ONLY"), OTHER_FORM);
-        Token last = name();
+        Token last = readName();
         table = last.source();
         if (accept(".")) {
-            last = name();
+            last = readName();
             table += "." + last.source();
         }
-        alias = (accept("AS") || !(rest.isEmpty() || rest.has(0, next)) ? name() : last).name();
+        alias = (accept("AS") || !(rest.isEmpty() || rest.has(0, next)) ? readName() : last).name();
     }
 
-    private TableStatement insert() throws NotCombinableException {
-        target("(", "VALUES");
-        List<Expression> listed = rest.has(0, "(") ? list() : List.of();
+    private TableStatement readInsert() throws NotCombinableException {
+        readTableAndAlias("(", "VALUES");
+        List<Expression> listed = rest.has(0, "(") ? readList() : List.of();
         List<String> columns = plainNames(listed);
         refuseIf(columns.size() < listed.size(), OTHER_FORM);
         Expression head = all.part(0, all.size() - rest.size());
         expect("VALUES");
-        List<Expression> values = list();
+        List<Expression> values = readList();
         Expression onConflict = rest;
         List<String> conflictColumns = List.of();
         Map<String, Expression> assignments = Map.of();
         if (rest.has(rest.find("ON") + 1, "DUPLICATE") && rest.has(0, "AS", "ON")) {
-            until("UPDATE");
-            assignments = assignments("UPDATE");
+            readUntil("UPDATE");
+            assignments = readAssignments("UPDATE");
         } else if (accept("ON")) {
             expect("CONFLICT");
-            conflictColumns = rest.has(0, "(") ? plainNames(list()) : List.of();
-            until("DO");
+            conflictColumns = rest.has(0, "(") ? plainNames(readList()) : List.of();
+            readUntil("DO");
             expect("DO");
             if (!accept("NOTHING")) {
                 expect("UPDATE");
-                assignments = assignments("SET");
+                assignments = readAssignments("SET");
             }
         }
         return finish(
@@ -95,16 +95,16 @@ final class TableStatementParser {
                 assignments);
     }
 
-    private Map<String, Expression> assignments(String keyword) throws NotCombinableException {
+    private Map<String, Expression> readAssignments(String keyword) throws NotCombinableException {
         expect(keyword);
         Map<String, Expression> assignments = new LinkedHashMap<>();
         do {
             refuseIf(
                     rest.has(0, "("),
                     "it assigns a list of columns, as in SET (a, b) = ..., and not each column by itself");
-            String column = name().name();
+            String column = readName().name();
             expect("=");
-            assignments.put(column, until(",", "WHERE", "FROM"));
+            assignments.put(column, readUntil(",", "WHERE", "FROM"));
         } while (accept(","));
         return assignments;
     }
@@ -112,7 +112,7 @@ final class TableStatementParser {
     private TableStatement finish(Optional<TableStatement.Insert> insert, Map<String, Expression> assignments)
             throws NotCombinableException {
         refuseIf(rest.has(0, "FROM", "USING"), "it joins another table");
-        Expression condition = accept("WHERE") ? until() : Expression.NONE;
+        Expression condition = accept("WHERE") ? readUntil() : Expression.NONE;
         refuseIf(!rest.isEmpty(), OTHER_FORM);
         return new TableStatement(all, table, alias, insert, assignments, condition);
     }
@@ -124,20 +124,20 @@ final class TableStatementParser {
                 : List.of();
     }
 
-    private List<Expression> list() throws NotCombinableException {
+    private List<Expression> readList() throws NotCombinableException {
         expect("(");
-        Expression items = until(")");
+        Expression items = readUntil(")");
         expect(")");
         return items.isEmpty() ? List.of() : items.split(",");
     }
 
-    private Expression until(String... words) {
+    private Expression readUntil(String... words) {
         Expression part = rest.part(0, rest.find(words));
         rest = rest.from(part.size());
         return part;
     }
 
-    private Token name() throws NotCombinableException {
+    private Token readName() throws NotCombinableException {
         refuseIf(rest.isEmpty() || !rest.tokens().get(0).isName(), OTHER_FORM);
         Token name = rest.tokens().get(0);
         rest = rest.from(1);

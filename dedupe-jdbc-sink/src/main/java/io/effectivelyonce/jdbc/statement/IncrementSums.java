@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * dialect must have proved that nothing reads the intermediate values.
  */
 public final class IncrementSums {
-    private static final Pattern PLAIN = Pattern.compile("-?[0-9]{1,18}([.][0-9]{1,18})?");
+    private static final Pattern PLAIN_NUMBER = Pattern.compile("-?[0-9]{1,18}([.][0-9]{1,18})?");
 
     private IncrementSums() {}
 
@@ -55,7 +55,9 @@ public final class IncrementSums {
         for (int i = 0; i < scales.length; i++) {
             if (scales[i] >= 0) {
                 amounts[i] =
-                        row.get(i) != null && PLAIN.matcher(row.get(i)).matches() ? new BigDecimal(row.get(i)) : null;
+                        row.get(i) != null && PLAIN_NUMBER.matcher(row.get(i)).matches()
+                                ? new BigDecimal(row.get(i))
+                                : null;
                 if (amounts[i] == null || amounts[i].scale() > scales[i]) {
                     return Optional.empty();
                 }

@@ -20,9 +20,9 @@ final class BuiltInFunctionTypes {
     static final MySqlType TEXT = MySqlType.of("longtext");
     static final MySqlParameter TIME = new MySqlParameter(DATETIME, Use.TIME);
 
-    private static final MySqlParameter NUMBER = new MySqlParameter(DECIMAL, Use.PASSED);
-    static final MySqlParameter STRING = new MySqlParameter(TEXT, Use.PASSED);
-    private static final MySqlParameter DOCUMENT = new MySqlParameter(MySqlType.of("json"), Use.PASSED);
+    private static final MySqlParameter NUMBER = new MySqlParameter(DECIMAL, Use.INDIRECT);
+    static final MySqlParameter STRING = new MySqlParameter(TEXT, Use.INDIRECT);
+    private static final MySqlParameter DOCUMENT = new MySqlParameter(MySqlType.of("json"), Use.INDIRECT);
     private static final MySqlParameter JSON_VALUE = new MySqlParameter(MySqlType.UNKNOWN, Use.JSON_VALUE);
 
     private static final Set<String> RETURN_DATE = names("curdate current_date date last_day utc_date");
@@ -123,10 +123,10 @@ final class BuiltInFunctionTypes {
     static MySqlParameter cast(Expression target) {
         String declared = target.tokens().stream().map(Token::source).collect(Collectors.joining());
         return switch (target.isEmpty() ? "" : target.tokens().get(0).name()) {
-            case "signed", "integer", "int" -> new MySqlParameter(MySqlType.of("bigint"), Use.PASSED);
-            case "unsigned" -> new MySqlParameter(MySqlType.of("bigint unsigned"), Use.PASSED);
+            case "signed", "integer", "int" -> new MySqlParameter(MySqlType.of("bigint"), Use.INDIRECT);
+            case "unsigned" -> new MySqlParameter(MySqlType.of("bigint unsigned"), Use.INDIRECT);
             case "decimal" ->
-                new MySqlParameter(MySqlType.of(target.size() == 1 ? "decimal(10,0)" : declared), Use.PASSED);
+                new MySqlParameter(MySqlType.of(target.size() == 1 ? "decimal(10,0)" : declared), Use.INDIRECT);
             case "char", "nchar", "varchar" -> STRING;
             case "json" -> DOCUMENT;
             case "datetime" -> TIME;

@@ -44,7 +44,7 @@ final class DerivedColumns {
     private final TypeProbe probe;
     private final Map<String, MySqlParameter> expectedByName = new HashMap<>();
     private final Set<String> namesUsedAsIntegers = new HashSet<>();
-    private final Set<Part> tables = new LinkedHashSet<>();
+    private final Set<Part> derivedTables = new LinkedHashSet<>();
     private final Map<Part, List<MySqlParameter>> starQueries = new LinkedHashMap<>();
 
     DerivedColumns(TypeProbe probe) {
@@ -71,7 +71,7 @@ final class DerivedColumns {
     void addTable(Part table) {
         boolean derived = table.body().has(0, "(", "LATERAL");
         if (derived || (!table.body().has(0, "DUAL") && isDefinedByWith(table))) {
-            tables.add(table);
+            derivedTables.add(table);
         }
     }
 
@@ -116,7 +116,7 @@ final class DerivedColumns {
     private List<Destination> destinations(int parameter) throws SQLException {
         List<Destination> all = new ArrayList<>();
         for (Part table :
-                tables.stream().filter(each -> contains(each, parameter)).toList()) {
+                derivedTables.stream().filter(each -> contains(each, parameter)).toList()) {
             Optional<List<TracedColumn>> columns = probe.trace("SELECT * FROM", table, parameter);
             if (columns.isEmpty() && !namesUsedAsIntegers.isEmpty()) {
                 all.add(UNPROVEN);

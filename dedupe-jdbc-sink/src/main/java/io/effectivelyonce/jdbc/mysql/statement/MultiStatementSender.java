@@ -56,7 +56,7 @@ final class MultiStatementSender {
         for (BoundStatement each : bound) {
             packets.check(size(each));
             try {
-                each.rows().accept(running.execute(connection, each.sql()));
+                each.rowCountCheck().accept(running.execute(connection, each.sql()));
             } catch (SQLException e) {
                 throw SqlStateClassifier.ofStatement(
                         DatabaseKind.MYSQL, each.statement().nameFor(e), e);
@@ -67,7 +67,7 @@ final class MultiStatementSender {
     void sendTogether(List<BoundStatement> bound) throws DatabaseException {
         int first = 0;
         for (int next = 1; next <= bound.size(); next++) {
-            if (next == bound.size() || needsCount(bound.get(next - 1), bound.get(next))) {
+            if (next == bound.size() || nextMayReadRowCount(bound.get(next - 1), bound.get(next))) {
                 for (List<BoundStatement> fitting :
                         packets.split(bound.subList(first, next), MAX_STATEMENTS, MultiStatementSender::size)) {
                     send(fitting);
@@ -85,13 +85,13 @@ final class MultiStatementSender {
      * Returns whether the next statement of an event may call ROW_COUNT(), whose value a SHOW WARNINGS between the two
      * would overwrite.
      */
-    private boolean needsCount(BoundStatement one, BoundStatement next) {
-        return showsWarnings(one)
+    private boolean nextMayReadRowCount(BoundStatement one, BoundStatement next) {
+        return needsShowWarnings(one)
                 && next.statement().mayReadCount()
                 && next.statement().position() > one.statement().position();
     }
 
-    private boolean showsWarnings(BoundStatement each) {
+    private boolean needsShowWarnings(BoundStatement each) {
         return !each.statement().isStrict(mariaDb);
     }
 
@@ -124,7 +124,7 @@ final class MultiStatementSender {
 
     /** The last statement needs no SHOW WARNINGS, because the driver fetches its warnings. */
     private boolean isFollowedByWarnings(List<BoundStatement> bound, int index) {
-        return index < bound.size() - 1 && showsWarnings(bound.get(index));
+        return index < bound.size() - 1 && needsShowWarnings(bound.get(index));
     }
 
     private int execute(Statement message, String text, List<BoundStatement> bound) throws SQLException {
@@ -141,7 +141,7 @@ final class MultiStatementSender {
             } else if (i == bound.size() - 1) {
                 ServerWarnings.throwMisread(message);
             }
-            bound.get(i).rows().accept(affected);
+            bound.get(i).rowCountCheck().accept(affected);
             rows = message.getMoreResults();
         }
         return bound.size();

@@ -34,7 +34,7 @@ final class MySqlStatement {
     private final Connection connection;
     private final StatementConfig config;
     private final SqlTemplate sql;
-    private final List<MySqlParameter> types;
+    private final List<MySqlParameter> bindings;
     private final List<ArgumentCheck> checks = new ArrayList<>();
 
     /** This list has the value that stands for a null in each parameter. Most are null themselves. */
@@ -45,16 +45,16 @@ final class MySqlStatement {
 
     private Optional<MultiRowInsert> insert = Optional.empty();
     private Optional<SummedUpdate> update = Optional.empty();
-    private List<String> limits = List.of();
+    private List<String> whyNotCombined = List.of();
 
     MySqlStatement(Connection connection, MySqlStatementFootprint footprint) throws SQLException {
         this.connection = connection;
         this.config = footprint.config();
         this.sql = new SqlTemplate(footprint.all());
-        this.types = ParameterTypeResolver.of(connection, config.sql());
+        this.bindings = ParameterTypeResolver.of(connection, config.sql());
         prepareParameters();
         this.sortTypes =
-                config.sortTypes(types.stream().map(MySqlParameter::type).toList());
+                config.sortTypes(bindings.stream().map(MySqlParameter::type).toList());
         this.runsUnknownCode = footprint.batchRestrictions().findAny().isPresent();
         try {
             TableStatement statement = TableStatement.of(config.sql());
@@ -67,7 +67,7 @@ final class MySqlStatement {
                         "it is not an INSERT, and has no assignment of exactly the form n = n + :amount or n = n - :amount");
             }
         } catch (NotCombinableException e) {
-            limits = List.of("Its executions can't be combined, because " + e.getMessage() + ".");
+            whyNotCombined = List.of("Its executions can't be combined, because " + e.getMessage() + ".");
         }
     }
 
@@ -77,14 +77,14 @@ final class MySqlStatement {
             config.encoder().warnOnceOfEach(toString(), ZeroIds.OF_LITERAL);
         }
         for (StatementParameter parameter : StatementParameter.in(config)) {
-            MySqlParameter type = types.get(parameter.index());
+            MySqlParameter type = bindings.get(parameter.index());
             checks.add(MySqlArgumentChecks.of(parameter, type).and(zeroIds.checkOf(parameter)));
             nulls.add(type.isLongerThanDouble() && !parameter.place().isPlain() ? MySqlParameter.AsInteger.NULL : null);
         }
     }
 
     boolean altered() throws SQLException {
-        return !ParameterTypeResolver.of(connection, config.sql()).equals(types);
+        return !ParameterTypeResolver.of(connection, config.sql()).equals(bindings);
     }
 
     /** Returns one SQL statement for each execution. */
@@ -163,14 +163,14 @@ final class MySqlStatement {
 
     /** Returns the converted value of each parameter for one execution. */
     List<Object> arguments(StatementRun run) {
-        List<Object> values = new ArrayList<>(types.size());
-        for (int i = 0; i < types.size(); i++) {
+        List<Object> values = new ArrayList<>(bindings.size());
+        for (int i = 0; i < bindings.size(); i++) {
             NamedParameter parameter = config.sql().parameters().get(i);
             SelectedValue argument = run.arguments().get(i);
             checks.get(i).check(argument);
-            Object value = types.get(i)
+            Object value = bindings.get(i)
                     .bind(
-                            parameter.isTimestamp() ? types.get(i).timestamp(argument) : argument,
+                            parameter.isTimestamp() ? bindings.get(i).timestamp(argument) : argument,
                             config.encoder(),
                             () -> this + ", parameter :" + parameter);
             values.add(value == null ? nulls.get(i) : value);
@@ -179,9 +179,9 @@ final class MySqlStatement {
     }
 
     /** Returns the names of the parameters whose type can't be derived from the statement, separated by commas. */
-    private String untyped() {
-        return IntStream.range(0, types.size())
-                .filter(i -> types.get(i).isUnknown())
+    private String untypedParameterNames() {
+        return IntStream.range(0, bindings.size())
+                .filter(i -> bindings.get(i).isUnknown())
                 .mapToObj(i -> ":" + config.sql().parameters().get(i))
                 .distinct()
                 .collect(Collectors.joining(", "));
@@ -192,22 +192,22 @@ final class MySqlStatement {
      * advice to cast the untyped parameters.
      */
     String nameFor(SQLException thrown) {
-        return untyped().isEmpty()
+        return untypedParameterNames().isEmpty()
                         || SqlStateClassifier.causeOf(DatabaseKind.MYSQL, thrown) != FailureCause.MISREAD_VALUE
                 ? toString()
-                : this + ", in which nothing gives a type to " + untyped()
+                : this + ", in which nothing gives a type to " + untypedParameterNames()
                         + " (for a time, write cast(:name as datetime(6))),";
     }
 
     StatementExplanation explanation() {
-        String untyped = untyped();
+        String untyped = untypedParameterNames();
         return new StatementExplanation(
                         config.name(),
                         insert.isPresent()
                                 ? StatementExplanation.Method.MANY_ROWS
                                 : StatementExplanation.Method.ROW_BY_ROW,
                         update.isPresent(),
-                        limits)
+                        whyNotCombined)
                 .with(
                         untyped.isEmpty()
                                 ? List.of()

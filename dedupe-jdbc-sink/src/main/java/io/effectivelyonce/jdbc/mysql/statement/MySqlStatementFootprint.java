@@ -52,7 +52,7 @@ record MySqlStatementFootprint(
         if (all.calls().contains("against") || all.names().contains("innodb_trx")) {
             found.add(new BatchRestriction(Need.SEPARATE_TRANSACTION, this + " reads what only a commit changes"));
         }
-        unknownCode().ifPresent(code -> found.add(TableCatalogEntry.ownStatements(this + " " + code)));
+        unknownCode().ifPresent(code -> found.add(TableCatalogEntry.separateStatements(this + " " + code)));
         return Stream.concat(found.stream(), tables.stream().flatMap(TableCatalogEntry::batchRestrictions));
     }
 

@@ -38,13 +38,13 @@ import java.util.stream.Stream;
 public final class MySqlStatements implements Statements {
     private final Connection connection;
     private final List<MySqlStatement> byPosition = new ArrayList<>();
-    private final Map<TableName, String> versions = new HashMap<>();
+    private final Map<TableName, String> definitionDigests = new HashMap<>();
     private final PacketLimit packets;
     private final MultiStatementSender sender;
     private final ProcedureCheck procedures;
     private final Optional<BatchRestriction> restriction;
     private final IndependentStatementGroups groups;
-    private final boolean seesAllTriggers;
+    private final boolean allTablesArePlain;
 
     public MySqlStatements(
             Connection connection,
@@ -62,11 +62,11 @@ public final class MySqlStatements implements Statements {
             List<MySqlStatementFootprint> footprints = new ArrayList<>();
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
-                footprints.add(add(statement, grants));
+                footprints.add(prepare(statement, grants));
             }
             List<BatchRestriction> found = Stream.concat(
                             footprints.stream().flatMap(MySqlStatementFootprint::batchRestrictions),
-                            SharedTimestampCheck.noticed(footprints).stream())
+                            SharedTimestampCheck.restriction(footprints).stream())
                     .toList();
             this.restriction = config.transactionPerEvent().forStatements(found);
             this.groups = new IndependentStatementGroups(footprints);
@@ -74,7 +74,7 @@ public final class MySqlStatements implements Statements {
                     .filter(footprint -> footprint.plain().isPresent())
                     .map(footprint -> footprint.tables().get(0))
                     .toList();
-            this.seesAllTriggers = footprints.stream()
+            this.allTablesArePlain = footprints.stream()
                     .allMatch(footprint -> footprint.plainTable().isPresent());
             hiddenTriggers.warn(connection, written);
         } catch (SQLException e) {
@@ -82,14 +82,14 @@ public final class MySqlStatements implements Statements {
         }
     }
 
-    private MySqlStatementFootprint add(StatementConfig statement, MySqlGrants grants)
+    private MySqlStatementFootprint prepare(StatementConfig statement, MySqlGrants grants)
             throws SQLException, DatabaseException {
         Optional<String> problem = MySqlStatementValidator.problem(connection, statement);
         if (problem.isPresent()) {
             throw DatabaseException.configuration(problem.get());
         }
         MySqlStatementFootprint footprint = MySqlStatementFootprint.of(connection, statement, grants);
-        footprint.tables().forEach(table -> versions.putIfAbsent(table.name(), table.version()));
+        footprint.tables().forEach(table -> definitionDigests.putIfAbsent(table.name(), table.definitionDigest()));
         byPosition.add(new MySqlStatement(connection, footprint));
         return footprint;
     }
@@ -141,7 +141,7 @@ public final class MySqlStatements implements Statements {
             MySqlStatement statement = statementOf(same.get(0));
             // The last execution runs alone, because a hidden trigger of the next statement may read its
             // LAST_INSERT_ID().
-            int together = same.size() - (parts.hasNext() && !seesAllTriggers ? 1 : 0);
+            int together = same.size() - (parts.hasNext() && !allTablesArePlain ? 1 : 0);
             try {
                 bound.addAll(statement.combined(same.subList(0, together), packets));
             } catch (SQLException e) {
@@ -174,7 +174,7 @@ public final class MySqlStatements implements Statements {
     @Override
     public boolean isCurrent() throws DatabaseException {
         try {
-            for (Map.Entry<TableName, String> table : versions.entrySet()) {
+            for (Map.Entry<TableName, String> table : definitionDigests.entrySet()) {
                 if (!ShowCreateTable.definitionDigest(connection, table.getKey())
                         .equals(table.getValue())) {
                     return false;
@@ -188,7 +188,7 @@ public final class MySqlStatements implements Statements {
             throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "looking for altered tables", e);
         }
         // If all tables are plain, their unchanged definitions already prove that the parameter types are unchanged.
-        return (seesAllTriggers && restriction.isEmpty()) || !anyAltered(byPosition);
+        return (allTablesArePlain && restriction.isEmpty()) || !anyAltered(byPosition);
     }
 
     @Override

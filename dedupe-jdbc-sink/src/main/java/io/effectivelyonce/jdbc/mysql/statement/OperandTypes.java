@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 final class OperandTypes {
     private static final MySqlType BIGINT = MySqlType.of("bigint");
-    static final MySqlParameter COUNT = new MySqlParameter(BIGINT, Use.PASSED);
+    static final MySqlParameter COUNT = new MySqlParameter(BIGINT, Use.INDIRECT);
 
     /**
      * A factor may have a fraction even if the product goes into an integer column, because the product may still be
@@ -54,7 +54,7 @@ final class OperandTypes {
                 .orElse(List.of(row));
     }
 
-    MySqlParameter compared(List<Expression> operands) {
+    MySqlParameter forComparison(List<Expression> operands) {
         Optional<MySqlType> column =
                 operands.stream().flatMap(each -> catalog.column(each).stream()).findFirst();
         Optional<MySqlType> type = column.or(() -> firstType(operands));
@@ -62,18 +62,20 @@ final class OperandTypes {
             return MySqlParameter.UNKNOWN;
         }
         MySqlParameter compared =
-                new MySqlParameter(ofComparison(type.get()), column.isPresent() ? Use.DIRECT : Use.PASSED);
-        return type.get().family() == MySqlType.Family.DATE ? compared.with(LocalMidnight.IS_ITS_DAY) : compared;
+                new MySqlParameter(ofComparison(type.get()), column.isPresent() ? Use.DIRECT : Use.INDIRECT);
+        return type.get().family() == MySqlType.Family.DATE
+                ? compared.withMidnight(LocalMidnight.IS_ITS_DAY)
+                : compared;
     }
 
     /**
      * Returns the type for the operands of an equality test. If no column or known function gives a type, the server is
      * asked for the type of an operand.
      */
-    MySqlParameter equal(List<Expression> operands) throws SQLException {
-        MySqlParameter known = compared(operands);
+    MySqlParameter forEquality(List<Expression> operands) throws SQLException {
+        MySqlParameter known = forComparison(operands);
         List<Expression> others =
-                operands.stream().filter(OperandTypes::hasOwnType).toList();
+                operands.stream().filter(OperandTypes::hasFixedType).toList();
         if (!known.isUnknown() || others.isEmpty()) {
             return known;
         }
@@ -90,21 +92,21 @@ final class OperandTypes {
      * Returns the type for a parameter that is compared by {@code <}, {@code >} or BETWEEN. A number stays a number
      * even if the other side is a text, because the text 10 is less than the text 9.
      */
-    MySqlParameter ordered(List<Expression> operands) throws SQLException {
-        MySqlParameter equal = equal(operands);
+    MySqlParameter forOrdering(List<Expression> operands) throws SQLException {
+        MySqlParameter equal = forEquality(operands);
         boolean mayBeText = equal.use() == Use.EQUALS && !equal.type().isNumber();
-        return mayBeText || isComputedText(operands) ? keepingNumbers() : unlessBetween(equal, operands);
+        return mayBeText || isComputedText(operands) ? keepingNumbers() : withAmbiguousMidnight(equal, operands);
     }
 
     /** Returns the type for a parameter that is only a part of such an operand, as in {@code coalesce(:v, 0)}. */
-    MySqlParameter insideOrdered(List<Expression> operands) throws SQLException {
-        return isComputedText(operands) ? keepingNumbers() : unlessBetween(compared(operands), operands);
+    MySqlParameter forPartOfOrdering(List<Expression> operands) throws SQLException {
+        return isComputedText(operands) ? keepingNumbers() : withAmbiguousMidnight(forComparison(operands), operands);
     }
 
     /** With {@code <} or {@code >}, a midnight may be meant as a day or as an instant. BETWEEN has three operands. */
-    private static MySqlParameter unlessBetween(MySqlParameter compared, List<Expression> operands) {
+    private static MySqlParameter withAmbiguousMidnight(MySqlParameter compared, List<Expression> operands) {
         return compared.midnight() == LocalMidnight.IS_ITS_DAY && operands.size() == 2
-                ? compared.with(LocalMidnight.IS_AMBIGUOUS)
+                ? compared.withMidnight(LocalMidnight.IS_AMBIGUOUS)
                 : compared;
     }
 
@@ -117,8 +119,8 @@ final class OperandTypes {
      * function may extract a number, whereas a text column or a cast shows that the user means the order of texts.
      */
     private boolean isComputedText(List<Expression> operands) {
-        MySqlParameter compared = compared(operands);
-        return compared.use() == Use.PASSED
+        MySqlParameter compared = forComparison(operands);
+        return compared.use() == Use.INDIRECT
                 && compared.type().equals(TEXT)
                 && operands.stream().noneMatch(each -> each.has(0, "CAST"))
                 && operands.stream().flatMap(each -> each.calls().stream()).anyMatch(BuiltInFunctionTypes::returnsText);
@@ -128,35 +130,35 @@ final class OperandTypes {
      * An operand that consists only of parameters, literals and functions has no type of its own, because its type
      * depends on the record.
      */
-    private static boolean hasOwnType(Expression operand) {
+    private static boolean hasFixedType(Expression operand) {
         return operand.tokens().stream().noneMatch(Token::isParameter)
                 || !operand.calls().containsAll(operand.names());
     }
 
     /** Returns the type for alternatives of which one becomes the result, such as the arguments of COALESCE. */
-    MySqlParameter oneOf(List<Expression> results, MySqlParameter expected) {
-        MySqlParameter compared = compared(results);
-        return expected.isUnknown() && !compared.isUnknown() ? compared.through(Use.PASSED) : expected;
+    MySqlParameter forAlternatives(List<Expression> results, MySqlParameter expected) {
+        MySqlParameter compared = forComparison(results);
+        return expected.isUnknown() && !compared.isUnknown() ? compared.through(Use.INDIRECT) : expected;
     }
 
     /**
      * Returns the type for the arguments of GREATEST, LEAST and ABS. An argument may exceed the column's range, because
      * it need not be the result.
      */
-    MySqlParameter extreme(List<Expression> arguments, MySqlParameter expected) {
+    MySqlParameter forGreatestOrLeast(List<Expression> arguments, MySqlParameter expected) {
         if (expected.use() == Use.EQUALS) {
-            return compared(arguments).through(Use.PASSED);
+            return forComparison(arguments).through(Use.INDIRECT);
         }
         MySqlType type = expected.type();
         if (type.isNumber()) {
-            return expected.as(ofAmount(type)).through(Use.PASSED);
+            return expected.withType(ofAmount(type)).through(Use.INDIRECT);
         }
-        MySqlParameter compared = compared(arguments);
+        MySqlParameter compared = forComparison(arguments);
         return (type.isTime() || compared.isUnknown() || isComputedText(arguments) ? expected : compared)
-                .through(Use.PASSED);
+                .through(Use.INDIRECT);
     }
 
-    MySqlParameter summand(List<Expression> summands, MySqlParameter expected) {
+    MySqlParameter forSummands(List<Expression> summands, MySqlParameter expected) {
         if (summands.stream().anyMatch(each -> each.has(0, "INTERVAL"))) {
             return BuiltInFunctionTypes.TIME;
         }

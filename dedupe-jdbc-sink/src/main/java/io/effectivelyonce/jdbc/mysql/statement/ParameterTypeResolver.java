@@ -64,7 +64,7 @@ final class ParameterTypeResolver {
     private final TypeProbe probe;
     private final OperandTypes types;
     private final DerivedColumns derived;
-    private final List<MySqlParameter> found;
+    private final List<MySqlParameter> bindings;
 
     /** This is the innermost WITH clause around the part that is being visited. */
     private Expression with = Expression.NONE;
@@ -75,7 +75,7 @@ final class ParameterTypeResolver {
         this.probe = new TypeProbe(connection, catalog);
         this.types = new OperandTypes(catalog, probe);
         this.derived = new DerivedColumns(probe);
-        this.found = new ArrayList<>(Collections.nCopies(parameters, UNKNOWN));
+        this.bindings = new ArrayList<>(Collections.nCopies(parameters, UNKNOWN));
     }
 
     /** Returns how to bind each parameter, in the order of the parameters. */
@@ -84,37 +84,38 @@ final class ParameterTypeResolver {
         ParameterTypeResolver walk =
                 new ParameterTypeResolver(connection, all, sql.parameters().size());
         // The statement is visited twice, because it may use a subquery's columns before or after it defines them.
-        walk.statement(all);
-        walk.statement(all);
-        for (int i = 0; i < walk.found.size(); i++) {
-            MySqlParameter parameter = walk.found.get(i);
+        walk.visitStatement(all);
+        walk.visitStatement(all);
+        for (int i = 0; i < walk.bindings.size(); i++) {
+            MySqlParameter parameter = walk.bindings.get(i);
             MySqlParameter traced = parameter.isUnprotected() ? walk.derived.trace(i) : UNKNOWN;
-            walk.found.set(i, traced.equals(UNKNOWN) ? parameter : traced.except(parameter.placeholder()));
+            walk.bindings.set(
+                    i, traced.equals(UNKNOWN) ? parameter : traced.withNullIfLiteral(parameter.nullIfLiteral()));
         }
-        return List.copyOf(walk.found);
+        return List.copyOf(walk.bindings);
     }
 
-    private void statement(Expression all) throws SQLException {
+    private void visitStatement(Expression all) throws SQLException {
         if (all.has(0, "CALL")) {
             for (Call call : MySqlSyntax.call(all.from(1)).stream().toList()) {
-                routine(call, true, UNKNOWN);
+                visitRoutineArguments(call, true, UNKNOWN);
             }
         } else if (all.has(0, "INSERT", "REPLACE")) {
-            insert(all);
+            visitInsert(all);
         } else {
-            clauses(all, List.of());
+            visitClauses(all, List.of());
         }
     }
 
-    private void insert(Expression all) throws SQLException {
+    private void visitInsert(Expression all) throws SQLException {
         MySqlInsert insert = MySqlInsert.of(all);
         List<MySqlParameter> row = catalog.inserted(insert.columns()).stream()
                 .map(type -> new MySqlParameter(type, Use.DIRECT))
                 .toList();
         for (Expression values : insert.rows()) {
-            row(values, row);
+            visitRow(values, row);
         }
-        clauses(insert.rest(), insert.rows().isEmpty() ? row : List.of());
+        visitClauses(insert.rest(), insert.rows().isEmpty() ? row : List.of());
     }
 
     /**
@@ -122,7 +123,7 @@ final class ParameterTypeResolver {
      *
      * @param selected the types that are expected of the items of each SELECT list
      */
-    private void clauses(Expression all, List<MySqlParameter> selected) throws SQLException {
+    private void visitClauses(Expression all, List<MySqlParameter> selected) throws SQLException {
         Expression outer = with;
         int verb = all.has(0, "WITH") ? all.find("SELECT", "UPDATE", "DELETE") : 0;
         with = verb > 0 ? all.part(0, verb) : outer;
@@ -135,7 +136,7 @@ final class ParameterTypeResolver {
         int begin = 0;
         for (int at = 0; at <= all.size(); at = all.after(at)) {
             if (at == all.size() || beginsClause(all, at)) {
-                clause(all.part(begin, at), selected, new Part(with, query));
+                visitClause(all.part(begin, at), selected, new Part(with, query));
                 begin = at;
             }
         }
@@ -150,18 +151,18 @@ final class ParameterTypeResolver {
         return all.has(at, CLAUSES) && !function && !column;
     }
 
-    private void clause(Expression clause, List<MySqlParameter> selected, Part query) throws SQLException {
+    private void visitClause(Expression clause, List<MySqlParameter> selected, Part query) throws SQLException {
         if (clause.has(0, "SELECT")) {
-            items(MySqlSyntax.items(clause), selected, query);
+            visitItems(MySqlSyntax.items(clause), selected, query);
         } else if (clause.has(0, "(")) {
-            row(clause, selected);
+            visitRow(clause, selected);
         } else if (clause.has(0, "NATURAL")) {
             // A natural join compares the columns that have the same name, and any column name in the statement may be
             // one of those.
             for (int at = 0; at < whole.size(); at++) {
                 Expression name = whole.part(at, at + 1);
                 if (catalog.column(name).isPresent()) {
-                    visit(name, types.compared(List.of(name)));
+                    visit(name, types.forComparison(List.of(name)));
                 }
             }
         } else {
@@ -172,7 +173,7 @@ final class ParameterTypeResolver {
                     visit(part.from(equals + 1), new MySqlParameter(column, Use.DIRECT));
                 } else if (clause.has(0, "USING") && part.has(0, "(") && part.has(part.size() - 1, ")")) {
                     for (Expression name : OperandTypes.columns(part)) {
-                        visit(name, types.equal(List.of(name)));
+                        visit(name, types.forEquality(List.of(name)));
                     }
                 } else {
                     if (clause.has(0, "FROM", "JOIN", "STRAIGHT_JOIN", "UPDATE", "USING")) {
@@ -184,7 +185,7 @@ final class ParameterTypeResolver {
         }
     }
 
-    private void items(List<Expression> items, List<MySqlParameter> selected, Part query) throws SQLException {
+    private void visitItems(List<Expression> items, List<MySqlParameter> selected, Part query) throws SQLException {
         // A star stands for several columns, so the items after the star are counted from the end.
         int shift = 0;
         for (int i = 0; i < items.size(); i++) {
@@ -193,25 +194,25 @@ final class ParameterTypeResolver {
                 derived.addStarQuery(query, selected);
                 shift = Math.max(0, selected.size() - items.size());
             }
-            item(item, nth(selected, i + shift));
+            visitItem(item, nth(selected, i + shift));
         }
     }
 
-    private void item(Expression item, MySqlParameter expected) throws SQLException {
+    private void visitItem(Expression item, MySqlParameter expected) throws SQLException {
         Expression value = MySqlSyntax.unaliased(item);
         Optional<MySqlParameter> ofAlias = value.size() < item.size() && expected.isUnknown()
                 ? derived.expectedOf(item.last().name())
                 : Optional.empty();
-        visit(value, ofAlias.orElse(expected).through(Use.PASSED));
+        visit(value, ofAlias.orElse(expected).through(Use.INDIRECT));
     }
 
     /** Visits a list of values in parentheses, or a subquery, with the type that is expected of each position. */
-    private void row(Expression row, List<MySqlParameter> expected) throws SQLException {
+    private void visitRow(Expression row, List<MySqlParameter> expected) throws SQLException {
         Optional<Call> call = MySqlSyntax.call(row);
         if (call.isEmpty()) {
             visit(row, UNKNOWN);
         } else if (MySqlSyntax.isQuery(call.get().inside())) {
-            clauses(call.get().inside(), expected);
+            visitClauses(call.get().inside(), expected);
         } else {
             List<Expression> values = call.get().arguments();
             for (int i = 0; i < values.size(); i++) {
@@ -233,13 +234,13 @@ final class ParameterTypeResolver {
     private void visit(Expression part, MySqlParameter expected) throws SQLException {
         int in = part.find("IN");
         if (part.bareParameter().isPresent()) {
-            found.set(part.bareParameter().get(), expected);
+            bindings.set(part.bareParameter().get(), expected);
         } else if (MySqlSyntax.conditions(part).size() > 1) {
             visitAll(MySqlSyntax.conditions(part), UNKNOWN);
         } else if (part.has(0, "NOT", "DISTINCT")) {
             visit(part.from(1), UNKNOWN);
         } else if (MySqlSyntax.compared(part).size() > 1) {
-            comparison(MySqlSyntax.compared(part), MySqlSyntax.isEquality(part));
+            visitComparison(MySqlSyntax.compared(part), MySqlSyntax.isEquality(part));
         } else if (in < part.size()) {
             List<Expression> operands = new ArrayList<>(List.of(part.part(0, in - (part.has(in - 1, "NOT") ? 1 : 0))));
             Expression list = part.from(in + 1);
@@ -247,21 +248,23 @@ final class ParameterTypeResolver {
                     .filter(call -> !MySqlSyntax.isQuery(call.inside()))
                     .map(Call::arguments)
                     .orElse(List.of(list)));
-            comparison(operands, true);
+            visitComparison(operands, true);
         } else {
-            operand(part, expected);
+            visitOperand(part, expected);
         }
     }
 
-    private void comparison(List<Expression> operands, boolean equality) throws SQLException {
+    private void visitComparison(List<Expression> operands, boolean equality) throws SQLException {
         int width = operands.stream()
                 .mapToInt(each -> OperandTypes.columns(each).size())
                 .max()
                 .orElse(1);
         if (width == 1) {
-            MySqlParameter expected = equality ? types.equal(operands) : types.insideOrdered(operands);
+            MySqlParameter expected = equality ? types.forEquality(operands) : types.forPartOfOrdering(operands);
             for (Expression operand : operands) {
-                visit(operand, !equality && operand.bareParameter().isPresent() ? types.ordered(operands) : expected);
+                visit(
+                        operand,
+                        !equality && operand.bareParameter().isPresent() ? types.forOrdering(operands) : expected);
             }
             return;
         }
@@ -272,18 +275,18 @@ final class ParameterTypeResolver {
                     .flatMap(each ->
                             OperandTypes.columns(each).stream().skip(index).limit(1))
                     .toList();
-            columns.add(equality ? types.equal(column) : types.insideOrdered(column));
+            columns.add(equality ? types.forEquality(column) : types.forPartOfOrdering(column));
         }
         for (Expression operand : operands) {
-            row(operand, columns);
+            visitRow(operand, columns);
         }
     }
 
-    private void operand(Expression part, MySqlParameter expected) throws SQLException {
+    private void visitOperand(Expression part, MySqlParameter expected) throws SQLException {
         List<Expression> summands = MySqlSyntax.summands(part);
         Optional<Call> call = MySqlSyntax.call(part);
         if (summands.size() > 1) {
-            visitAll(summands, types.summand(summands, expected));
+            visitAll(summands, types.forSummands(summands, expected));
         } else if (part.has(0, "INTERVAL")) {
             visit(part.part(1, part.size() - 1), BuiltInFunctionTypes.amountOf(part.from(part.size() - 1)));
         } else if (MySqlSyntax.factors(part).size() > 1) {
@@ -292,11 +295,11 @@ final class ParameterTypeResolver {
                 visit(each.from(each.has(0, "-") ? 1 : 0), OperandTypes.FACTOR);
             }
         } else if (part.has(0, "CASE") && part.after(0) == part.size()) {
-            branches(part.part(1, part.size() - 1).split("WHEN", "THEN", "ELSE"), expected);
+            visitCase(part.part(1, part.size() - 1).split("WHEN", "THEN", "ELSE"), expected);
         } else if (call.isPresent()) {
-            function(part, call.get(), expected);
+            visitFunction(part, call.get(), expected);
         } else {
-            other(part, expected);
+            visitOtherForm(part, expected);
         }
     }
 
@@ -304,7 +307,7 @@ final class ParameterTypeResolver {
      * Visits a name, a literal or an expression of unknown form. Parentheses inside an unknown form may still contain
      * known forms.
      */
-    private void other(Expression part, MySqlParameter expected) throws SQLException {
+    private void visitOtherForm(Expression part, MySqlParameter expected) throws SQLException {
         if (part.size() == 1 || (part.size() == 3 && part.has(1, "."))) {
             derived.addUse(part.last().name(), expected);
         }
@@ -340,7 +343,7 @@ final class ParameterTypeResolver {
      * @param parts the operand of CASE, which may be empty, then tests and results in turn, and then the result of
      *     ELSE, if there is one
      */
-    private void branches(List<Expression> parts, MySqlParameter expected) throws SQLException {
+    private void visitCase(List<Expression> parts, MySqlParameter expected) throws SQLException {
         List<Expression> tests = new ArrayList<>();
         List<Expression> results = new ArrayList<>();
         for (int i = 1; i < parts.size(); i++) {
@@ -350,35 +353,35 @@ final class ParameterTypeResolver {
             visitAll(tests, UNKNOWN);
         } else {
             tests.add(0, parts.get(0));
-            comparison(tests, true);
+            visitComparison(tests, true);
         }
-        visitAll(results, types.oneOf(results, expected).through(Use.BRANCH));
+        visitAll(results, types.forAlternatives(results, expected).through(Use.BRANCH));
     }
 
-    private void function(Expression part, Call call, MySqlParameter expected) throws SQLException {
+    private void visitFunction(Expression part, Call call, MySqlParameter expected) throws SQLException {
         List<Expression> arguments = call.arguments();
         Expression first = arguments.get(0);
         Expression last = arguments.get(arguments.size() - 1);
         if (MySqlSyntax.isQuery(call.inside())) {
-            clauses(call.inside(), call.name().matches("|any|some|all") ? List.of(expected) : List.of());
+            visitClauses(call.inside(), call.name().matches("|any|some|all") ? List.of(expected) : List.of());
             return;
         }
         if (call.name().matches("decode|decode_oracle") && arguments.size() > 2) {
             // With more than two arguments, MariaDB's DECODE is another way to write CASE. With two arguments, it
             // decrypts.
-            branches(arguments, expected);
+            visitCase(arguments, expected);
             return;
         }
         switch (call.name()) {
             case "" -> visitAll(arguments, arguments.size() == 1 ? expected : UNKNOWN);
             case "coalesce", "ifnull", "nvl" ->
-                visitAll(arguments, types.oneOf(arguments, expected).through(Use.PASSED));
-            case "greatest", "least", "abs" -> visitAll(arguments, types.extreme(arguments, expected));
-            case "nullif" -> nullIf(first, last, expected);
+                visitAll(arguments, types.forAlternatives(arguments, expected).through(Use.INDIRECT));
+            case "greatest", "least", "abs" -> visitAll(arguments, types.forGreatestOrLeast(arguments, expected));
+            case "nullif" -> visitNullIf(first, last, expected);
             case "if" -> {
                 List<Expression> results = arguments.subList(1, arguments.size());
                 visit(first, UNKNOWN);
-                visitAll(results, types.oneOf(results, expected).through(Use.BRANCH));
+                visitAll(results, types.forAlternatives(results, expected).through(Use.BRANCH));
             }
             case "cast", "convert" -> {
                 int end = call.inside().find("AS", ",", "USING");
@@ -386,7 +389,7 @@ final class ParameterTypeResolver {
                         call.inside().part(0, end),
                         BuiltInFunctionTypes.cast(call.inside().from(end + 1)));
             }
-            case "field" -> comparison(arguments, true);
+            case "field" -> visitComparison(arguments, true);
             case "extract" -> visit(first.from(first.find("FROM") + 1), BuiltInFunctionTypes.TIME);
             case "timestampadd" -> {
                 for (int i = 1; i < arguments.size(); i++) {
@@ -396,7 +399,7 @@ final class ParameterTypeResolver {
             case "json_table" ->
                 visit(first, BuiltInFunctionTypes.argument(call.name(), 0).orElseThrow());
             default ->
-                routine(
+                visitRoutineArguments(
                         call,
                         false,
                         mayReturnArgument(part, call, expected) ? MySqlParameter.TOWARDS_INTEGER : UNKNOWN);
@@ -405,19 +408,20 @@ final class ParameterTypeResolver {
 
     /** Returns whether the result of a call becomes an integer, and may be one of the call's arguments. */
     private boolean mayReturnArgument(Expression part, Call call, MySqlParameter expected) throws SQLException {
-        return expected.becomesInteger() && !BatchSafeFunctions.computes(call.name()) && probe.mayPassOnArgument(part);
+        return expected.becomesInteger() && !BatchSafeFunctions.computes(call.name()) && probe.mayReturnArgument(part);
     }
 
     /** NULLIF tests its arguments for equality, and returns the first one if they differ. */
-    private void nullIf(Expression first, Expression last, MySqlParameter expected) throws SQLException {
-        MySqlParameter equal = types.equal(List.of(first, last));
-        MySqlParameter kept = types.oneOf(List.of(first, last), expected).through(Use.PASSED);
+    private void visitNullIf(Expression first, Expression last, MySqlParameter expected) throws SQLException {
+        MySqlParameter equal = types.forEquality(List.of(first, last));
+        MySqlParameter kept =
+                types.forAlternatives(List.of(first, last), expected).through(Use.INDIRECT);
         if (last.isLiteral()) {
-            kept = kept.except(last.tokens().get(0).source());
+            kept = kept.withNullIfLiteral(last.tokens().get(0).source());
         } else if (equal.type().family() == MySqlType.Family.TEXT && kept.use() != Use.TOWARDS_JSON) {
             // The other argument is a text, so a number is sent as its digits, just as if that argument were a string
             // literal.
-            kept = kept.except("''");
+            kept = kept.withNullIfLiteral("''");
         }
         visit(first, kept);
         visit(last, equal);
@@ -428,7 +432,7 @@ final class ParameterTypeResolver {
      *
      * @param otherwise the type that is expected of an argument whose type is neither known nor declared
      */
-    private void routine(Call call, boolean procedure, MySqlParameter otherwise) throws SQLException {
+    private void visitRoutineArguments(Call call, boolean procedure, MySqlParameter otherwise) throws SQLException {
         List<Expression> arguments = call.arguments();
         for (int i = 0; i < arguments.size(); i++) {
             Optional<MySqlParameter> known =
@@ -437,7 +441,7 @@ final class ParameterTypeResolver {
             boolean mayBeStored = known.isEmpty() && (procedure || !BatchSafeFunctions.contains(call.name()));
             List<MySqlType> declared = mayBeStored ? catalog.parameters(call.name(), procedure) : List.of();
             if (i < declared.size()) {
-                MySqlParameter expected = new MySqlParameter(declared.get(i), Use.PASSED);
+                MySqlParameter expected = new MySqlParameter(declared.get(i), Use.INDIRECT);
                 // A subquery's column that is passed to a routine is protected only from rounding.
                 visit(arguments.get(i), hasParameter ? expected : expected.throughUnknownForm());
             } else {

@@ -64,7 +64,7 @@ final class ProcedureCheck {
     void run(String names, List<StatementRun> runs, boolean alone, Calls calls) throws DatabaseException {
         try {
             MySqlSessions.limitLockWaits(connection, lockTimeout.begin(alone));
-            Map<String, Long> before = readCounters();
+            Map<String, Long> before = readCommandCounts();
             try {
                 // A batch is timed in parts that fill a round trip, so that many fast calls don't add up to a timeout.
                 int size = alone ? runs.size() : MultiStatementSender.MAX_STATEMENTS;
@@ -106,7 +106,7 @@ final class ProcedureCheck {
 
     private void finish(String names, Map<String, Long> before) throws SQLException {
         MySqlSessions.limitLockWaits(connection, MySqlSessions.LOCK_WAIT);
-        List<String> refused = readCounters().entrySet().stream()
+        List<String> refused = readCommandCounts().entrySet().stream()
                 .filter(counter -> counter.getValue() > before.get(counter.getKey()))
                 .map(counter -> commandOf(counter.getKey()))
                 .toList();
@@ -118,7 +118,7 @@ final class ProcedureCheck {
         }
     }
 
-    private Map<String, Long> readCounters() throws SQLException {
+    private Map<String, Long> readCommandCounts() throws SQLException {
         Map<String, Long> counters = new TreeMap<>();
         Sql.forEach(connection, "SHOW SESSION STATUS LIKE 'Com%'", row -> {
             String name = row.getString(1);

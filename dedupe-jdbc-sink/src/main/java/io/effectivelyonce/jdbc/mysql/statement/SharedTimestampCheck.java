@@ -18,9 +18,9 @@ final class SharedTimestampCheck {
     private SharedTimestampCheck() {}
 
     /** Returns a restriction if a key, a trigger or a statement could notice that several rows have the same time. */
-    static Optional<BatchRestriction> noticed(List<MySqlStatementFootprint> statements) {
+    static Optional<BatchRestriction> restriction(List<MySqlStatementFootprint> statements) {
         for (MySqlStatementFootprint writer : statements) {
-            Optional<BatchRestriction> found = writer.plain().flatMap(plain -> noticed(writer, plain, statements));
+            Optional<BatchRestriction> found = writer.plain().flatMap(plain -> restriction(writer, plain, statements));
             if (found.isPresent()) {
                 return found;
             }
@@ -28,17 +28,17 @@ final class SharedTimestampCheck {
         return Optional.empty();
     }
 
-    private static Optional<BatchRestriction> noticed(
+    private static Optional<BatchRestriction> restriction(
             MySqlStatementFootprint writer, TableStatement plain, List<MySqlStatementFootprint> statements) {
         TableCatalogEntry table = writer.tables().get(0);
         if (plain.insert().isPresent()
                 && writer.plainTable().isEmpty()
                 && MySqlStatementFootprint.readsClock(writer.all())) {
-            return Optional.of(TableCatalogEntry.ownStatements(writer
+            return Optional.of(TableCatalogEntry.separateStatements(writer
                     + " stores fractions of a second, which a hidden trigger of " + table.name() + " could compare"));
         }
         Set<String> timed = timedColumns(plain, table);
-        return table.keyedTime(timed)
+        return table.restrictionForTimeInKey(timed)
                 .or(() -> statements.stream()
                         .filter(reader -> reader.tables().stream()
                                 .anyMatch(each -> each.simpleName().equals(table.simpleName())))
@@ -46,7 +46,7 @@ final class SharedTimestampCheck {
                                 .filter(column -> reads(reader, column))
                                 .map(column -> reader + " reads the time in " + column))
                         .findFirst()
-                        .map(TableCatalogEntry::ownStatements));
+                        .map(TableCatalogEntry::separateStatements));
     }
 
     private static Set<String> timedColumns(TableStatement statement, TableCatalogEntry table) {

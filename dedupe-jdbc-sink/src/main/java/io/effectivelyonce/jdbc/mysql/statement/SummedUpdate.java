@@ -91,7 +91,7 @@ final class SummedUpdate {
             addAssignment(assignment.getKey(), assignment.getValue());
         }
         statement.equalities().forEach((column, parameter) -> {
-            if (columns.containsKey(column) && hasOneSpelling(columns.get(column))) {
+            if (columns.containsKey(column) && hasNormalForm(columns.get(column))) {
                 key.put(parameter, columns.get(column));
             }
         });
@@ -178,8 +178,8 @@ final class SummedUpdate {
                 || (type.isNumber() && type.name().endsWith("int"));
     }
 
-    /** Returns whether {@link #comparable} can tell which values of this type the server treats as equal. */
-    private static boolean hasOneSpelling(MySqlType type) {
+    /** Returns whether {@link #normalForms} can tell which values of this type the server treats as equal. */
+    private static boolean hasNormalForm(MySqlType type) {
         return isExactNumber(type)
                 || type.family() == MySqlType.Family.TEXT
                 || type.family() == MySqlType.Family.BYTES
@@ -201,7 +201,7 @@ final class SummedUpdate {
             for (int i = 0; i < rows.size(); i++) {
                 values.put(literals.get(i).get(part.getKey()), rows.get(i).get(part.getKey()));
             }
-            spellings.put(part.getKey(), comparable(values, part.getValue(), collations));
+            spellings.put(part.getKey(), normalForms(values, part.getValue(), collations));
         }
         Function<List<String>, String> keyOf = row -> spellings.entrySet().stream()
                 .map(part -> part.getValue().get(row.get(part.getKey())))
@@ -216,7 +216,7 @@ final class SummedUpdate {
     /**
      * Maps the literal of each key value to a normal form. Values that match the same rows get the same normal form.
      */
-    private static Map<String, String> comparable(Map<String, Object> values, MySqlType type, Collations collations)
+    private static Map<String, String> normalForms(Map<String, Object> values, MySqlType type, Collations collations)
             throws SQLException {
         if (type.family() == MySqlType.Family.DATE) {
             return values.keySet().stream().collect(Collectors.toMap(literal -> literal, literal -> literal));

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * @param showsTriggers whether the user has the grant TRIGGER, without which the list of triggers may be incomplete
  * @param definition the lines of SHOW CREATE TABLE in lower case; empty for a view, and for a user with grants on
  *     columns only
- * @param version a text that changes when the table is altered; it is read first, so that no later change can go
- *     unnoticed
+ * @param definitionDigest a text that changes when the table is altered; it is read first, so that no later change can
+ *     go unnoticed
  */
 public record TableCatalogEntry(
         TableName name,
@@ -37,7 +37,7 @@ public record TableCatalogEntry(
         List<String> triggers,
         boolean showsTriggers,
         List<String> definition,
-        String version) {
+        String definitionDigest) {
 
     /**
      * Matches a call such as {@code now(6)}, which returns fractions of a second. Whole seconds don't matter, because
@@ -86,14 +86,15 @@ public record TableCatalogEntry(
             // MariaDB may keep only one version of a row for each transaction.
             found.add(new BatchRestriction(Need.SEPARATE_TRANSACTION, "table " + name + " is system-versioned"));
         }
-        triggers.forEach(trigger -> found.add(ownStatements("table " + name + " has the trigger " + trigger)));
+        triggers.forEach(trigger -> found.add(separateStatements("table " + name + " has the trigger " + trigger)));
         if (!type.equals("BASE TABLE")) {
-            found.add(ownStatements(name + " is not a plain table"));
+            found.add(separateStatements(name + " is not a plain table"));
         }
         for (String column : columns(line -> !hasHarmlessDefault(line))) {
-            found.add(ownStatements("the default of column " + column + " of " + name + " isn't known to be harmless"));
+            found.add(separateStatements(
+                    "the default of column " + column + " of " + name + " isn't known to be harmless"));
         }
-        keyedTime(timedColumns()).ifPresent(found::add);
+        restrictionForTimeInKey(timedColumns()).ifPresent(found::add);
         return found.stream();
     }
 
@@ -150,11 +151,12 @@ public record TableCatalogEntry(
      * Returns a restriction if a unique key or a generated column uses one of these timestamp columns. All rows of one
      * statement get the same time, so such a key would treat them as one row.
      */
-    Optional<BatchRestriction> keyedTime(Set<String> timedColumns) {
+    Optional<BatchRestriction> restrictionForTimeInKey(Set<String> timedColumns) {
         return timedColumns.stream()
                 .filter(column -> linesThatUse(column).anyMatch(line -> !isPlainIndex(line) && !isCheck(line)))
                 .findFirst()
-                .map(column -> ownStatements("a key or a generated column of " + name + " has the time in " + column));
+                .map(column ->
+                        separateStatements("a key or a generated column of " + name + " has the time in " + column));
     }
 
     /**
@@ -202,7 +204,7 @@ public record TableCatalogEntry(
         return parents().contains(simpleName());
     }
 
-    static BatchRestriction ownStatements(String reason) {
+    static BatchRestriction separateStatements(String reason) {
         return new BatchRestriction(Need.SEPARATE_STATEMENTS, reason);
     }
 }

@@ -70,7 +70,7 @@ final class TypeProbe {
     private final DeclaredTypes catalog;
     private final boolean mariaDb;
     private final Set<Part> fromClauses = new LinkedHashSet<>();
-    private final Map<String, Optional<List<Column>>> results = new HashMap<>();
+    private final Map<String, Optional<List<Column>>> columnsByQuery = new HashMap<>();
 
     TypeProbe(Connection connection, DeclaredTypes catalog) throws SQLException {
         this.connection = connection;
@@ -103,7 +103,7 @@ final class TypeProbe {
     /**
      * Returns false only if the server proves that the expression's result is too narrow to be one of its arguments.
      */
-    boolean mayPassOnArgument(Expression expression) throws SQLException {
+    boolean mayReturnArgument(Expression expression) throws SQLException {
         return resultOf(expression, TRACER).map(Column::mayHoldTracer).orElse(true);
     }
 
@@ -172,10 +172,10 @@ final class TypeProbe {
     }
 
     private Optional<List<Column>> describe(String query) throws SQLException {
-        if (!results.containsKey(query)) {
-            results.put(query, execute(query + " LIMIT 0"));
+        if (!columnsByQuery.containsKey(query)) {
+            columnsByQuery.put(query, execute(query + " LIMIT 0"));
         }
-        return results.get(query);
+        return columnsByQuery.get(query);
     }
 
     private Optional<List<Column>> execute(String query) throws SQLException {

@@ -31,7 +31,7 @@ final class MySqlBytesEncoder {
             return HexFormat.of().parseHex(value.toString().replace("-", ""));
         }
         if (!ConnectValues.isBytes(value)) {
-            throw type.refusal(
+            throw type.invalidValue(
                     "the value is not bytes, and its encoding is unknown",
                     "use a converter that keeps schemas, or make the column text. A statement can also decode it, as"
                             + " in from_base64(:name) or unhex(:name)");
@@ -44,7 +44,7 @@ final class MySqlBytesEncoder {
             default -> bytes.length <= type.capacity();
         };
         if (!fits) {
-            throw type.refusal("the value has " + bytes.length + " bytes");
+            throw type.invalidValue("the value has " + bytes.length + " bytes");
         }
         return bytes;
     }
@@ -70,7 +70,7 @@ final class MySqlBytesEncoder {
         ByteBuffer floats = ByteBuffer.allocate(Float.BYTES * numbers.size()).order(ByteOrder.LITTLE_ENDIAN);
         for (Object item : numbers) {
             if (!(item instanceof Number number) || !Float.isFinite(number.floatValue())) {
-                throw type.refusal("an element of the array is not a number, or is too large");
+                throw type.invalidValue("an element of the array is not a number, or is too large");
             }
             floats.putFloat(number.floatValue());
         }

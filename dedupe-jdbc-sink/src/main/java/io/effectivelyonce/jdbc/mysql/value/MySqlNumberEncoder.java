@@ -21,17 +21,17 @@ final class MySqlNumberEncoder {
     private static final int MAX_PLACES = 30;
 
     /** Calculating with more digits or a larger exponent could take minutes, and no column holds such a number. */
-    private static final int LIMIT = 1_000;
+    private static final int MAX_DIGITS_AND_EXPONENT = 1_000;
 
     private MySqlNumberEncoder() {}
 
     static String of(SelectedValue selected, MySqlType type, Consumer<String> warnings) {
         BigDecimal number = number(selected, type);
-        if (number.precision() > LIMIT || Math.abs((long) number.scale()) > LIMIT) {
+        if (number.precision() > MAX_DIGITS_AND_EXPONENT || Math.abs((long) number.scale()) > MAX_DIGITS_AND_EXPONENT) {
             throw outOfRange(type);
         }
         if (number.signum() < 0 && type.isUnsigned()) {
-            throw type.refusal(
+            throw type.invalidValue(
                     "the number is negative",
                     "correct the record; if Debezium has read it from a bigint unsigned, set bigint.unsigned.handling.mode=precise there");
         }
@@ -53,7 +53,7 @@ final class MySqlNumberEncoder {
         }
         if (value instanceof Number number) {
             return parsed(NumberText.exact(selected.schema(), number))
-                    .orElseThrow(() -> type.refusal("the number is NaN or infinite", "correct the record"));
+                    .orElseThrow(() -> type.invalidValue("the number is NaN or infinite", "correct the record"));
         }
         if (value instanceof Boolean flag) {
             return flag ? BigDecimal.ONE : BigDecimal.ZERO;
@@ -68,7 +68,7 @@ final class MySqlNumberEncoder {
             }
             return new BigDecimal(Long.toUnsignedString(words.length == 0 ? 0 : words[0]));
         }
-        throw type.refusal("the value is not a number");
+        throw type.invalidValue("the value is not a number");
     }
 
     private static BigDecimal ofText(String text, MySqlType type) {
@@ -76,14 +76,14 @@ final class MySqlNumberEncoder {
             return text.equalsIgnoreCase("true") ? BigDecimal.ONE : BigDecimal.ZERO;
         }
         if (type.name().equals("bit") && text.length() > 1) {
-            throw type.refusal("the value is a text, whose digits could be binary or decimal", "send a number");
+            throw type.invalidValue("the value is a text, whose digits could be binary or decimal", "send a number");
         }
-        if (text.length() > LIMIT) {
+        if (text.length() > MAX_DIGITS_AND_EXPONENT) {
             throw outOfRange(type);
         }
         String example = type.family() == MySqlType.Family.INTEGER ? "1234" : "1234.50";
         return parsed(text)
-                .orElseThrow(() -> type.refusal(
+                .orElseThrow(() -> type.invalidValue(
                         "the value is a text that is not a number",
                         "correct the record, and write the number as in " + example + ", without commas or units"));
     }
@@ -98,7 +98,7 @@ final class MySqlNumberEncoder {
 
     private static String whole(BigDecimal number, MySqlType type) {
         if (number.scale() > 0 && number.stripTrailingZeros().scale() > 0) {
-            throw type.refusal("the number has a fraction");
+            throw type.invalidValue("the number has a fraction");
         }
         BigDecimal whole = number.setScale(0, RoundingMode.UNNECESSARY);
         int bits = switch (type.name()) {
@@ -156,6 +156,6 @@ final class MySqlNumberEncoder {
     }
 
     private static RecordException outOfRange(MySqlType type) {
-        return type.refusal("the number is out of range");
+        return type.invalidValue("the number is out of range");
     }
 }

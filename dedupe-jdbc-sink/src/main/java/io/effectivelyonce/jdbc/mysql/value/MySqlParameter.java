@@ -16,10 +16,10 @@ import org.apache.kafka.connect.data.Struct;
  * Describes how a statement uses one parameter, and converts record values accordingly.
  *
  * @param type the type that the value is stored as, compared with or converted to
- * @param placeholder the literal in {@code NULLIF(:name, literal)}, as it is written; empty if there is none
+ * @param nullIfLiteral the literal in {@code NULLIF(:name, literal)}, as it is written; empty if there is none
  * @param midnight what a midnight with an offset means for the parameter
  */
-public record MySqlParameter(MySqlType type, Use use, String placeholder, LocalMidnight midnight) {
+public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, LocalMidnight midnight) {
     /** Nothing is known about the parameter's use, so the value is sent in the type that it has in the record. */
     public static final MySqlParameter UNKNOWN = new MySqlParameter(MySqlType.UNKNOWN, Use.DIRECT);
 
@@ -43,7 +43,7 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder, LocalM
         /**
          * The value passes through a function, a routine or a cast, which may turn text into bytes or bytes into text.
          */
-        PASSED,
+        INDIRECT,
         /** The value passes through a branch of IF or CASE, which the server may not take. */
         BRANCH,
         /**
@@ -122,24 +122,24 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder, LocalM
         return new MySqlParameter(
                 type,
                 switch (use) {
-                    case DIRECT, PASSED -> way;
+                    case DIRECT, INDIRECT -> way;
                     case BRANCH, TIME, EQUALS, AS_DOUBLE, TOWARDS_INTEGER -> use;
                     case JSON_VALUE, TOWARDS_JSON -> Use.TOWARDS_JSON;
                 },
-                placeholder,
+                nullIfLiteral,
                 midnight);
     }
 
-    public MySqlParameter as(MySqlType other) {
-        return new MySqlParameter(other, use, placeholder, midnight);
+    public MySqlParameter withType(MySqlType other) {
+        return new MySqlParameter(other, use, nullIfLiteral, midnight);
     }
 
-    public MySqlParameter except(String literal) {
+    public MySqlParameter withNullIfLiteral(String literal) {
         return new MySqlParameter(type, use, literal, midnight);
     }
 
-    public MySqlParameter with(LocalMidnight meaning) {
-        return new MySqlParameter(type, use, placeholder, meaning);
+    public MySqlParameter withMidnight(LocalMidnight meaning) {
+        return new MySqlParameter(type, use, nullIfLiteral, meaning);
     }
 
     /** Returns whether the type has exact numbers that a double would round. */
@@ -165,7 +165,7 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder, LocalM
 
     /** Returns whether values are sent as they are, because neither a type nor a danger is known. */
     public boolean isUnprotected() {
-        return type.name().isEmpty() && (use == Use.DIRECT || use == Use.PASSED || use == Use.BRANCH);
+        return type.name().isEmpty() && (use == Use.DIRECT || use == Use.INDIRECT || use == Use.BRANCH);
     }
 
     /**
@@ -183,7 +183,8 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder, LocalM
      * @throws RecordException if the server would change the value
      */
     public Object bind(SelectedValue given, NamedValueEncoder encoder, Supplier<String> name) {
-        SelectedValue selected = midnight == LocalMidnight.IS_AN_INSTANT ? given : besideDate(given, encoder, name);
+        SelectedValue selected =
+                midnight == LocalMidnight.IS_AN_INSTANT ? given : withLocalMidnightAsDay(given, encoder, name);
         if (use == Use.DIRECT) {
             return MySqlValues.of(selected, type, encoder, name);
         }
@@ -200,10 +201,11 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder, LocalM
                     .withContext(name.get());
         }
         if (use == Use.EQUALS || use == Use.AS_DOUBLE || use == Use.TOWARDS_INTEGER) {
-            return besidePlaceholder(untyped(value, MySqlValues.of(value, MySqlType.UNKNOWN, encoder, name), name));
+            return asTextIfNullIfComparesText(
+                    untyped(value, MySqlValues.of(value, MySqlType.UNKNOWN, encoder, name), name));
         }
         try {
-            return besidePlaceholder(MySqlValues.of(value, typeFor(value), encoder, name));
+            return asTextIfNullIfComparesText(MySqlValues.of(value, typeFor(value), encoder, name));
         } catch (RecordException e) {
             if (use == Use.BRANCH && (type.isNumber() || type.isTime())) {
                 return isLongerThanDouble() ? AsInteger.UNFIT : UNFIT_TEXT;
@@ -212,7 +214,8 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder, LocalM
         }
     }
 
-    private SelectedValue besideDate(SelectedValue given, NamedValueEncoder encoder, Supplier<String> name) {
+    private SelectedValue withLocalMidnightAsDay(
+            SelectedValue given, NamedValueEncoder encoder, Supplier<String> name) {
         Optional<String> day =
                 MySqlTimeEncoder.dayOfLocalMidnight(MySqlValues.unwrapped(given).value());
         if (day.isPresent() && midnight == LocalMidnight.IS_ITS_DAY) {
@@ -232,8 +235,8 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder, LocalM
      * Sends a number as a text if NULLIF compares it with a text, because the number 0 would equal any text that is no
      * number.
      */
-    private Object besidePlaceholder(Object bound) {
-        return placeholder.startsWith("'") && bound instanceof Number number ? plain(number) : bound;
+    private Object asTextIfNullIfComparesText(Object bound) {
+        return nullIfLiteral.startsWith("'") && bound instanceof Number number ? plain(number) : bound;
     }
 
     private Object untyped(SelectedValue value, Object bound, Supplier<String> name) {
@@ -263,8 +266,8 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder, LocalM
 
     private MySqlType typeFor(SelectedValue selected) {
         Object value = selected.value();
-        if (!placeholder.isEmpty()
-                && placeholder.equals(value instanceof String ? "'" + value + "'" : value.toString())) {
+        if (!nullIfLiteral.isEmpty()
+                && nullIfLiteral.equals(value instanceof String ? "'" + value + "'" : value.toString())) {
             return MySqlType.UNKNOWN;
         }
         if (use == Use.TIME) {

@@ -46,7 +46,7 @@ final class MySqlTextEncoder {
         }
         String text = text(selected.schema(), selected.value(), type, decodesJson);
         if (!Surrogates.arePaired(text)) {
-            throw type.refusal(
+            throw type.invalidValue(
                     "the text contains half of a character (an unpaired surrogate)",
                     "have the producer write whole characters");
         }
@@ -55,8 +55,8 @@ final class MySqlTextEncoder {
             case "set" -> text.isEmpty() ? text : labels(List.of(text.split(",", -1)), type);
             case "json" -> json(text, warnings);
             case "uuid" -> uuid(text, type);
-            case "char" -> fitting(MySqlValues.withoutPadding(text), type);
-            default -> fitting(text, type);
+            case "char" -> requireFit(MySqlValues.withoutPadding(text), type);
+            default -> requireFit(text, type);
         };
     }
 
@@ -72,7 +72,7 @@ final class MySqlTextEncoder {
                 return NumberText.asText(schema, number);
             }
             if (ConnectValues.isBytes(value)) {
-                throw type.refusal(
+                throw type.invalidValue(
                         "the value is bytes",
                         "make the column a blob, or convert them to Base64 with Kafka's transform Cast"
                                 + " (spec=NAME:string). A statement can also encode them, as in to_base64(:name)");
@@ -88,21 +88,21 @@ final class MySqlTextEncoder {
         try {
             return TimeEncoder.of(schema, value);
         } catch (DateTimeException | ArithmeticException | ClassCastException e) {
-            throw type.refusal("the time is out of range");
+            throw type.invalidValue("the time is out of range");
         }
     }
 
     /** Unknown members are refused, because the server would read a text of digits as the position of a member. */
     private static String labels(List<String> members, MySqlType type) {
         if (!type.labels().containsAll(members)) {
-            throw type.refusal("the value is not in that list");
+            throw type.invalidValue("the value is not in that list");
         }
         return type.labels().stream().filter(members::contains).collect(Collectors.joining(","));
     }
 
     private static String uuid(String text, MySqlType type) {
         if (!MySqlBytesEncoder.UUID_TEXT.matcher(text).matches()) {
-            throw type.refusal("the text is not a UUID");
+            throw type.invalidValue("the text is not a UUID");
         }
         return text.toLowerCase(Locale.ROOT);
     }
@@ -141,7 +141,7 @@ final class MySqlTextEncoder {
      * Length and character set are checked here. The server would silently cut off trailing spaces, and its error for a
      * key with an unsupported character would look like a fault of the table.
      */
-    private static String fitting(String text, MySqlType type) {
+    private static String requireFit(String text, MySqlType type) {
         boolean tooLong = type.length() >= 0
                 ? text.length() > type.length() && text.codePointCount(0, text.length()) > type.length()
                 : 3L * text.length() > type.capacity()
@@ -150,7 +150,7 @@ final class MySqlTextEncoder {
                                         : text.length())
                                 > type.capacity();
         if (tooLong) {
-            throw type.refusal("the text is too long");
+            throw type.invalidValue("the text is too long");
         }
         if (!type.collation().startsWith("utf8mb4") && !hasCharacters(type.charset(), text)) {
             throw unsupportedCharacter(type);
@@ -159,7 +159,7 @@ final class MySqlTextEncoder {
     }
 
     static RecordException unsupportedCharacter(MySqlType type) {
-        return type.refusal(
+        return type.invalidValue(
                 "the text has a character that the character set " + type.charset() + " lacks",
                 "convert the column to utf8mb4");
     }

@@ -31,14 +31,14 @@ final class MySqlTimeEncoder {
     private static final Pattern TIME =
             Pattern.compile("(-?)(\\d{1,3}):([0-5]\\d)(?::([0-5]\\d(?:\\.\\d{1,9})?))?" + ZONE);
     private static final Duration LONGEST = Duration.ofHours(839).minusSeconds(1);
-    private static final int SECOND = 1_000_000_000;
+    private static final int NANOS_PER_SECOND = 1_000_000_000;
 
     private MySqlTimeEncoder() {}
 
     static String of(SelectedValue selected, MySqlType type, Consumer<String> warnings) {
         if (selected.value() instanceof Number
                 && !LogicalType.of(selected.schema()).isTemporal()) {
-            throw type.refusal(
+            throw type.invalidValue(
                     "the value is a number whose unit is unknown",
                     "use a converter that keeps schemas, or convert it with Kafka's transform TimestampConverter"
                             + " (field=NAME, target.type=Timestamp, and unix.precision unless it is in milliseconds). A"
@@ -55,7 +55,7 @@ final class MySqlTimeEncoder {
                 case TIME -> "14:30:00";
                 default -> "2026-03-04T14:30:00Z";
             };
-            throw type.refusal("the value is out of range, or is not written as in " + example + " (ISO 8601)");
+            throw type.invalidValue("the value is out of range, or is not written as in " + example + " (ISO 8601)");
         }
     }
 
@@ -146,12 +146,12 @@ final class MySqlTimeEncoder {
         twoDigits(time.toHours(), text).append(':');
         twoDigits(time.toMinutesPart(), text).append(':');
         twoDigits(time.toSecondsPart(), text);
-        int lost = time.toNanosPart() % (SECOND / (int) Math.pow(10, Math.max(0, type.length())));
+        int lost = time.toNanosPart() % (NANOS_PER_SECOND / (int) Math.pow(10, Math.max(0, type.length())));
         if (lost > 0) {
             warnings.accept(type.lossOfDigits());
         }
         if (time.toNanosPart() > lost) {
-            text.append('.').append(Integer.toString(SECOND + time.toNanosPart() - lost), 1, 7);
+            text.append('.').append(Integer.toString(NANOS_PER_SECOND + time.toNanosPart() - lost), 1, 7);
         }
         return text.toString();
     }

@@ -131,7 +131,7 @@ public record MySqlType(
     public String encode(SelectedValue selected, boolean decodesJson, Consumer<String> warnings) {
         if (!selected.hasValue()) {
             if (replacesNull) {
-                throw refusal("the value is null", "send a value, or allow NULL in the column");
+                throw invalidValue("the value is null", "send a value, or allow NULL in the column");
             }
             return null;
         }
@@ -228,12 +228,12 @@ public record MySqlType(
     }
 
     /** The problem is a clause about the value, such as "the text is too long". */
-    RecordException refusal(String problem, String remedy) {
+    RecordException invalidValue(String problem, String remedy) {
         return new RecordException("the database expects " + declared + ", but " + problem + "; " + remedy);
     }
 
-    RecordException refusal(String problem) {
-        return refusal(problem, "correct the record, or change the column's type");
+    RecordException invalidValue(String problem) {
+        return invalidValue(problem, "correct the record, or change the column's type");
     }
 
     String lossOfDigits() {

@@ -31,7 +31,7 @@ public final class MySqlValues {
     private static final MySqlType BYTES = MySqlType.of("longblob");
     private static final MySqlType TEXT = MySqlType.of("longtext");
 
-    private static final int SHORT = 256;
+    private static final int MAX_ESTIMATED_LENGTH = 256;
 
     /** This many bytes are reserved for the quotes and escapes around a short text, or for an integer. */
     private static final int OVERHEAD = 32;
@@ -61,7 +61,7 @@ public final class MySqlValues {
 
     /** Returns an upper bound for the bytes that a value and its separator take in a statement. */
     public static long size(Object value) {
-        if (value instanceof String text && text.length() <= SHORT) {
+        if (value instanceof String text && text.length() <= MAX_ESTIMATED_LENGTH) {
             return OVERHEAD + 3L * text.length();
         }
         return value instanceof Long ? OVERHEAD : sqlSize(MySqlLiterals.of(value));
@@ -72,7 +72,10 @@ public final class MySqlValues {
      * exactly.
      */
     public static long sqlSize(String sql) {
-        return 1 + (sql.length() <= SHORT ? 3L * sql.length() : sql.getBytes(StandardCharsets.UTF_8).length);
+        return 1
+                + (sql.length() <= MAX_ESTIMATED_LENGTH
+                        ? 3L * sql.length()
+                        : sql.getBytes(StandardCharsets.UTF_8).length);
     }
 
     /** Returns the text without trailing spaces, which the type char and most collations ignore. */

@@ -44,10 +44,10 @@ final class LogicalTypeEncoder {
             if (value instanceof Struct struct) {
                 return struct(logical, struct, type);
             }
-            if (logical == LogicalType.BITS && type.bits() && ConnectValues.isBytes(value)) {
+            if (logical == LogicalType.BITS && type.isBitString() && ConnectValues.isBytes(value)) {
                 return Optional.of(bits(ConnectValues.bytes(value), schema));
             }
-            if (logical == LogicalType.ENUM_SET && type.array() && value instanceof String set) {
+            if (logical == LogicalType.ENUM_SET && type.isArray() && value instanceof String set) {
                 return Optional.of(ValueEncoder.of(null, set.isEmpty() ? List.of() : List.of(set.split(",")), type));
             }
             return Optional.empty();
@@ -61,12 +61,12 @@ final class LogicalTypeEncoder {
         if (value instanceof String text) {
             // The server can read these strings itself, except for dates with a zone and years with a sign.
             decoded = (logical == LogicalType.DATE || (logical.isTimestamp() && TimeValues.isUnusual(text)))
-                    && type.time();
-        } else if (value instanceof Number && logical == LogicalType.TIME && type.interval()) {
+                    && type.isDateOrTimestamp();
+        } else if (value instanceof Number && logical == LogicalType.TIME && type.isInterval()) {
             // A TIME value from MySQL may be negative or longer than a day.
             return Optional.of(TimeEncoder.duration(schema, value));
         } else {
-            decoded = value instanceof Number ? !type.number() : !type.json();
+            decoded = value instanceof Number ? !type.isNumber() : !type.isJson();
         }
         return decoded ? Optional.of(TimeEncoder.of(schema, value)) : Optional.empty();
     }
@@ -106,7 +106,7 @@ final class LogicalTypeEncoder {
 
     /** Returns the encoded value of a union's branch in use, or empty if the struct isn't a union. */
     private static Optional<String> branch(Struct struct, PostgresType type) {
-        return type.json()
+        return type.isJson()
                 ? Optional.empty()
                 : UnionStructs.branch(struct).map(branch -> ValueEncoder.of(branch, type));
     }
@@ -116,12 +116,12 @@ final class LogicalTypeEncoder {
             return Optional.of(point(struct));
         }
         Optional<byte[]> wkb = Optional.ofNullable(ConnectValues.bytes(ConnectValues.part(struct, "wkb")));
-        if (wkb.isPresent() && type.spatial()) {
+        if (wkb.isPresent() && type.isSpatial()) {
             Object srid = ConnectValues.part(struct, "srid");
             return Optional.of(HexFormat.of()
                     .formatHex(srid instanceof Integer known ? withReference(wkb.get(), known) : wkb.get()));
         }
-        return type.bytes() ? wkb.map(plain -> "\\x" + HexFormat.of().formatHex(plain)) : Optional.empty();
+        return type.isBytes() ? wkb.map(plain -> "\\x" + HexFormat.of().formatHex(plain)) : Optional.empty();
     }
 
     private static String point(Struct struct) {

@@ -22,7 +22,7 @@ final class NumberEncoder {
         if (number instanceof BigDecimal decimal
                 && decimal.precision() > PostgresType.MOST_WHOLE_DIGITS
                 && Decimals.wholeDigits(decimal) > PostgresType.MOST_WHOLE_DIGITS
-                && type.number()) {
+                && type.isNumber()) {
             // The server would refuse the number too, but printing its digits can take seconds.
             throw new RecordException("a number has more than " + PostgresType.MOST_WHOLE_DIGITS
                     + " digits, which is out of range for " + type.name() + "; correct the record");
@@ -38,7 +38,7 @@ final class NumberEncoder {
             case "numeric" -> number instanceof BigDecimal ? number.toString() : NumberText.asText(schema, number);
             case "float4", "float8" -> NumberText.exact(schema, number);
             case "int2", "int4", "int8", "oid" -> whole(schema, number);
-            case "money" -> NumberText.asText(schema, number).replace('.', type.decimalMark());
+            case "money" -> NumberText.asText(schema, number).replace('.', type.decimalSeparator());
             default -> NumberText.asText(schema, number);
         };
     }

@@ -21,9 +21,9 @@ import org.apache.kafka.connect.data.Struct;
  *
  * @param name the type's name in the server's catalog; the name of an array type begins with an underscore
  * @param partOfKey whether the values are a part of a row's key
- * @param decimalMark the character before the fraction in the type's input; only for money can it be a comma
+ * @param decimalSeparator the character before the fraction in the type's input; only for money can it be a comma
  */
-public record PostgresType(String name, boolean partOfKey, char decimalMark) implements ColumnType {
+public record PostgresType(String name, boolean partOfKey, char decimalSeparator) implements ColumnType {
     /** The widest type, numeric, has this many digits before its point. */
     public static final int MOST_WHOLE_DIGITS = 131_072;
 
@@ -114,7 +114,7 @@ public record PostgresType(String name, boolean partOfKey, char decimalMark) imp
                     "a date such as 04/03/2026 can be read in two ways. The database's DateStyle decides, which is month first"
                             + " by default. Send it as 2026-03-04, or state its order in a statement, as in to_date(:name, 'DD/MM/YYYY').");
         }
-        if (selected.value() instanceof String && number()) {
+        if (selected.value() instanceof String && isNumber()) {
             LeadingZeros.check(selected.value(), name, warnings);
         }
         String encoded = ValueEncoder.of(selected.schema(), selected.value(), this, decodesJson);
@@ -167,7 +167,7 @@ public record PostgresType(String name, boolean partOfKey, char decimalMark) imp
 
     @Override
     public PostgresType inKey() {
-        return new PostgresType(name, true, decimalMark);
+        return new PostgresType(name, true, decimalSeparator);
     }
 
     @Override
@@ -180,44 +180,44 @@ public record PostgresType(String name, boolean partOfKey, char decimalMark) imp
         };
     }
 
-    public boolean array() {
+    public boolean isArray() {
         return name.startsWith("_");
     }
 
-    boolean json() {
+    boolean isJson() {
         return name.equals("json") || name.equals("jsonb");
     }
 
-    boolean bytes() {
+    boolean isBytes() {
         return name.equals("bytea");
     }
 
-    boolean time() {
+    boolean isDateOrTimestamp() {
         return TIMES.contains(name);
     }
 
-    boolean number() {
+    boolean isNumber() {
         return NUMBERS.contains(name);
     }
 
-    boolean bits() {
+    boolean isBitString() {
         return name.equals("bit") || name.equals("varbit");
     }
 
     /** Returns whether this is a type of the PostGIS extension. */
-    boolean spatial() {
+    boolean isSpatial() {
         return name.equals("geometry") || name.equals("geography");
     }
 
-    boolean interval() {
+    boolean isInterval() {
         return name.equals("interval");
     }
 
-    boolean hstore() {
+    boolean isHstore() {
         return name.equals("hstore");
     }
 
     public PostgresType element() {
-        return new PostgresType(name.substring(1), partOfKey, decimalMark);
+        return new PostgresType(name.substring(1), partOfKey, decimalSeparator);
     }
 }

@@ -47,22 +47,22 @@ public final class ValueEncoder {
         if (value instanceof String text) {
             return TextEncoder.of(storable(text), type);
         }
-        if (value instanceof Number number && !type.json()) {
+        if (value instanceof Number number && !type.isJson()) {
             return NumberEncoder.of(schema, number, type);
         }
-        if (value instanceof List<?> list && type.array()) {
+        if (value instanceof List<?> list && type.isArray()) {
             return array(schema, list, type.element(), decodesJson);
         }
-        if (value instanceof Map<?, ?> map && type.hstore()) {
+        if (value instanceof Map<?, ?> map && type.isHstore()) {
             return HstoreEncoder.of(schema, map);
         }
-        if (value instanceof Map || value instanceof Struct || value instanceof List || type.json()) {
+        if (value instanceof Map || value instanceof Struct || value instanceof List || type.isJson()) {
             return storable(decodesJson ? JsonEncoder.decoded(schema, value) : JsonEncoder.of(schema, value));
         }
         if (ConnectValues.isBytes(value)) {
             return hex(ConnectValues.bytes(value), type);
         }
-        if (value instanceof Boolean bit && type.bits()) {
+        if (value instanceof Boolean bit && type.isBitString()) {
             return bit ? "1" : "0";
         }
         return value instanceof Date ? TimeEncoder.of(schema, value) : value.toString();
@@ -73,7 +73,7 @@ public final class ValueEncoder {
      * timestamp type.
      */
     public static SelectedValue timestamp(SelectedValue millis, PostgresType type) {
-        return type.time() ? SelectedValue.of(Timestamp.SCHEMA, millis.value()) : millis;
+        return type.isDateOrTimestamp() ? SelectedValue.of(Timestamp.SCHEMA, millis.value()) : millis;
     }
 
     private static String storable(String text) {
@@ -81,7 +81,7 @@ public final class ValueEncoder {
     }
 
     private static String hex(byte[] bytes, PostgresType type) {
-        if (!type.bytes()) {
+        if (!type.isBytes()) {
             throw new RecordException("the database expects " + type.name()
                     + ", but the value is bytes; make the column bytea, or convert them to Base64 with Kafka's transform Cast"
                     + " (spec=NAME:string). A statement can also encode them, as in encode(:name, 'base64')");
@@ -128,7 +128,7 @@ public final class ValueEncoder {
         Schema each = schema == null ? null : schema.valueSchema();
         StringJoiner literal = new StringJoiner(",", "{", "}");
         for (Object item : items) {
-            if (item instanceof List<?> nested && !element.json()) {
+            if (item instanceof List<?> nested && !element.isJson()) {
                 literal.add(array(each, nested, element, decodesJson));
             } else {
                 literal.add(element(of(each, item, element, decodesJson)));

@@ -51,13 +51,13 @@ final class YearLastDates {
      */
     static boolean dependsOnDateStyle(Object value, PostgresType type) {
         if (value instanceof String text) {
-            Matcher date = mayEndWithYear(text) && type.time() ? find(text) : null;
+            Matcher date = mayEndWithYear(text) && type.isDateOrTimestamp() ? find(text) : null;
             return date != null && !date.group(2).equals(".") && isAmbiguous(date);
         }
         return !(value instanceof Number)
-                && type.array()
+                && type.isArray()
                 && value instanceof List<?> list
-                && type.element().time()
+                && type.element().isDateOrTimestamp()
                 && list.stream().anyMatch(element -> dependsOnDateStyle(element, type.element()));
     }
 

@@ -26,9 +26,9 @@ import java.util.stream.Collectors;
  * end of a statement, in the order of its rows. So within one transaction, a statement for many rows appends the same
  * rows as a statement for each, provided that it has the rows in the order of their events.
  *
- * @param versions the versions of the tables that get the rows; empty if there are no such triggers
+ * @param digests the versions of the tables that get the rows; empty if there are no such triggers
  */
-public record AppendingTriggers(Set<CatalogDigest> versions) {
+public record AppendingTriggers(Set<CatalogDigest> digests) {
     public static final AppendingTriggers NONE = new AppendingTriggers(Set.of());
 
     public static final String REASON = "the table's triggers only append rows to other tables";
@@ -59,8 +59,11 @@ public record AppendingTriggers(Set<CatalogDigest> versions) {
     private static final List<String> KNOWN =
             List.of("now", "transaction_timestamp", "nextval", "txid_current", "pg_current_xact_id");
 
-    /** @param ownPath whether the function may find other tables under a name than the sink's session does */
-    private record Trigger(String description, String definition, String source, boolean ownPath, String obstacle) {}
+    /**
+     * @param setsRoleOrSearchPath whether the function may find other tables under a name than the sink's session does
+     */
+    private record Trigger(
+            String description, String definition, String source, boolean setsRoleOrSearchPath, String obstacle) {}
 
     /** Proves this for all the triggers with these OIDs, which the write fires in the reached tables. */
     static AppendingTriggers prove(Connection connection, ReachedTables reached, List<String> oids)
@@ -92,7 +95,9 @@ public record AppendingTriggers(Set<CatalogDigest> versions) {
         Set<String> tables = new HashSet<>();
         for (List<String> name : body.tables()) {
             if (name.size() == 1) {
-                refuseIf(trigger.ownPath(), "it has its own role or search path, and names a table without its schema");
+                refuseIf(
+                        trigger.setsRoleOrSearchPath(),
+                        "it has its own role or search path, and names a table without its schema");
             } else {
                 boolean usable = Catalog.isTrue(connection, USABLE, name.get(0));
                 refuseIf(!usable, "the sink's role lacks USAGE on schema " + name.get(0));
@@ -101,7 +106,7 @@ public record AppendingTriggers(Set<CatalogDigest> versions) {
         }
         // The version is read first, so that any migration during the following steps makes the version outdated.
         CatalogDigest version = CatalogDigest.read(connection, tables, List.copyOf(calls));
-        Set<String> sources = sources(connection, reached.table());
+        Set<String> sources = orderSources(connection, reached.table());
         refuseIf(calls.contains("nextval") && !sources.isEmpty(), "it may use the sequence of its own table");
         List<String> types = new ArrayList<>(reached.types());
         for (String table : tables) {
@@ -113,7 +118,7 @@ public record AppendingTriggers(Set<CatalogDigest> versions) {
                     connection, REVEALS_ORDER, reached.table(), Catalog.array(connection, reached.oids()), table);
             refuseIf(reveals.isPresent(), "it writes " + table + ", which " + reveals.orElse(""));
             refuseIf(
-                    !Collections.disjoint(sources, sources(connection, table)),
+                    !Collections.disjoint(sources, orderSources(connection, table)),
                     "its own table and " + table + " use the same sequence or clock");
             types.addAll(appended.types());
         }
@@ -121,15 +126,15 @@ public record AppendingTriggers(Set<CatalogDigest> versions) {
         return version;
     }
 
-    private static Set<String> sources(Connection connection, String table) throws SQLException {
+    private static Set<String> orderSources(Connection connection, String table) throws SQLException {
         return new PostgresTableDescription(connection, table)
                 .columns().stream()
-                        .flatMap(column -> CalledFunctions.sources(column.effectiveDefault()).stream())
+                        .flatMap(column -> CalledFunctions.orderSources(column.effectiveDefault()).stream())
                         .collect(Collectors.toSet());
     }
 
     public boolean exist() {
-        return !versions.isEmpty();
+        return !digests.isEmpty();
     }
 
     /**
@@ -137,7 +142,7 @@ public record AppendingTriggers(Set<CatalogDigest> versions) {
      * triggers themselves are part of the {@link CatalogDigest} of their own table.
      */
     public void checkCurrent(Connection connection) throws SQLException, RepeatException {
-        for (CatalogDigest version : versions) {
+        for (CatalogDigest version : digests) {
             boolean current = false;
             try {
                 current = version.isCurrent(connection);

@@ -88,12 +88,13 @@ public final class CalledFunctions {
      * @param defaults the SQL of the defaults that the statement uses
      * @return the sources of values that reveal the order of executions: sequences and the clock
      */
-    static Set<String> check(Connection connection, TableStatement statement, TargetTable table, List<String> defaults)
+    static Set<String> requireHarmless(
+            Connection connection, TableStatement statement, TargetTable table, List<String> defaults)
             throws SQLException, NotCombinableException {
         Set<String> sources = new TreeSet<>();
         Set<String> functions = mayCall(statement, table.columns().keySet());
         for (String sql : defaults) {
-            sources.addAll(sources(sql));
+            sources.addAll(orderSources(sql));
             addCalls(NEXTVAL.matcher(sql).replaceAll(""), functions);
         }
         table.checks().forEach(check -> addCalls(check.definition(), functions));
@@ -111,7 +112,7 @@ public final class CalledFunctions {
     }
 
     /** Returns the sequences from which a default takes values, and the clock if the default reads it. */
-    public static Set<String> sources(String sql) {
+    public static Set<String> orderSources(String sql) {
         Set<String> sources = new TreeSet<>();
         NEXTVAL.matcher(sql).results().forEach(call -> sources.add("sequence " + call.group(1)));
         if (CALL.matcher(sql).results().anyMatch(call -> RISING.contains(call.group(1)))) {
@@ -131,7 +132,7 @@ public final class CalledFunctions {
     private static Set<String> mayCall(TableStatement statement, Set<String> columns) {
         Set<String> functions = collect(statement, Expression::qualifiedNames);
         functions.removeAll(columns);
-        functions.addAll(of(statement));
+        functions.addAll(calledBy(statement));
         return functions;
     }
 
@@ -177,13 +178,13 @@ public final class CalledFunctions {
     }
 
     /** Returns the functions that the statement's SQL calls. */
-    static Set<String> of(TableStatement statement) {
+    static Set<String> calledBy(TableStatement statement) {
         return collect(statement, Expression::calls);
     }
 
     /** Returns whether the statement's SQL calls a function that returns a different value each time. */
-    static boolean vary(TableStatement statement) {
-        return of(statement).stream().anyMatch(name -> RISING.contains(name) || RANDOM.contains(name));
+    static boolean callsVaryingFunction(TableStatement statement) {
+        return calledBy(statement).stream().anyMatch(name -> RISING.contains(name) || RANDOM.contains(name));
     }
 
     static Set<String> collect(TableStatement statement, Function<Expression, Set<String>> names) {

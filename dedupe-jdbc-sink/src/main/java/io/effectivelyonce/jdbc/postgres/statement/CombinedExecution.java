@@ -68,7 +68,7 @@ final class CombinedExecution {
         Optional<List<List<String>>> sums =
                 plan.sums().flatMap(each -> each.aggregator().aggregate(rows));
         // The keys are checked on the sums, which have the same keys as the rows and are far fewer.
-        Optional<RowKey> key = plan.independentKey().filter(known -> mayMove(known, sums.orElse(rows)));
+        Optional<RowKey> key = plan.independentKey().filter(known -> mayReorder(known, sums.orElse(rows)));
         Optional<List<List<String>>> summed = sums.filter(all -> key.isPresent());
         List<List<String>> executions = summed.orElse(rows);
         if (key.isPresent() && plan.maySort()) {
@@ -94,7 +94,7 @@ final class CombinedExecution {
      * unconditional upsert with arrays is the exception: its first SQL statement contains each key text once, and the
      * server refuses that statement if two texts name the same row.
      */
-    private boolean mayMove(RowKey key, List<List<String>> rows) {
+    private boolean mayReorder(RowKey key, List<List<String>> rows) {
         TableStatement statement = plan.footprint().orElseThrow().statement();
         if (statement.insert().isPresent() && !plan.hasOnConflict()) {
             // Reordering plain inserts would not make them faster here.

@@ -41,12 +41,12 @@ record ForeignKeyDependency(StatementExecutor parent, RowKey parentKey, Statemen
         Set<String> inserted = new HashSet<>();
         Set<String> needed = new HashSet<>();
         for (StatementRun run : runs) {
-            if (parent.runs(run)) {
+            if (parent.isStatementOf(run)) {
                 Optional<String> key = parent.canonicalKey(parentKey, run);
                 if (key.isEmpty() || (inserted.add(key.get()) && needed.contains(key.get()))) {
                     return false;
                 }
-            } else if (child.runs(run)) {
+            } else if (child.isStatementOf(run)) {
                 Optional<String> key = child.canonicalKey(childKey, run);
                 if (key.isEmpty()) {
                     return false;

@@ -32,7 +32,7 @@ final class GuessedValueChecks {
 
     static ArgumentCheck of(StatementParameter parameter, PostgresType type) {
         ParameterPlace place = parameter.place();
-        boolean holdsLists = type.array() || type.name().startsWith("json");
+        boolean holdsLists = type.isArray() || type.name().startsWith("json");
         ArgumentCheck check = ListCheck.of(
                         parameter,
                         holdsLists ? ListCheck.Holds.LISTS : ListCheck.Holds.SINGLE_VALUES,

@@ -67,7 +67,7 @@ final class IncrementAggregator {
         this.scales = new int[footprint.types().size()];
         Arrays.fill(scales, -1);
         refuseIf(
-                footprint.table().derives(),
+                footprint.table().hasDerivedValues(),
                 statement.table() + " has partitions, a generated column, or an index with an expression");
         refuseIf(
                 footprint.inserts() ? !statement.condition().isEmpty() : readsChanged(statement.condition()),
@@ -178,7 +178,7 @@ final class IncrementAggregator {
      * Returns the indexes of the parameters that are neither amounts nor the key. Executions that differ in such a
      * parameter aren't summed.
      */
-    IntStream others() {
+    IntStream otherParameters() {
         return IntStream.range(0, scales.length)
                 .filter(i -> scales[i] < 0 && key.parts().stream().noneMatch(part -> part.parameter() == i));
     }

@@ -53,16 +53,16 @@ public final class PostgresStatements implements Statements {
     private final LockTimeout lockTimeout;
     private final List<StatementExecutor> byPosition = new ArrayList<>();
     private final StatementGroups groups;
-    private final CatalogDigest version;
-    private final DefinitionDigest definitions;
+    private final CatalogDigest catalogDigest;
+    private final DefinitionDigest definitionDigest;
     private final SingleEventMigrationCheck singleEvents = new SingleEventMigrationCheck();
 
     /** Is true if {@link SharedTransactionProof} has accepted all statements. */
     private final boolean allPlain;
 
-    private final Optional<BatchRestriction> shared;
+    private final Optional<BatchRestriction> batchRestriction;
     private Optional<StatementBlock> block = Optional.empty();
-    private Optional<String> withoutLoop = Optional.empty();
+    private Optional<String> loopObstacle = Optional.empty();
 
     private PostgresStatements(Connection connection, JdbcSinkConfig config, LockTimeout lockTimeout)
             throws DatabaseException {
@@ -71,9 +71,9 @@ public final class PostgresStatements implements Statements {
         String doing = "looking at the tables of the statements";
         try {
             // The version is read first, so that any migration during the following steps makes the version outdated.
-            this.version = readVersion(config.statements());
-            this.definitions =
-                    DefinitionDigest.read(connection, version.digests().keySet(), version.functions());
+            this.catalogDigest = readCatalogDigest(config.statements());
+            this.definitionDigest =
+                    DefinitionDigest.read(connection, catalogDigest.digests().keySet(), catalogDigest.functions());
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
                 byPosition.add(new StatementExecutor(
@@ -86,7 +86,7 @@ public final class PostgresStatements implements Statements {
             this.allPlain = obstacle.isEmpty();
             doing = "preparing the loop of statements";
             prepareLoop(obstacle.isPresent());
-            this.shared = config.transactionPerEvent().forStatements(needs(obstacle, config));
+            this.batchRestriction = config.transactionPerEvent().forStatements(restrictions(obstacle, config));
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, doing, e);
         }
@@ -120,7 +120,7 @@ public final class PostgresStatements implements Statements {
         }
     }
 
-    private CatalogDigest readVersion(List<StatementConfig> statements) throws SQLException {
+    private CatalogDigest readCatalogDigest(List<StatementConfig> statements) throws SQLException {
         Set<String> tables = new HashSet<>();
         Set<String> functions = new TreeSet<>();
         for (StatementConfig statement : statements) {
@@ -137,7 +137,7 @@ public final class PostgresStatements implements Statements {
                                 .toList());
                 tables.addAll(Sql.texts(connection, TABLES, names, names));
             }
-            functions.addAll(plain.map(CalledFunctions::of).orElseGet(all::calls));
+            functions.addAll(plain.map(CalledFunctions::calledBy).orElseGet(all::calls));
         }
         if (tables.isEmpty() && !functions.isEmpty()) {
             // Function definitions are part of each table's digest, so a statement that only calls a function needs
@@ -157,16 +157,16 @@ public final class PostgresStatements implements Statements {
                 block = Optional.of(StatementBlock.of(connection, byPosition));
             }
         } catch (NotCombinableException e) {
-            withoutLoop = Optional.of(e.getMessage());
+            loopObstacle = Optional.of(e.getMessage());
         }
     }
 
-    private List<BatchRestriction> needs(Optional<BatchRestriction> obstacle, JdbcSinkConfig config)
+    private List<BatchRestriction> restrictions(Optional<BatchRestriction> obstacle, JdbcSinkConfig config)
             throws SQLException {
         if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
             return List.of(
-                    withoutLoop.isPresent()
-                            ? DoBlockCheck.withoutLoop(obstacle.get(), withoutLoop.get())
+                    loopObstacle.isPresent()
+                            ? DoBlockCheck.withoutLoop(obstacle.get(), loopObstacle.get())
                             : DoBlockCheck.separateCommits(
                                     connection, obstacle.get(), config.offsets().isPresent()));
         }
@@ -180,7 +180,7 @@ public final class PostgresStatements implements Statements {
     }
 
     public boolean canRunInLoop() {
-        return withoutLoop.isEmpty();
+        return loopObstacle.isEmpty();
     }
 
     /** Returns the executions of one event in the form that the server's commit loop takes. */
@@ -194,13 +194,13 @@ public final class PostgresStatements implements Statements {
 
     @Override
     public Optional<BatchRestriction> batchRestriction() {
-        return shared;
+        return batchRestriction;
     }
 
     @Override
     public boolean isCurrent() throws DatabaseException {
         try {
-            return version.isCurrent(connection);
+            return catalogDigest.isCurrent(connection);
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "looking for altered tables", e);
         }
@@ -211,7 +211,7 @@ public final class PostgresStatements implements Statements {
      * were planned.
      */
     public PreparedStatement commitIfCurrent() throws SQLException {
-        return version.commitIfCurrent(connection);
+        return catalogDigest.commitIfCurrent(connection);
     }
 
     @Override
@@ -221,13 +221,14 @@ public final class PostgresStatements implements Statements {
                         .explanation()
                         .with(
                                 order == BatchOrder.EVENT && (each.plan().combines() || block.isEmpty())
-                                        ? groups.limit(each).stream().toList()
+                                        ? groups.whyNotConsecutive(each).stream()
+                                                .toList()
                                         : List.of()))
-                .map(each -> each.with(withoutLoop.stream()
+                .map(each -> each.with(loopObstacle.stream()
                         .filter(reason -> each.method() == StatementExplanation.Method.ROW_BY_ROW)
                         .map(reason -> "It can't run in a loop on the server, because " + reason + ".")
                         .toList()))
-                .map(each -> shared.map(each::separated).orElse(each))
+                .map(each -> batchRestriction.map(each::separated).orElse(each))
                 .toList();
     }
 
@@ -239,7 +240,7 @@ public final class PostgresStatements implements Statements {
     @Override
     public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
         StatementBatcher batcher =
-                new StatementBatcher(this, lockTimeout, shared.isPresent() ? BatchOrder.EVENT : order);
+                new StatementBatcher(this, lockTimeout, batchRestriction.isPresent() ? BatchOrder.EVENT : order);
         if (!alone) {
             // A batch compares the catalog in the message of its commit.
             batcher.runBatch(inEventOrder);
@@ -265,7 +266,7 @@ public final class PostgresStatements implements Statements {
 
     private boolean areDefinitionsCurrent() throws DatabaseException {
         try {
-            return definitions.isCurrent(connection);
+            return definitionDigest.isCurrent(connection);
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "looking for altered tables", e);
         }
@@ -316,14 +317,14 @@ public final class PostgresStatements implements Statements {
                 }
             }
             // An enum or a domain can be replaced without a change of the name by which its values are encoded.
-            return !definitions.isCurrent(connection);
+            return !definitionDigest.isCurrent(connection);
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "looking for altered tables", e);
         }
     }
 
     /** Combines several statements into one message, which the server parses for this single use. */
-    PreparedStatement combined(List<StatementExecutor> executors) throws SQLException {
+    PreparedStatement prepareAsOneMessage(List<StatementExecutor> executors) throws SQLException {
         PreparedStatement combined = connection.prepareStatement(
                 executors.stream().map(StatementExecutor::sql).collect(Collectors.joining("\n;\n")));
         combined.setFetchSize(ConnectionFactory.ALL_ROWS);

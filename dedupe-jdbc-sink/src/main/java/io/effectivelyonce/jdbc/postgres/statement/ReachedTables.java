@@ -96,7 +96,7 @@ public final class ReachedTables {
                 obstacles.stream().flatMap(each -> each.function().stream()).toList());
         obstacles.removeIf(each -> each.function().filter(harmless::contains).isPresent());
         List<Trigger> triggers = only(Trigger.class, findings);
-        triggers.forEach(trigger -> add(trigger, sharesTransaction));
+        triggers.forEach(trigger -> addTrigger(trigger, sharesTransaction));
         List<String> others = triggers.stream()
                 .filter(each -> each.timestamp().isEmpty())
                 .map(Trigger::oid)
@@ -182,7 +182,7 @@ public final class ReachedTables {
                 timestamp.filter(found -> beforeEachRow && timeColumns.containsAll(found.columns())));
     }
 
-    private void add(Trigger trigger, boolean mayAppend) {
+    private void addTrigger(Trigger trigger, boolean mayAppend) {
         if (trigger.timestamp().isEmpty()) {
             obstacles.add(new Obstacle(Cause.TRIGGER, trigger.description(), !mayAppend, Optional.empty()));
             return;

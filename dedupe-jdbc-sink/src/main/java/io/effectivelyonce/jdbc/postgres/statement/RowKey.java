@@ -30,11 +30,11 @@ record RowKey(List<Part> parts) {
      */
     static RowKey ofIndependentRows(StatementFootprint footprint) throws NotCombinableException {
         TableStatement statement = footprint.statement();
-        refuseIf(footprint.table().decoded(), "logical decoding may read each change of " + statement.table());
+        refuseIf(footprint.table().captured(), "logical decoding may read each change of " + statement.table());
         refuseIf(footprint.triggerAppends(), "a trigger records each change of " + statement.table());
         refuseIf(footprint.changesKey(), "it may change a unique key");
         refuseIf(
-                CalledFunctions.vary(statement)
+                CalledFunctions.callsVaryingFunction(statement)
                         || footprint.table().reached().triggerReadsClock()
                         || readsDefaults(footprint),
                 "it uses values that differ with each execution");
@@ -68,7 +68,7 @@ record RowKey(List<Part> parts) {
                 .anyMatch(column ->
                         names.contains(column) && !footprint.inserted().containsKey(column));
         return names.contains("default")
-                || (!footprint.sources().isEmpty() && (readsOmitted || names.contains("excluded")));
+                || (!footprint.orderSources().isEmpty() && (readsOmitted || names.contains("excluded")));
     }
 
     /** Returns the parameters that an INSERT writes to these columns. Columns that get a constant are left out. */

@@ -31,9 +31,9 @@ public final class SharedTransactionProof {
             Set.of("current_timestamp", "localtimestamp", "current_date", "current_time", "localtime");
 
     /** Holds the names of the columns, in any table, that get the time of the transaction. */
-    private final Set<String> times = new TreeSet<>();
+    private final Set<String> columnsWithTime = new TreeSet<>();
 
-    private final Set<String> lookedAt = new HashSet<>();
+    private final Set<String> columnsRead = new HashSet<>();
 
     private SharedTransactionProof() {}
 
@@ -66,7 +66,7 @@ public final class SharedTransactionProof {
      */
     public static Optional<BatchRestriction> obstacle(ReachedTables reached) {
         SharedTransactionProof proof = new SharedTransactionProof();
-        reached.columns().forEach(column -> proof.note(column.name(), column.timeByDefault(), column.checked()));
+        reached.columns().forEach(column -> proof.addColumn(column.name(), column.timeByDefault(), column.checked()));
         return reached.obstacle().or(proof::timeObstacle);
     }
 
@@ -83,20 +83,20 @@ public final class SharedTransactionProof {
                             !Collections.disjoint(
                                     value.getValue().names(), table.columns().keySet()),
                             "it combines the time of the transaction with a column");
-                    times.add(value.getKey());
+                    columnsWithTime.add(value.getKey());
                 }
             }
         }
-        times.addAll(reached.timedByTrigger());
+        columnsWithTime.addAll(reached.timedByTrigger());
         refuseIf(
                 !Collections.disjoint(
                         CalledFunctions.collect(statement, Expression::names), StatementFootprint.SYSTEM_COLUMNS),
                 "it reads a system column");
         boolean handlesConflicts =
                 statement.insert().filter(row -> !row.onConflict().isEmpty()).isPresent();
-        table.columns().keySet().stream().filter(statement::reads).forEach(lookedAt::add);
+        table.columns().keySet().stream().filter(statement::reads).forEach(columnsRead::add);
         for (ReachedTables.Column column : reached.columns()) {
-            note(
+            addColumn(
                     column.name(),
                     column.timeByDefault(),
                     column.checked() || (column.keyed() && (handlesConflicts || !column.partitions())));
@@ -108,18 +108,18 @@ public final class SharedTransactionProof {
                 || !Collections.disjoint(expression.names(), TIME_KEYWORDS);
     }
 
-    private void note(String column, boolean getsTime, boolean isLookedAt) {
+    private void addColumn(String column, boolean getsTime, boolean isLookedAt) {
         if (getsTime) {
-            times.add(column);
+            columnsWithTime.add(column);
         }
         if (isLookedAt) {
-            lookedAt.add(column);
+            columnsRead.add(column);
         }
     }
 
     private Optional<BatchRestriction> timeObstacle() {
-        return times.stream()
-                .filter(lookedAt::contains)
+        return columnsWithTime.stream()
+                .filter(columnsRead::contains)
                 .findFirst()
                 .map(column -> "column " + column
                         + " gets the time of the transaction, and a statement or a constraint looks at it")

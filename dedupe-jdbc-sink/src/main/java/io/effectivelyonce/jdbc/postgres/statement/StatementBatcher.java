@@ -23,7 +23,7 @@ final class StatementBatcher {
      * Limits the statements in one message. More would save little, because such a message is parsed each time, and the
      * driver waits for results every 64 kB anyway.
      */
-    private static final int MAX_COMBINED = 64;
+    private static final int MAX_STATEMENTS_IN_MESSAGE = 64;
 
     /** Fewer consecutive executions of a statement than this aren't worth a round trip of their own. */
     private static final int FEW = 16;
@@ -54,7 +54,8 @@ final class StatementBatcher {
             try {
                 executor.runEach(executor.arguments(same));
             } catch (SQLException e) {
-                throw SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, executor.toString(), executor.given(), e);
+                throw SqlStateClassifier.ofStatement(
+                        DatabaseKind.POSTGRES, executor.toString(), executor.describeParameters(), e);
             }
         }
     }
@@ -135,17 +136,17 @@ final class StatementBatcher {
         } else if (same) {
             first.runEach(pending.stream().map(Execution::arguments).toList());
         } else {
-            for (int from = 0; from < pending.size(); from += MAX_COMBINED) {
-                runCombined(pending.subList(from, Math.min(pending.size(), from + MAX_COMBINED)));
+            for (int from = 0; from < pending.size(); from += MAX_STATEMENTS_IN_MESSAGE) {
+                sendInOneMessage(pending.subList(from, Math.min(pending.size(), from + MAX_STATEMENTS_IN_MESSAGE)));
             }
         }
         pending.clear();
     }
 
-    private void runCombined(List<Execution> executions) throws SQLException {
+    private void sendInOneMessage(List<Execution> executions) throws SQLException {
         List<StatementExecutor> executors =
                 executions.stream().map(Execution::statement).toList();
-        try (PreparedStatement combined = statements.combined(executors)) {
+        try (PreparedStatement combined = statements.prepareAsOneMessage(executors)) {
             int offset = 0;
             for (Execution execution : executions) {
                 StatementExecutor.bind(combined, offset, execution.arguments());

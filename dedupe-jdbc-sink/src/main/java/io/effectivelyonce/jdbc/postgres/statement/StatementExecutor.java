@@ -117,8 +117,8 @@ public final class StatementExecutor {
     }
 
     /** Returns the names and types of the parameters, for error messages. */
-    List<BoundValue> given() {
-        return IntStream.range(0, parameters())
+    List<BoundValue> describeParameters() {
+        return IntStream.range(0, parameterCount())
                 .mapToObj(i -> new BoundValue(
                         "parameter :" + statement.sql().parameters().get(i),
                         encoder.types().get(i).name()))
@@ -188,7 +188,7 @@ public final class StatementExecutor {
     }
 
     /** Returns whether the execution belongs to this statement. */
-    boolean runs(StatementRun run) {
+    boolean isStatementOf(StatementRun run) {
         return run.statement().position() == position();
     }
 
@@ -197,7 +197,7 @@ public final class StatementExecutor {
         return Optional.of(encoder.of(run.arguments())).filter(key::isCanonical).map(key::of);
     }
 
-    int parameters() {
+    int parameterCount() {
         return encoder.types().size();
     }
 

@@ -22,14 +22,14 @@ import java.util.Set;
  *
  * @param types the types of the statement's parameters
  * @param inserted the values of an INSERT by column, in the statement's order
- * @param sources the sequences from which the statement takes values, and the clock if the statement reads it
+ * @param orderSources the sequences from which the statement takes values, and the clock if the statement reads it
  */
 record StatementFootprint(
         TableStatement statement,
         TargetTable table,
         List<PostgresType> types,
         Map<String, Expression> inserted,
-        Set<String> sources) {
+        Set<String> orderSources) {
     static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax");
 
     /** Determines the footprint from the catalog, and throws if the statement could read or change anything else. */
@@ -49,7 +49,11 @@ record StatementFootprint(
                 .map(PostgresTableDescription.Column::effectiveDefault)
                 .toList();
         StatementFootprint footprint = new StatementFootprint(
-                statement, table, types, inserted, CalledFunctions.check(connection, statement, table, defaults));
+                statement,
+                table,
+                types,
+                inserted,
+                CalledFunctions.requireHarmless(connection, statement, table, defaults));
         Set<String> columns = table.columns().keySet();
         refuseIf(
                 !columns.containsAll(inserted.keySet())
@@ -75,7 +79,7 @@ record StatementFootprint(
      * logical decoding or the rows that a trigger appends.
      */
     boolean showsOrder() {
-        return !sources.isEmpty() || table.decoded() || triggerAppends();
+        return !orderSources.isEmpty() || table.captured() || triggerAppends();
     }
 
     boolean triggerAppends() {
@@ -129,8 +133,8 @@ record StatementFootprint(
         if (table.root() == other.table.root()) {
             return Optional.of("table " + statement.table());
         }
-        return table.decoded() && other.table.decoded()
+        return table.captured() && other.table.captured()
                 ? Optional.of("tables that logical decoding may read")
-                : sources.stream().filter(other.sources::contains).findFirst();
+                : orderSources.stream().filter(other.orderSources::contains).findFirst();
     }
 }

@@ -163,7 +163,7 @@ final class StatementGroups {
     /**
      * Returns a sentence that says why the executions of a statement can't be made consecutive, or empty if they can.
      */
-    Optional<String> limit(StatementExecutor statement) {
+    Optional<String> whyNotConsecutive(StatementExecutor statement) {
         int[] groups = groups(each -> true, List.of());
         int group = groups[statement.position()];
         if (sharesKey(groups, group)) {

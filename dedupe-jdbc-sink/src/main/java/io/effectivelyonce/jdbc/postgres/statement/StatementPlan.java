@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 final class StatementPlan {
     private final Connection connection;
     private final StatementConfig config;
-    private final List<String> limits = new ArrayList<>();
+    private final List<String> whyNotFaster = new ArrayList<>();
     private final Optional<TargetTable> target;
     private final Optional<StatementFootprint> footprint;
     private Optional<RowKey> independentKey = Optional.empty();
@@ -71,7 +71,7 @@ final class StatementPlan {
 
     private void plan(StatementFootprint known, StatementText text) throws SQLException {
         if (known.triggerAppends()) {
-            limits.add("Its rows keep the order of the events, because " + AppendingTriggers.REASON + ".");
+            whyNotFaster.add("Its rows keep the order of the events, because " + AppendingTriggers.REASON + ".");
         }
         independentKey = attempt("", () -> RowKey.ofIndependentRows(known));
         if (IncrementAggregator.adds(known.statement())) {
@@ -85,7 +85,7 @@ final class StatementPlan {
                 copy = attempt("It can't be a COPY", () -> planCopy(known));
             }
         } else if (!IncrementAggregator.adds(known.statement())) {
-            limits.add("Only an INSERT can take many rows.");
+            whyNotFaster.add("Only an INSERT can take many rows.");
         }
     }
 
@@ -98,7 +98,7 @@ final class StatementPlan {
             return Optional.of(proof.find());
         } catch (NotCombinableException e) {
             if (!limit.isEmpty()) {
-                limits.add(limit + ", because " + e.getMessage() + ".");
+                whyNotFaster.add(limit + ", because " + e.getMessage() + ".");
             }
             return Optional.empty();
         }
@@ -137,12 +137,12 @@ final class StatementPlan {
         }
         // COPY collects the rows of each partition before it writes them.
         refuseIf(
-                known.table().decoded() && known.table().partitioned(),
+                known.table().captured() && known.table().partitioned(),
                 "logical decoding would see the rows sorted by partition");
         refuseIf(
                 known.triggerAppends() && known.table().partitioned(),
                 "the triggers would see the rows sorted by partition");
-        refuseIf(hasOnConflict() && !known.sources().isEmpty(), "it has ON CONFLICT");
+        refuseIf(hasOnConflict() && !known.orderSources().isEmpty(), "it has ON CONFLICT");
         return CopyInsert.of(
                         connection,
                         known.statement().table(),
@@ -213,7 +213,7 @@ final class StatementPlan {
         }
         String others = sums.map(this::otherParameters).orElse("");
         return new StatementExplanation(
-                        config.name(), method, sums.isPresent() && others.isEmpty(), List.copyOf(limits))
+                        config.name(), method, sums.isPresent() && others.isEmpty(), List.copyOf(whyNotFaster))
                 .with(
                         others.isEmpty()
                                 ? List.of()
@@ -231,7 +231,7 @@ final class StatementPlan {
                 .map(part -> names.get(part.parameter()))
                 .collect(Collectors.toSet());
         return known.aggregator()
-                .others()
+                .otherParameters()
                 .mapToObj(names::get)
                 .filter(name -> !keys.contains(name))
                 .distinct()

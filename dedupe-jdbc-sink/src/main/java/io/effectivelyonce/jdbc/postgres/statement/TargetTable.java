@@ -19,9 +19,9 @@ import java.util.Set;
  * @param referenced whether a foreign key refers to the table
  * @param inherited whether tables other than partitions inherit from the table
  * @param partitioned whether the table has partitions
- * @param derives whether the server computes something from a row: its partition, a generated column or the expression
- *     of an index
- * @param decoded whether logical decoding may read the table's changes
+ * @param hasDerivedValues whether the server computes something from a row: its partition, a generated column or the
+ *     expression of an index
+ * @param captured whether logical decoding may read the table's changes
  */
 record TargetTable(
         ReachedTables reached,
@@ -35,8 +35,8 @@ record TargetTable(
         boolean referenced,
         boolean inherited,
         boolean partitioned,
-        boolean derives,
-        boolean decoded) {
+        boolean hasDerivedValues,
+        boolean captured) {
 
     /** @param parent the {@code root} of the referenced table */
     record ForeignKey(List<String> columns, long parent, List<String> parentColumns) {}

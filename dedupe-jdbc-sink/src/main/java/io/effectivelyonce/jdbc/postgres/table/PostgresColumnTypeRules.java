@@ -156,7 +156,7 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
             return true;
         }
         if (value instanceof List<?> items) {
-            return !type.array()
+            return !type.isArray()
                     || items.stream().allMatch(item -> holds(type.element(), modifier, schema.valueSchema(), item));
         }
         String field = ColumnTypeMapper.of(schema);

@@ -53,7 +53,7 @@ record RowBatching(
             if (write.supplied()
                     .filter(supplied -> !supplied.contains(column.name()))
                     .isPresent()) {
-                sources.addAll(CalledFunctions.sources(column.effectiveDefault()));
+                sources.addAll(CalledFunctions.orderSources(column.effectiveDefault()));
             }
         }
         boolean skipsOverwritten =
