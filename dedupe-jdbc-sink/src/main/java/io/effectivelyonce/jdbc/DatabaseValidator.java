@@ -86,7 +86,7 @@ final class DatabaseValidator {
             database.run(
                     connection,
                     TableModeOptions.GUARD_TABLE,
-                    "looking at the guard table",
+                    "looking at the table of deleted rows",
                     () -> access.deletedRows().get().problem(connection, traces(connection)));
         }
         TableValidator check = new TableValidator(access);

@@ -140,7 +140,7 @@ public record JdbcSinkConfig(
 
     /** Returns whether table mode writes a row only for a higher version. */
     public boolean hasVersions() {
-        return table.flatMap(TableConfig::guard).isPresent();
+        return table.flatMap(TableConfig::versioning).isPresent();
     }
 
     public boolean offsetsAreVersions() {

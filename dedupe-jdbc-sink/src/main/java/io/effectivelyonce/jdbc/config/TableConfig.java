@@ -22,7 +22,8 @@ import java.util.Set;
  * @param tables maps topics to tables
  * @param fields the fields of the value that are written; empty for all
  * @param deletes how rows are deleted; empty if they aren't
- * @param guard the settings that let only newer versions be written; empty if events are written regardless of versions
+ * @param versioning the settings that let only newer versions be written; empty if events are written regardless of
+ *     versions
  * @param create whether a missing table is created
  * @param evolve whether a missing column is added
  * @param onMissingRow what happens to an update that finds no row; empty to ignore it
@@ -40,7 +41,7 @@ public record TableConfig(
         TableNameFormat tables,
         Set<String> fields,
         Optional<Deletes> deletes,
-        Optional<Guard> guard,
+        Optional<Versioning> versioning,
         boolean create,
         boolean evolve,
         Optional<Reaction> onMissingRow,
@@ -89,25 +90,26 @@ public record TableConfig(
      *
      * @param from where a record carries its version
      * @param column the column that stores the version
-     * @param table the table that stores the versions of deleted rows
-     * @param create whether that table is created if it is missing
+     * @param deletedRowsTable the table that stores the versions of deleted rows
+     * @param createsDeletedRowsTable whether that table is created if it is missing
      */
-    public record Guard(Selector from, String column, TableName table, boolean create) {}
+    public record Versioning(
+            Selector from, String column, TableName deletedRowsTable, boolean createsDeletedRowsTable) {}
 
     /**
      * Returns whether the versions of deleted rows are stored in the guard table, which is necessary with versions and
      * hard deletes.
      */
     public boolean remembersDeleted() {
-        return guard.isPresent()
+        return versioning.isPresent()
                 && deletes.filter(deletion -> deletion.flag().isEmpty()).isPresent();
     }
 
     public boolean offsetsAreVersions() {
-        return guard.isPresent() && guard.get().from().root() == SelectorRoot.OFFSET;
+        return versioning.isPresent() && versioning.get().from().root() == SelectorRoot.OFFSET;
     }
 
-    public boolean keyed() {
+    public boolean changesExistingRows() {
         return mode != InsertMode.INSERT || deletes.isPresent();
     }
 }

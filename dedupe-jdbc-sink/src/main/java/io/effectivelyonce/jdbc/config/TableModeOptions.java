@@ -259,9 +259,9 @@ public final class TableModeOptions {
                 : Optional.empty();
     }
 
-    private static Optional<TableConfig.Guard> guard(OptionValues options) {
+    private static Optional<TableConfig.Versioning> guard(OptionValues options) {
         return options.optional(VERSION_FROM)
-                .map(from -> new TableConfig.Guard(
+                .map(from -> new TableConfig.Versioning(
                         Selector.parse(from),
                         options.text(VERSION_COLUMN),
                         TableName.parse(options.text(GUARD_TABLE), StatementOptions.syntax(options.configured())),

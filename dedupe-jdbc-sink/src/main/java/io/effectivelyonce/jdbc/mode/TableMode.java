@@ -85,13 +85,13 @@ final class TableMode implements WriteMode {
     public WriteSet writeSet(SinkRecord record, Change change) {
         RowChange row = Change.Row.in(change);
         Set<Object> touches = Set.of(row.rowId());
-        boolean overwrites = config.keyed() && config.guard().isEmpty();
+        boolean overwrites = config.changesExistingRows() && config.versioning().isEmpty();
         return new WriteSet(touches, overwrites ? touches : Set.of(), row.version(), row.deletion());
     }
 
     @Override
     public boolean hasVersionedRows() {
-        return config.guard().isPresent() && !config.offsetsAreVersions();
+        return config.versioning().isPresent() && !config.offsetsAreVersions();
     }
 
     @Override
@@ -122,7 +122,7 @@ final class TableMode implements WriteMode {
     @Override
     public List<RowVersion> rowVersions(List<Change> changes, OnDemandConnection database) {
         List<RowChange> rows = changes.stream().map(Change.Row::in).toList();
-        return rows.isEmpty() || config.guard().isEmpty()
+        return rows.isEmpty() || config.versioning().isEmpty()
                 ? Collections.nCopies(rows.size(), new RowVersion.NotHigher())
                 : database.run(
                         "reading the versions of rows",

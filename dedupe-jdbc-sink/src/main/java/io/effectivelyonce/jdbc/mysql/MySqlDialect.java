@@ -81,7 +81,7 @@ public final class MySqlDialect implements Dialect {
         }
         TableWriter tables =
                 new TableWriter(tables(connection, others), () -> OffsetsTable.topics(connection, offsetsTable()));
-        tables.prepareGuardTable(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
+        tables.prepareDeletedRowsTable(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
         return new TableChangeWriter(tables, BlockedRows.UNKNOWN);
     }
 

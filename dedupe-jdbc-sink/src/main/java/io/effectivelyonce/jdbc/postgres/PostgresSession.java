@@ -97,7 +97,7 @@ final class PostgresSession extends JdbcSession {
                             lockTimeout,
                             !rules.settings().isEmpty()),
                     () -> OffsetsTable.topics(connection, offsets));
-            tables.prepareGuardTable(connection, connectedBefore, OffsetsTable.traces(connection, offsets));
+            tables.prepareDeletedRowsTable(connection, connectedBefore, OffsetsTable.traces(connection, offsets));
             settings.putAll(BY_INDEX);
             settings.putAll(rules.settings());
             this.changes = new TableChangeWriter(tables, new BlockedRowLookup(tables.definitions(), table));

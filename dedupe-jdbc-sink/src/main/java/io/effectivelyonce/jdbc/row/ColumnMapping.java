@@ -32,7 +32,7 @@ record ColumnMapping(List<String> keyNames, List<String> fieldNames, List<Target
     static ColumnMapping of(TableConfig config, List<ColumnValue> key, List<ColumnValue> fields) {
         List<String> keyNames = names(key);
         Set<String> reserved = new HashSet<>(keyNames);
-        config.guard().ifPresent(guard -> reserved.add(guard.column()));
+        config.versioning().ifPresent(guard -> reserved.add(guard.column()));
         config.deletes().flatMap(TableConfig.Deletes::flag).ifPresent(reserved::add);
 
         warnIfNoneIsListed(config, fields);
@@ -73,7 +73,7 @@ record ColumnMapping(List<String> keyNames, List<String> fieldNames, List<Target
     /** Returns whether the sink writes Kafka offsets into this column. */
     private static boolean isOverwritten(TableConfig config, String column) {
         return config.offsetsAreVersions()
-                && config.guard().orElseThrow().column().equals(column);
+                && config.versioning().orElseThrow().column().equals(column);
     }
 
     boolean fits(List<ColumnValue> key, List<ColumnValue> fields) {

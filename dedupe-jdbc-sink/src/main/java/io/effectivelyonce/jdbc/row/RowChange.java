@@ -63,7 +63,7 @@ public final class RowChange {
      * Leaves out changes that write the same columns of the same table as the change before them. A check that depends
      * only on names needs only the remaining changes, and that is usually one for a whole batch.
      */
-    public static List<RowChange> withNewColumns(List<RowChange> changes) {
+    public static List<RowChange> withoutRepeatedColumns(List<RowChange> changes) {
         List<RowChange> remaining = new ArrayList<>();
         for (RowChange change : changes) {
             if (remaining.isEmpty() || !change.writesColumnsOf(remaining.get(remaining.size() - 1))) {
@@ -182,7 +182,7 @@ public final class RowChange {
      * Returns the newer of this change and the next change of the same row. If the next change is newer, it first takes
      * from this change the values that its source left out.
      */
-    public RowChange passOnTo(RowChange next) {
+    public RowChange handOnTo(RowChange next) {
         if (next.version.orElse(0) <= version.orElse(0)) {
             return this;
         }

@@ -41,7 +41,7 @@ public final class RowChangeConverter {
     public RowChangeConverter(TableConfig config) {
         this.config = config;
         this.keyExtractor = new RowKeyExtractor(config);
-        this.versions = config.guard().map(guard -> new VersionExtractor(guard.from(), Reaction.REJECT));
+        this.versions = config.versioning().map(guard -> new VersionExtractor(guard.from(), Reaction.REJECT));
         this.unavailable = new UnavailableValue(config.unavailable());
         this.deletions = config.deletes()
                 .filter(deletes -> !deletes.when().in().isEmpty())
@@ -115,7 +115,7 @@ public final class RowChangeConverter {
         return record.value() == null
                 && deletions.isPresent()
                 && (config.keyMode() == TableConfig.KeyMode.RECORD_VALUE
-                        || config.guard()
+                        || config.versioning()
                                 .filter(guard -> guard.from().root() == SelectorRoot.VALUE)
                                 .isPresent());
     }
@@ -143,7 +143,7 @@ public final class RowChangeConverter {
     }
 
     private void checkKey(List<ColumnValue> key) {
-        if (key.isEmpty() && config.keyed()) {
+        if (key.isEmpty() && config.changesExistingRows()) {
             throw new RecordException("the record has no field for a key; let the producer send one, or choose another "
                     + TableModeOptions.PK_MODE);
         }

@@ -52,7 +52,7 @@ final class CaseInsensitiveKeyWarning {
 
     private boolean mayBeCopy(RowChange change) {
         TableConfig config = access.config();
-        return config.keyed()
+        return config.changesExistingRows()
                 && (change.fromSourceTable() || config.deletes().isPresent() || config.offsetsAreVersions());
     }
 }

@@ -19,8 +19,12 @@ import java.util.stream.IntStream;
  * changes that are passed to one call must have the same table and the same key columns.
  */
 public abstract class DeletedRowsTable extends OwnTable {
-    protected DeletedRowsTable(Database database, TableConfig.Guard guard) {
-        super(database, "guard table", guard.table(), unless(guard.create(), TableModeOptions.GUARD_CREATE));
+    protected DeletedRowsTable(Database database, TableConfig.Versioning guard) {
+        super(
+                database,
+                "table of deleted rows",
+                guard.deletedRowsTable(),
+                unless(guard.createsDeletedRowsTable(), TableModeOptions.GUARD_CREATE));
     }
 
     /**
@@ -46,11 +50,12 @@ public abstract class DeletedRowsTable extends OwnTable {
         Map<Long, Long> byRow = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             if (versions.get(i).isPresent()) {
-                byRow.merge(states.get(i).key(), versions.get(i).getAsLong(), Math::max);
+                byRow.merge(states.get(i).rowNumber(), versions.get(i).getAsLong(), Math::max);
             }
         }
         return states.stream()
-                .map(state -> byRow.containsKey(state.key()) ? state.deletedAt(byRow.get(state.key())) : state)
+                .map(state ->
+                        byRow.containsKey(state.rowNumber()) ? state.deletedAt(byRow.get(state.rowNumber())) : state)
                 .toList();
     }
 

@@ -21,7 +21,7 @@ import org.apache.kafka.connect.data.Schema;
  * @param key the values of the key columns, none of which is null
  * @param names the names of the other columns that the change sets
  * @param textValues the values of those other columns
- * @param kept the columns for which the source sent no value, so that the row keeps its current value
+ * @param unavailableColumns the columns for which the source sent no value, so that the row keeps its current value
  * @param keyChanged whether the row had another key before this change
  */
 public record EncodedChange(
@@ -33,7 +33,7 @@ public record EncodedChange(
         List<String> key,
         List<String> names,
         List<String> textValues,
-        List<String> kept,
+        List<String> unavailableColumns,
         boolean keyChanged) {
 
     /**
@@ -115,7 +115,7 @@ public record EncodedChange(
      * succeed.
      */
     boolean lacksRequired() {
-        if (!kept.isEmpty()) {
+        if (!unavailableColumns.isEmpty()) {
             return true;
         }
         if (names.size() + keyNames.size() == definition.columns().size()) {

@@ -52,12 +52,12 @@ public interface RowStore {
 
     /**
      * Records the columns of a write that runs in the server-side loop and not through this store, so that
-     * {@link #hasNamed} knows them.
+     * {@link #hasWrittenColumn} knows them.
      */
-    default void planned(RowWrite write) {}
+    default void rememberColumns(RowWrite write) {}
 
     /** Returns whether any statement of this session has written this column of the table. */
-    boolean hasNamed(TableDefinition table, String column);
+    boolean hasWrittenColumn(TableDefinition table, String column);
 
     /** Returns the name of the table that is being written, for error messages. */
     String target();

@@ -89,12 +89,12 @@ public final class RowVersionReader {
 
     private RowVersion versionOf(EncodedChange key, RowState row) {
         if (WritePlanner.outcomeIfLate(key, row).equals(Optional.of(Outcome.STALE))) {
-            return new RowVersion.Higher(row.floor().orElseThrow());
+            return new RowVersion.Higher(row.highestVersion().orElseThrow());
         }
         if (row.exists()) {
             return row.version().orElse(-1) < 0 ? new RowVersion.Cleared() : new RowVersion.NotHigher();
         }
-        return access.config().deletes().isPresent() && row.deleted().isEmpty() && !key.deletion()
+        return access.config().deletes().isPresent() && row.deletedVersion().isEmpty() && !key.deletion()
                 ? new RowVersion.MayBeDeleted()
                 : new RowVersion.NotHigher();
     }

@@ -57,7 +57,7 @@ public record RowWrite(
     }
 
     /** Returns whether the new row gets a default that depends on the order of inserts, such as a sequence number. */
-    public boolean isNumbered() {
-        return (kind == Kind.INSERT || kind == Kind.UPSERT) && !columns.containsAll(definition.numbered());
+    public boolean usesOrderedDefault() {
+        return (kind == Kind.INSERT || kind == Kind.UPSERT) && !columns.containsAll(definition.orderedDefaults());
     }
 }

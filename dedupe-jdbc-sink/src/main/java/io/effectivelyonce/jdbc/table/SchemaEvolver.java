@@ -135,8 +135,8 @@ public abstract class SchemaEvolver {
     /** Returns the definitions of the version column and the soft-delete flag, which the sink fills itself. */
     private List<String> own(Predicate<String> wanted) {
         List<String> own = new ArrayList<>();
-        config.guard()
-                .map(TableConfig.Guard::column)
+        config.versioning()
+                .map(TableConfig.Versioning::column)
                 .filter(wanted)
                 .ifPresent(version -> own.add(names.quoted(version) + " bigint"));
         config.deletes()

@@ -17,11 +17,11 @@ import java.util.Set;
  * @param keys the columns of each unique key that can identify a row, in the order of its index
  * @param countsRows whether no trigger, rule or row security can change the number of rows that a write reports
  * @param hasForeignKeys whether the table has foreign keys or is referenced by one
- * @param numbered the columns whose default depends on the order in which rows are inserted, such as those with a
- *     sequence
+ * @param orderedDefaults the columns whose default depends on the order in which rows are inserted, such as those with
+ *     a sequence
  * @param view whether the table is a view, whose unique keys aren't in the catalog
  * @param partitioned whether the table has partitions, so that one statement may write its rows out of order
- * @param decoded whether change data capture may read the table, and would see the order of the writes
+ * @param captured whether change data capture may read the table, and would see the order of the writes
  * @param upserts whether one statement can safely insert or update a row; if not, the sink first looks for the row
  * @param problem the reason why the sink must not write to the table; empty if it may
  */
@@ -32,10 +32,10 @@ public record TableDefinition(
         List<Set<String>> keys,
         boolean countsRows,
         boolean hasForeignKeys,
-        List<String> numbered,
+        List<String> orderedDefaults,
         boolean view,
         boolean partitioned,
-        boolean decoded,
+        boolean captured,
         boolean upserts,
         Optional<String> problem) {
 
@@ -83,10 +83,10 @@ public record TableDefinition(
                 more,
                 countsRows,
                 hasForeignKeys,
-                numbered,
+                orderedDefaults,
                 view,
                 partitioned,
-                decoded,
+                captured,
                 upserts,
                 problem);
     }

@@ -67,7 +67,7 @@ public final class TableDefinitions {
      * Returns whether the cached definitions fit these changes, so that no table has to be read, created or altered.
      */
     boolean isPrepared(List<RowChange> changes) {
-        return RowChange.withNewColumns(changes).stream().allMatch(this::hasColumns)
+        return RowChange.withoutRepeatedColumns(changes).stream().allMatch(this::hasColumns)
                 && changes.stream().allMatch(this::fitsValues);
     }
 
@@ -193,7 +193,7 @@ public final class TableDefinitions {
     }
 
     private void addViewKey(TableName table, Set<String> key) throws SQLException {
-        if (config.keyed() && known.get(table).view()) {
+        if (config.changesExistingRows() && known.get(table).view()) {
             known.put(table, access.readAndRollBack(() -> access.catalog().withKey(known.get(table), key)));
         }
     }

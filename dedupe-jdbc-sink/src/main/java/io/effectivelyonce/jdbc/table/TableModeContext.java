@@ -47,7 +47,7 @@ public record TableModeContext(
 
     /** Returns duplicate or stale if the row has had the version of this change or a higher one. It takes no lock. */
     Optional<Outcome> outcomeIfLate(TableDefinition table, RowChange change) throws SQLException {
-        if (config.guard().isEmpty()) {
+        if (config.versioning().isEmpty()) {
             return Optional.empty();
         }
         EncodedChange key = EncodedChange.keyOf(change, table, config.encoder());

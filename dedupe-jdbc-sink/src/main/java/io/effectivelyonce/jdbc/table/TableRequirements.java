@@ -52,7 +52,7 @@ final class TableRequirements {
         if (unusable.isPresent()) {
             return List.of(unusable.get());
         }
-        Optional<Problem> ofColumns = config.guard()
+        Optional<Problem> ofColumns = config.versioning()
                 .flatMap(guard -> versionProblem(table, definition, guard))
                 .or(() -> config.deletes()
                         .flatMap(TableConfig.Deletes::flag)
@@ -78,7 +78,7 @@ final class TableRequirements {
                                 + TableModeOptions.DELETE_MODE + "=soft");
             }
         }
-        return !config.keyed() || key.isEmpty() || definition.unique(key)
+        return !config.changesExistingRows() || key.isEmpty() || definition.unique(key)
                 ? Optional.empty()
                 : problem(
                         TableModeOptions.PK_FIELDS,
@@ -87,7 +87,8 @@ final class TableRequirements {
                                 + " others with " + TableModeOptions.PK_FIELDS);
     }
 
-    private Optional<Problem> versionProblem(TableName table, TableDefinition definition, TableConfig.Guard guard) {
+    private Optional<Problem> versionProblem(
+            TableName table, TableDefinition definition, TableConfig.Versioning guard) {
         return columnProblem(
                 table,
                 definition,

@@ -58,7 +58,8 @@ public final class TableValidator {
         boolean adds = config.evolve() && catalog.mayAlter(table);
         Set<String> key = Set.copyOf(keyColumns());
         // A sink that only inserts needs no unique key, and its role may lack the privilege to look for one.
-        TableDefinition withKey = config.keyed() ? catalog.withKey(definition.get(), key) : definition.get();
+        TableDefinition withKey =
+                config.changesExistingRows() ? catalog.withKey(definition.get(), key) : definition.get();
         new TableRequirements(access)
                 .problems(table, withKey, key).stream()
                         .filter(problem -> !adds || problem.sql().isEmpty())
@@ -140,7 +141,7 @@ public final class TableValidator {
                 || config.deletes().flatMap(TableConfig.Deletes::flag).isPresent()) {
             needed.add("UPDATE");
         }
-        if (config.keyed()) {
+        if (config.changesExistingRows()) {
             needed.add("SELECT");
         }
         for (String privilege : needed) {
@@ -154,7 +155,7 @@ public final class TableValidator {
             }
         }
         boolean insertsDeletions =
-                config.deletes().isPresent() && !hard && config.guard().isPresent();
+                config.deletes().isPresent() && !hard && config.versioning().isPresent();
         if (insertsDeletions && config.mode() == InsertMode.UPDATE && !catalog.isGranted("INSERT", table)) {
             LOG.warn(
                     "A soft delete that finds no row inserts one, to store its version, so the task would stop there. Run:"

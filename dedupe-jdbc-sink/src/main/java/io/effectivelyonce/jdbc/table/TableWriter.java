@@ -70,7 +70,7 @@ public final class TableWriter {
      * Checks or creates the guard table, if one is needed; see {@link OwnTable#prepare}. Must be called before the
      * first transaction.
      */
-    public void prepareGuardTable(Connection connection, boolean existed, OwnTable.Traces traces)
+    public void prepareDeletedRowsTable(Connection connection, boolean existed, OwnTable.Traces traces)
             throws DatabaseException {
         if (deletedRows.isPresent()) {
             deletedRows.get().prepare(connection, existed, traces);
@@ -79,7 +79,7 @@ public final class TableWriter {
 
     /** Returns whether the tables have all the columns that the changes need, according to the cached definitions. */
     public boolean isPrepared(List<RowChange> changes) {
-        List<RowChange> differing = RowChange.withNewColumns(changes);
+        List<RowChange> differing = RowChange.withoutRepeatedColumns(changes);
         return definitions.isPrepared(changes) && versions.areKnown(differing) && restrictions.areKnown(differing);
     }
 
@@ -124,7 +124,7 @@ public final class TableWriter {
 
     /** Returns whether this session has written any record with this column to the change's table. */
     public boolean hasWritten(RowChange change, String column) {
-        return store.hasNamed(definitions.of(change.table()), column);
+        return store.hasWrittenColumn(definitions.of(change.table()), column);
     }
 
     /** Returns the names and types of the columns that a change writes, for error messages. */
@@ -185,7 +185,7 @@ public final class TableWriter {
     }
 
     private List<Outcome> writeRows(List<EncodedChange> rows) throws SQLException, DatabaseException {
-        if (config.keyed()) {
+        if (config.changesExistingRows()) {
             refuseMixedKeys(rows);
         }
         if (store.writeBacklog(rows)) {
@@ -211,7 +211,7 @@ public final class TableWriter {
 
     static boolean mustLock(TableConfig config, List<EncodedChange> rows) {
         boolean flags = config.deletes().flatMap(TableConfig.Deletes::flag).isPresent();
-        return config.guard().isPresent()
+        return config.versioning().isPresent()
                 || config.mode() == InsertMode.UPDATE
                 || rows.stream()
                         .anyMatch(row -> row.deletion()
@@ -301,7 +301,7 @@ public final class TableWriter {
                 .map(WritePlanner.Step::write)
                 .filter(RowWrite::hasEffect)
                 .findFirst();
-        write.ifPresent(store::planned);
+        write.ifPresent(store::rememberColumns);
         return new PlannedRow(row, expected, write, outcome);
     }
 

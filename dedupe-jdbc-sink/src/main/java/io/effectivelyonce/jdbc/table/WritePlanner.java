@@ -67,7 +67,7 @@ public final class WritePlanner {
 
     /** Returns the state that a row has after the changes that were planned so far. */
     RowState current(RowState initial) {
-        return states.getOrDefault(initial.key(), initial);
+        return states.getOrDefault(initial.rowNumber(), initial);
     }
 
     /** Plans a change without knowing the state of its row, which was neither read nor locked. */
@@ -94,24 +94,25 @@ public final class WritePlanner {
             return late.get();
         }
         if (row.deletion()) {
-            states.put(initial.key(), delete(row, state));
+            states.put(initial.rowNumber(), delete(row, state));
         } else if (config.mode() == InsertMode.UPDATE && !state.exists()) {
             missing();
-        } else if (!state.exists() && !row.kept().isEmpty()) {
-            throw new RecordException("column " + ColumnValue.quoted(row.kept().get(0))
-                    + " has no value in the record, because the source omits large values that didn't change, and there"
-                    + " is no row that has it; take a new snapshot of the source table (see "
-                    + MessageParts.REPAIR_OF_COPY + "). " + UnavailableValue.REMEDY);
+        } else if (!state.exists() && !row.unavailableColumns().isEmpty()) {
+            throw new RecordException(
+                    "column " + ColumnValue.quoted(row.unavailableColumns().get(0))
+                            + " has no value in the record, because the source omits large values that didn't change, and there"
+                            + " is no row that has it; take a new snapshot of the source table (see "
+                            + MessageParts.REPAIR_OF_COPY + "). " + UnavailableValue.REMEDY);
         } else {
             boolean update = config.mode() == InsertMode.UPDATE || (state.exists() && row.lacksRequired());
             write(
                     row,
-                    initial.key(),
+                    initial.rowNumber(),
                     update ? Kind.UPDATE : config.mode() == InsertMode.INSERT ? Kind.INSERT : upsert(row, state));
             if (!initial.exists()) {
-                inserted.putIfAbsent(initial.key(), row);
+                inserted.putIfAbsent(initial.rowNumber(), row);
             }
-            states.put(initial.key(), state.written(row.version()));
+            states.put(initial.rowNumber(), state.written(row.version()));
         }
         return Outcome.APPLIED;
     }
@@ -122,13 +123,13 @@ public final class WritePlanner {
      * key has changed, so the source has resent an old update.
      */
     static Optional<Outcome> outcomeIfLate(EncodedChange row, RowState state) {
-        if (!row.kept().isEmpty()
+        if (!row.unavailableColumns().isEmpty()
                 && !row.keyChanged()
                 && !state.exists()
-                && state.deleted().isPresent()) {
+                && state.deletedVersion().isPresent()) {
             return Optional.of(Outcome.STALE);
         }
-        OptionalLong floor = state.floor();
+        OptionalLong floor = state.highestVersion();
         if (row.version().isEmpty() || floor.isEmpty() || row.version().getAsLong() > floor.getAsLong()) {
             return Optional.empty();
         }
@@ -138,7 +139,7 @@ public final class WritePlanner {
     /** The record that has inserted the row again may have been rejected, and then this update is lost. */
     private static void warnIfNewerThanDeletion(EncodedChange late, RowState state) {
         long version = late.version().orElseThrow();
-        if (!state.exists() && version > state.floor().orElseThrow()) {
+        if (!state.exists() && version > state.highestVersion().orElseThrow()) {
             LOG.warn(
                     "Table {}: the update with version {} counts as stale, because it lacks the value of column {}, and its"
                             + " row was deleted with version {}. That is right if the source has sent an old update again."
@@ -146,8 +147,8 @@ public final class WritePlanner {
                             + " (see " + MessageParts.REPAIR_OF_COPY + ").",
                     late.definition().sql(),
                     version,
-                    ColumnValue.quoted(late.kept().get(0)),
-                    state.floor().getAsLong());
+                    ColumnValue.quoted(late.unavailableColumns().get(0)),
+                    state.highestVersion().getAsLong());
         }
     }
 
@@ -168,7 +169,7 @@ public final class WritePlanner {
     }
 
     private RowState delete(EncodedChange row, RowState state) {
-        Object key = state.key();
+        Object key = state.rowNumber();
         if (config.deletes().flatMap(TableConfig.Deletes::flag).isPresent()) {
             return flag(row, state);
         }
@@ -189,7 +190,7 @@ public final class WritePlanner {
         if (!state.exists() && row.version().isEmpty()) {
             return state;
         }
-        write(row, state.key(), state.exists() ? Kind.UPDATE : upsert(row, state));
+        write(row, state.rowNumber(), state.exists() ? Kind.UPDATE : upsert(row, state));
         return state.written(row.version());
     }
 
@@ -211,7 +212,7 @@ public final class WritePlanner {
         List<String> values = new ArrayList<>(row.key());
         columns.addAll(names);
         values.addAll(textValues);
-        config.guard().ifPresent(guard -> {
+        config.versioning().ifPresent(guard -> {
             columns.add(guard.column());
             values.add(Long.toString(row.version().orElseThrow()));
         });

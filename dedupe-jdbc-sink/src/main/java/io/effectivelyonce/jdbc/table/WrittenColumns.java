@@ -25,7 +25,7 @@ public final class WrittenColumns {
         Optional<String> flag = config.deletes().flatMap(TableConfig.Deletes::flag);
         this.softDeletes = flag.isPresent();
         flag.ifPresent(ownColumns::add);
-        config.guard().ifPresent(guard -> ownColumns.add(guard.column()));
+        config.versioning().ifPresent(guard -> ownColumns.add(guard.column()));
     }
 
     /** Returns the columns that any change has had outside of its key. */

@@ -64,7 +64,7 @@ final class WaitingRecords {
                         row(record).rowId(),
                         record,
                         (last, next) ->
-                                last.assignment().isActive() && row(last).passOnTo(row(next)) == row(last)
+                                last.assignment().isActive() && row(last).handOnTo(row(next)) == row(last)
                                         ? last
                                         : next));
         batch = List.of();

@@ -42,7 +42,7 @@ class RowChangeConverterTest {
         RowChange first = change("orders", "id", Map.of("a", 1));
         RowChange second = change("orders", "id", Map.of("a", 2));
 
-        assertThat(RowChange.withNewColumns(List.of(first, second))).containsExactly(first);
+        assertThat(RowChange.withoutRepeatedColumns(List.of(first, second))).containsExactly(first);
     }
 
     @Test
@@ -57,6 +57,6 @@ class RowChangeConverterTest {
                 change("lines", "no", null),
                 change("lines", "no", Map.of()));
 
-        assertThat(RowChange.withNewColumns(changes)).isEqualTo(changes);
+        assertThat(RowChange.withoutRepeatedColumns(changes)).isEqualTo(changes);
     }
 }

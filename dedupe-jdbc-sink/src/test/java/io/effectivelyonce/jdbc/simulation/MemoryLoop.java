@@ -178,11 +178,16 @@ final class MemoryLoop implements CommitLoop {
         if (planned.expected().isPresent()) {
             RowState expected = planned.expected().get();
             server.lock(
-                    config.table().orElseThrow().guard().orElseThrow().table().toString(),
+                    config.table()
+                            .orElseThrow()
+                            .versioning()
+                            .orElseThrow()
+                            .deletedRowsTable()
+                            .toString(),
                     deletes && !expected.exists());
             server.lock(key, true);
             if (!version(server, key).equals(expected.version())
-                    || !version(server, deleted).equals(expected.deleted())) {
+                    || !version(server, deleted).equals(expected.deletedVersion())) {
                 server.note("finds another state than planned");
                 return false;
             }

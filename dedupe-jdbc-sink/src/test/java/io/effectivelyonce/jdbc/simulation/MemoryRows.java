@@ -63,7 +63,7 @@ final class MemoryRows implements RowStore {
                         any -> Optional.empty(),
                         "batchRestriction",
                         any -> table.batchRestriction().stream().toList()));
-        this.deletedRows = config.guard().map(DeletedRows::new);
+        this.deletedRows = config.versioning().map(DeletedRows::new);
     }
 
     TableModeContext access() {
@@ -209,7 +209,7 @@ final class MemoryRows implements RowStore {
             newRows.run(() -> unlessDeleted("copies rows optimistically", rows, true));
             return true;
         }
-        if (config.guard().isPresent() && higherVersions.isDue(rows.size())) {
+        if (config.versioning().isPresent() && higherVersions.isDue(rows.size())) {
             higherVersions.run(() -> unlessDeleted("writes versions optimistically", rows, false));
             return true;
         }
@@ -228,7 +228,7 @@ final class MemoryRows implements RowStore {
     }
 
     @Override
-    public boolean hasNamed(TableDefinition definition, String column) {
+    public boolean hasWrittenColumn(TableDefinition definition, String column) {
         return true;
     }
 
@@ -243,7 +243,7 @@ final class MemoryRows implements RowStore {
     }
 
     private final class DeletedRows extends DeletedRowsTable {
-        DeletedRows(TableConfig.Guard guard) {
+        DeletedRows(TableConfig.Versioning guard) {
             super(DatabaseKind.POSTGRES.database(), guard);
         }
 

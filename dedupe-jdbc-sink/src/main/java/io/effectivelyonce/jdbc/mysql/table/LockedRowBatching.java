@@ -71,7 +71,7 @@ record LockedRowBatching(boolean plain, Set<String> firstKey, boolean cascades) 
     static boolean hasNullNumber(RowWrite write) {
         for (int i = 0; i < write.columns().size(); i++) {
             if (write.textValues().get(i) == null
-                    && write.definition().numbered().stream()
+                    && write.definition().orderedDefaults().stream()
                             .anyMatch(write.columns().get(i)::equalsIgnoreCase)) {
                 return true;
             }

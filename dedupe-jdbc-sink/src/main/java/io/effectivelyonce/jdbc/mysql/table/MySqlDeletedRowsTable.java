@@ -40,7 +40,7 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
     private final SqlRunner runner;
     private String ownDatabase;
 
-    MySqlDeletedRowsTable(SqlRunner runner, TableConfig.Guard guard) {
+    MySqlDeletedRowsTable(SqlRunner runner, TableConfig.Versioning guard) {
         super(new MySqlDatabase(), guard);
         this.runner = runner;
     }

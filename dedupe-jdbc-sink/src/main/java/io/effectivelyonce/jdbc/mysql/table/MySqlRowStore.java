@@ -53,7 +53,7 @@ final class MySqlRowStore implements RowStore {
         this.catalog = catalog;
         this.hints = hints;
         this.config = config;
-        this.versionColumn = config.guard().map(TableConfig.Guard::column);
+        this.versionColumn = config.versioning().map(TableConfig.Versioning::column);
         this.states = new MySqlRowStateReader(runner, hints, versionColumn);
     }
 
@@ -66,7 +66,7 @@ final class MySqlRowStore implements RowStore {
     /** The binary log shows the order of the writes, so they aren't sorted. Their rows are locked first instead. */
     @Override
     public void avoidDeadlocks(Collection<List<EncodedChange>> groups, boolean readsFirst) throws SQLException {
-        if (config.keyed() && !readsFirst) {
+        if (config.changesExistingRows() && !readsFirst) {
             for (List<EncodedChange> rows : groups) {
                 read(rows, true);
             }
@@ -214,7 +214,7 @@ final class MySqlRowStore implements RowStore {
     private void rejectIfOthersHaveColumn(RowWrite form) {
         Set<String> given = MySqlTableCatalog.inAnyCase(form.columns());
         for (String column : form.definition().required()) {
-            if (!given.contains(column) && hasNamed(form.definition(), column)) {
+            if (!given.contains(column) && hasWrittenColumn(form.definition(), column)) {
                 throw new RecordException("a new row of " + target + " needs a value for column " + column
                         + " (error 1364); send the whole row, or give the column a default");
             }
@@ -236,7 +236,7 @@ final class MySqlRowStore implements RowStore {
     }
 
     @Override
-    public boolean hasNamed(TableDefinition table, String column) {
+    public boolean hasWrittenColumn(TableDefinition table, String column) {
         return named.getOrDefault(table.sql(), Set.of()).contains(column);
     }
 

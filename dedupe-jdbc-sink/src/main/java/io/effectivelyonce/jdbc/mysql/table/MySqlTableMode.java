@@ -28,7 +28,7 @@ public final class MySqlTableMode {
         SqlRunner runner = new SqlRunner(connection, running);
         MySqlTableCatalog catalog = new MySqlTableCatalog(connection, hiddenTriggers);
         ColumnTypeRules columns = new MySqlColumnTypeRules();
-        Optional<DeletedRowsTable> deletedRows = config.guard()
+        Optional<DeletedRowsTable> deletedRows = config.versioning()
                 .filter(guard -> config.remembersDeleted())
                 .map(guard -> new MySqlDeletedRowsTable(runner, guard));
         return new TableModeContext(

@@ -43,7 +43,7 @@ final class RowStatementBuilder {
                 .map(name -> (MySqlType) table.column(name).type())
                 .toList();
         this.keyColumns = keyColumns;
-        this.omittedAutoIncrement = table.numbered().stream()
+        this.omittedAutoIncrement = table.orderedDefaults().stream()
                 .filter(name -> columns.stream().noneMatch(name::equalsIgnoreCase))
                 .map(BoundSql::quoted)
                 .toList();

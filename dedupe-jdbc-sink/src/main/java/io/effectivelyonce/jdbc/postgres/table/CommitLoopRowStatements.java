@@ -44,7 +44,8 @@ public final class CommitLoopRowStatements {
 
     public CommitLoopRowStatements(TableConfig config) {
         this.config = config;
-        this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column), CommitLoopRowStatements::row);
+        this.sql = new RowSqlBuilder(
+                config.versioning().map(TableConfig.Versioning::column), CommitLoopRowStatements::row);
     }
 
     private static String row(int columns) {
@@ -67,7 +68,7 @@ public final class CommitLoopRowStatements {
                         row,
                         Boolean.toString(state.exists()),
                         text(state.version()),
-                        text(state.deleted()))));
+                        text(state.deletedVersion()))));
         planned.write()
                 .ifPresent(
                         write -> executions.add(write(write, planned.expected().isPresent())));
@@ -132,7 +133,7 @@ public final class CommitLoopRowStatements {
                 "PERFORM FROM " + row + " WHERE (" + deletedAt(helper) + " >= " + first + "::bigint) IS NOT TRUE";
             case SAVE_DELETE ->
                 PostgresDeletedRowsTable.save(
-                        config.guard().orElseThrow().table(),
+                        config.versioning().orElseThrow().deletedRowsTable(),
                         table + ", " + PostgresDeletedRowsTable.key(helper.table(), helper.key()) + ", " + first
                                 + "::bigint FROM " + row);
         };
@@ -140,7 +141,7 @@ public final class CommitLoopRowStatements {
 
     private String locked(Helper helper) {
         return "SELECT true AS present, "
-                + config.guard()
+                + config.versioning()
                         .map(guard -> "o." + POSTGRES.quoted(guard.column()))
                         .orElse("NULL::bigint")
                 + " AS version FROM " + helper.table().sql() + " AS o WHERE "
@@ -149,7 +150,8 @@ public final class CommitLoopRowStatements {
     }
 
     private String deletedAt(Helper helper) {
-        return "(SELECT version FROM " + config.guard().orElseThrow().table().sql() + " WHERE table_name = s.c"
+        return "(SELECT version FROM "
+                + config.versioning().orElseThrow().deletedRowsTable().sql() + " WHERE table_name = s.c"
                 + helper.key().size() + " AND row_key = " + PostgresDeletedRowsTable.key(helper.table(), helper.key())
                 + ")";
     }

@@ -54,7 +54,7 @@ final class OptimisticBatchWriter {
             newRows.run(() -> unlessDeleted(rows, () -> writer.insertNew(steps(rows))));
             return true;
         }
-        if (config.guard().isPresent() && higherVersions.isDue(rows.size())) {
+        if (config.versioning().isPresent() && higherVersions.isDue(rows.size())) {
             higherVersions.run(() -> unlessDeleted(rows, () -> writer.write(steps(rows), true)));
             return true;
         }
@@ -71,11 +71,11 @@ final class OptimisticBatchWriter {
         RowWrite write = steps(List.of(first)).get(0).write();
         return !writer.keepsOrder(table)
                 && table.upserts()
-                && !write.isNumbered()
+                && !write.usesOrderedDefault()
                 && write.columns().containsAll(table.required())
                 && rows.stream()
                         .allMatch(row -> !row.deletion()
-                                && row.kept().isEmpty()
+                                && row.unavailableColumns().isEmpty()
                                 && row.definition().sql().equals(table.sql())
                                 && row.keyNames().equals(first.keyNames())
                                 && row.names().equals(first.names()));

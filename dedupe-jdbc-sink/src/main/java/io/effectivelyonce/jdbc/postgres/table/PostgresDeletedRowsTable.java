@@ -37,7 +37,7 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
     private final Connection connection;
     private final LockTimeout lockTimeout;
 
-    PostgresDeletedRowsTable(Connection connection, TableConfig.Guard guard, LockTimeout lockTimeout) {
+    PostgresDeletedRowsTable(Connection connection, TableConfig.Versioning guard, LockTimeout lockTimeout) {
         super(new PostgresDatabase(), guard);
         this.connection = connection;
         this.lockTimeout = lockTimeout;

@@ -25,7 +25,7 @@ final class PostgresRowStateReader {
 
     PostgresRowStateReader(Connection connection, TableConfig config) {
         this.connection = connection;
-        this.versionColumn = config.guard().map(TableConfig.Guard::column);
+        this.versionColumn = config.versioning().map(TableConfig.Versioning::column);
         this.lockClause = config.deletes().isPresent() ? " FOR UPDATE OF t" : " FOR NO KEY UPDATE OF t";
     }
 

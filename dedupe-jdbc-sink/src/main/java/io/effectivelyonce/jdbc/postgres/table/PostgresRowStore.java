@@ -36,7 +36,7 @@ final class PostgresRowStore implements RowStore {
             LockTimeout lockTimeout) {
         this.locker = new PostgresRowStateReader(connection, config);
 
-        this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column));
+        this.sql = new RowSqlBuilder(config.versioning().map(TableConfig.Versioning::column));
         this.writer = new RowWriter(connection, catalog::batching, sql);
         this.timeout = new LockTimeoutChoice(catalog::batching, lockTimeout);
         this.backlog = new OptimisticBatchWriter(config, writer, timeout, deletedRows);
@@ -68,14 +68,14 @@ final class PostgresRowStore implements RowStore {
     }
 
     @Override
-    public void planned(RowWrite write) {
+    public void rememberColumns(RowWrite write) {
         // Building the statement makes the builder remember its columns.
         sql.of(write);
     }
 
     @Override
-    public boolean hasNamed(TableDefinition table, String column) {
-        return sql.hasNamed(table.sql(), column);
+    public boolean hasWrittenColumn(TableDefinition table, String column) {
+        return sql.hasWrittenColumn(table.sql(), column);
     }
 
     @Override

@@ -172,7 +172,7 @@ final class PostgresTableCatalog implements TableCatalog {
         boolean softDeletes =
                 config.deletes().flatMap(TableConfig.Deletes::flag).isPresent();
         boolean inserts = config.mode() != TableConfig.InsertMode.UPDATE
-                || (softDeletes && config.guard().isPresent());
+                || (softDeletes && config.versioning().isPresent());
         return new TableWrite(
                 table.sql(),
                 inserts,

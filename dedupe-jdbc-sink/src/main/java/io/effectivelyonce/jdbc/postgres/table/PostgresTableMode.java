@@ -32,7 +32,7 @@ public final class PostgresTableMode {
         PostgresTableCatalog catalog =
                 new PostgresTableCatalog(connection, sink.offsets().isPresent(), switchesOffTriggers);
         ColumnTypeRules columns = new PostgresColumnTypeRules();
-        Optional<DeletedRowsTable> deletedRows = config.guard()
+        Optional<DeletedRowsTable> deletedRows = config.versioning()
                 .filter(guard -> config.remembersDeleted())
                 .map(guard -> new PostgresDeletedRowsTable(connection, guard, lockTimeout));
         return new TableModeContext(

@@ -29,16 +29,16 @@ final class RowLookup {
 
     /** Returns the changes whose version is higher than that of their row and of its last deletion. */
     List<RowChange> newerThanTheirRows(TableDefinition table, List<RowChange> changes) throws SQLException {
-        if (config.guard().isEmpty() || changes.isEmpty()) {
+        if (config.versioning().isEmpty() || changes.isEmpty()) {
             return changes;
         }
-        TableConfig.Guard guard = config.guard().get();
+        TableConfig.Versioning guard = config.versioning().get();
         List<String> key = changes.get(0).keyNames();
         String version = "(SELECT o." + POSTGRES.quoted(guard.column()) + " FROM " + table.sql() + " AS o WHERE "
                 + equal(table, key, key, 0) + ")";
         if (config.remembersDeleted()) {
-            version += ", (SELECT version FROM " + guard.table().sql() + " WHERE table_name = own.name AND row_key = "
-                    + PostgresDeletedRowsTable.key(table, key) + ")";
+            version += ", (SELECT version FROM " + guard.deletedRowsTable().sql()
+                    + " WHERE table_name = own.name AND row_key = " + PostgresDeletedRowsTable.key(table, key) + ")";
         }
         return matching(table, changes, key, "s.c" + key.size() + "::bigint > greatest(-1, " + version + ")");
     }
@@ -46,7 +46,7 @@ final class RowLookup {
     /** Returns the changes whose rows exist with a lower version or without a version. */
     List<RowChange> withOlderRows(TableDefinition table, List<RowChange> changes) throws SQLException {
         List<String> key = changes.get(0).keyNames();
-        String version = POSTGRES.quoted(config.guard().orElseThrow().column());
+        String version = POSTGRES.quoted(config.versioning().orElseThrow().column());
         return matching(
                 table,
                 changes,

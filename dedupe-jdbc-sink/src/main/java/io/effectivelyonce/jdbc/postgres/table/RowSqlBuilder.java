@@ -53,7 +53,7 @@ final class RowSqlBuilder {
     }
 
     /** Returns whether any statement that was built for this table contains the column. */
-    boolean hasNamed(String table, String column) {
+    boolean hasWrittenColumn(String table, String column) {
         return cached.keySet().stream()
                 .anyMatch(form ->
                         form.definition().sql().equals(table) && form.columns().contains(column));

@@ -72,7 +72,7 @@ final class RowWriter {
                 continue;
             }
             TableDefinition table = step.write().definition();
-            if (keepOrder || table.hasForeignKeys() || table.decoded()) {
+            if (keepOrder || table.hasForeignKeys() || table.captured()) {
                 if (!inEventOrder.isEmpty()
                         && !inEventOrder.get(0).write().definition().sql().equals(table.sql())) {
                     writeTable(inEventOrder, locked);
@@ -109,8 +109,8 @@ final class RowWriter {
             oneByOne(steps.stream().map(WritePlanner.Step::write).toList(), locked && table.countsRows());
             return;
         }
-        boolean counts = steps.stream().anyMatch(step -> step.write().isNumbered());
-        if (table.decoded()
+        boolean counts = steps.stream().anyMatch(step -> step.write().usesOrderedDefault());
+        if (table.captured()
                 || keepsOrder(table)
                 || (counts && steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE))) {
             writeInOrder(steps, locked);
@@ -218,7 +218,7 @@ final class RowWriter {
         target = "table " + steps.get(0).write().definition().sql();
         List<RowWrite> inserts =
                 steps.stream().map(step -> step.write().asInsert()).toList();
-        writeAsOne(inserts.get(0).definition().decoded() ? inserts : sorted(inserts), false);
+        writeAsOne(inserts.get(0).definition().captured() ? inserts : sorted(inserts), false);
     }
 
     /** Discards the prepared COPY statements, because the tables may have been altered. */
@@ -237,14 +237,14 @@ final class RowWriter {
     private void writeAsOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
         RowWrite first = writes.get(0);
         TableDefinition table = first.definition();
-        if ((table.decoded() || keepsOrder(table)) && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
+        if ((table.captured() || keepsOrder(table)) && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
             // In a multi-row UPDATE or DELETE, the join plan would decide the order of the writes.
             writeBatch(writes, locked);
             return;
         }
         // COPY buffers the rows of each partition, so change data capture and triggers would see them in another order.
         boolean showsOrder =
-                table.decoded() || batching.apply(table).appending().exist();
+                table.captured() || batching.apply(table).appending().exist();
         boolean mayCopy = first.kind() == Kind.INSERT && !(showsOrder && table.partitioned());
         // The statement is built even if COPY is used, because the builder remembers which columns were written.
         String text = sql.of(first);

@@ -32,12 +32,12 @@ final class UniqueValueReleaser {
 
     private final Connection connection;
     private final TableConfig config;
-    private final TableConfig.Guard guard;
+    private final TableConfig.Versioning guard;
 
     UniqueValueReleaser(Connection connection, TableConfig config) {
         this.connection = connection;
         this.config = config;
-        this.guard = config.guard().orElseThrow();
+        this.guard = config.versioning().orElseThrow();
     }
 
     /**

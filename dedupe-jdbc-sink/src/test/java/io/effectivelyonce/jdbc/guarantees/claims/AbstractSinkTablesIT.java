@@ -93,7 +93,7 @@ public abstract class AbstractSinkTablesIT extends SuitePart {
         try (SinkTaskHarness task = setup.start()) {
             assertThatThrownBy(() -> task.write(row(1, 1, Map.of())))
                     .isInstanceOf(ConnectException.class)
-                    .hasMessageContaining("guard table deleted_rows is missing")
+                    .hasMessageContaining("table of deleted rows deleted_rows is missing")
                     .hasMessageContaining("CREATE TABLE");
         }
         assertThat(server.hasTable("deleted_rows")).isFalse();
