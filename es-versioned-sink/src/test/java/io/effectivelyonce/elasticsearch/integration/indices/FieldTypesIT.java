@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
+import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -125,6 +126,16 @@ class FieldTypesIT {
                         .at("/" + index + "/mappings/properties/unmapped/type")
                         .asText())
                 .isNotEqualTo("text");
+    }
+
+    @Test
+    void tellsCliWhetherNanFits() {
+        create("{\"real\":{\"type\":\"double\"},\"text\":{\"type\":\"text\"}}");
+        List<Finding> findings = TestConfigs.findings(
+                server.url(),
+                record(row("real", Schema.FLOAT64_SCHEMA, Double.NaN)),
+                record(row("text", Schema.FLOAT64_SCHEMA, Double.NaN)));
+        assertThat(findings).map(Finding.INVALID::equals).containsExactly(true, false);
     }
 
     @Test
