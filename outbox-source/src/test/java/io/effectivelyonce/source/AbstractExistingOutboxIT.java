@@ -613,7 +613,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         OutboxStatus status = SourceHarness.status(SourceHarness.config(database, RAILS_OPTIONS));
 
         assertThat(status.leftAlone().orElseThrow().rows()).hasValue(3);
-        assertThat(status.leftAlone().orElseThrow().heldByMark()).isOne();
+        assertThat(status.leftAlone().orElseThrow().heldByPublishedColumn()).isOne();
         assertThat(status.advice().get(0)).contains(counted);
         assertThat(notes(RAILS_OPTIONS)).anyMatch(note -> note.contains(counted));
         assertThat(states(List.of("1", "2", "3", "4", "5", "6"), RAILS_OPTIONS))

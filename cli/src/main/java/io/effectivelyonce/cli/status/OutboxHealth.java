@@ -35,7 +35,7 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
                 Optional<LeftAlone> notPending =
                         rows.leftAlone().filter(each -> each.text().equals(text));
                 notPending.ifPresentOrElse(
-                        each -> status.add(Notice.Kind.NOT_PENDING, text, each.heldByMark() > 0),
+                        each -> status.add(Notice.Kind.NOT_PENDING, text, each.heldByPublishedColumn() > 0),
                         () -> status.advice.add(text));
             }
             OutboxHealth source = new OutboxHealth(outbox, rows, status.connector, cluster);

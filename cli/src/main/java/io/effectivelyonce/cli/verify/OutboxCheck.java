@@ -266,7 +266,7 @@ final class OutboxCheck {
             status.leftAlone().ifPresent(rows -> {
                 tally.add(Grade.PENDING, RowOutcome.NOT_PENDING, rows.rows().orElse(0));
                 tally.leaveOut("rows that neither wait nor are published, which status explains");
-                if (rows.heldByMark() > 0) {
+                if (rows.heldByPublishedColumn() > 0) {
                     tally.fail("pending rows that have a mark", rows.text());
                 }
             });

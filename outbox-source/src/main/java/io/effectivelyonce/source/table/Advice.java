@@ -213,7 +213,7 @@ public final class Advice {
         }
         long held = rows.isEmpty()
                 ? 0
-                : number(connection, published.heldByMark() + " AND " + published.leftAlone())
+                : number(connection, published.heldByPublishedColumn() + " AND " + published.leftAlone())
                         .orElse(0);
         String text = "Neither waiting nor published in " + table.name() + ": "
                 + (rows.isEmpty() ? "the rows could not be counted" : inWords(rows))

@@ -119,7 +119,7 @@ public final class PublishedRows {
      * The condition for those of them that have the pending status, so that only their mark keeps them from being
      * published.
      */
-    String heldByMark() {
+    String heldByPublishedColumn() {
         return rows.condition()
                 .filter(condition -> status.isPresent())
                 .map(condition -> "(" + condition.text() + ")")
