@@ -40,7 +40,7 @@ public record ClaimsColumn(
         OTHER
     }
 
-    /** Returns whether the column keeps apart all texts that {@link #refusal} lets pass. */
+    /** Returns whether the column keeps apart all texts that {@link #whyNotStorable} lets pass. */
     boolean isExactText() {
         return kind == Kind.TEXT || kind == Kind.BYTES || kind == Kind.TEXT_IGNORING_TRAILING_SPACES;
     }
@@ -59,7 +59,7 @@ public record ClaimsColumn(
      * Returns why the column can't hold this text as it is, in words that follow the text's name in a message. The
      * servers can't be left to refuse a long text, because they cut it silently if the excess consists of spaces.
      */
-    Optional<String> refusal(String text) {
+    Optional<String> whyNotStorable(String text) {
         int size = kind == Kind.BYTES
                 ? text.getBytes(StandardCharsets.UTF_8).length
                 : text.codePointCount(0, text.length());

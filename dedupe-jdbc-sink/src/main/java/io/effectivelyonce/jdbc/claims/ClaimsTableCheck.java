@@ -124,7 +124,7 @@ final class ClaimsTableCheck {
             return;
         }
         ClaimsColumn consumer = found.get();
-        Optional<String> refusal = consumer.refusal(config.consumer());
+        Optional<String> refusal = consumer.whyNotStorable(config.consumer());
         if (!consumer.isExactText() && consumer.kind() != Kind.INEXACT_TEXT) {
             copy("has consumer of type " + consumer.declared() + ", which may refuse or change names");
         } else if (refusal.isPresent()) {

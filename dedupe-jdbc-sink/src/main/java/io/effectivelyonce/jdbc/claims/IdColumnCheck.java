@@ -44,7 +44,7 @@ public final class IdColumnCheck {
             return Optional.empty();
         }
         for (EventId id : ids) {
-            Optional<String> refusal = column.get().refusal(id.text());
+            Optional<String> refusal = column.get().whyNotStorable(id.text());
             if (refusal.isPresent()) {
                 return refusal;
             }

@@ -26,7 +26,10 @@ public interface CommitLoop {
      *     claimed
      */
     record Event(
-            Optional<EventId> id, Optional<LocalDate> day, Optional<LoopCounterStep> progress, PlannedChange change) {}
+            Optional<EventId> id,
+            Optional<LocalDate> day,
+            Optional<LoopCounterStep> counterStep,
+            PlannedChange change) {}
 
     /** Changes a row of the offsets table. The event is not committed unless the row has the value {@code before}. */
     record LoopCounterStep(TopicPartition row, long before, long after) {}
@@ -35,13 +38,13 @@ public interface CommitLoop {
      * Sets the progress counters in these rows of the offsets table to this even value. An earlier loop that is still
      * running on these rows then ends before its next event.
      */
-    void startProgress(Set<TopicPartition> rows, long value) throws DatabaseException;
+    void startLoopCounters(Set<TopicPartition> rows, long value) throws DatabaseException;
 
     /**
      * Makes the progress counters in these rows odd, which ends a loop that is still running on these rows, and returns
      * the counters.
      */
-    Map<TopicPartition, Long> stopProgress(Set<TopicPartition> rows) throws DatabaseException;
+    Map<TopicPartition, Long> stopLoopCounters(Set<TopicPartition> rows) throws DatabaseException;
 
     /**
      * Commits the current transaction, then the events in their order, and then the offsets. When it returns, all these

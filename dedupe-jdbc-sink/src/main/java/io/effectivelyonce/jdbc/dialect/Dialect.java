@@ -29,7 +29,7 @@ public interface Dialect {
     boolean storesOffsets();
 
     /** Checks the claims table and the offsets table, and creates them if that is allowed. */
-    default void prepareOwnTables(Connection connection, boolean connectedBefore) throws DatabaseException {
+    default void prepareSinkTables(Connection connection, boolean connectedBefore) throws DatabaseException {
         if (claimsTable().isPresent()) {
             claimsTable().get().prepare(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
         }

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public interface WriteSession extends AutoCloseable {
     /** Returns the step that begins each transaction and claims its events. */
-    TransactionStarter start();
+    TransactionStarter transactionStarter();
 
     /** Returns the step that writes the changes of the new events. */
     ChangeWriter changes();
@@ -24,7 +24,7 @@ public interface WriteSession extends AutoCloseable {
      * Returns the rows of the offsets table that say at which offset the consumer began in each partition. They are
      * accessed in the current transaction. The sink must have an offsets table.
      */
-    PartitionStarts.Rows starts();
+    PartitionStarts.Rows partitionStartRows();
 
     /**
      * Reads where the connector's claims begin, for a task that stores no offsets itself. This method must be called
@@ -63,7 +63,7 @@ public interface WriteSession extends AutoCloseable {
      * Returns a value that changes whenever a task of the consumer writes. This method must be called between
      * transactions.
      */
-    Optional<String> progress();
+    Optional<String> changeToken();
 
     /**
      * Returns the loop that commits events one by one on the server. Returns empty if the server doesn't support such a

@@ -70,7 +70,7 @@ public final class MySqlDialect implements Dialect {
         if (!problems.isEmpty()) {
             throw DatabaseException.configuration(String.join("; ", problems));
         }
-        prepareOwnTables(connection, connectedBefore);
+        prepareSinkTables(connection, connectedBefore);
         return new MySqlSession(config, connection, others, changeWriter(connection, others, connectedBefore));
     }
 

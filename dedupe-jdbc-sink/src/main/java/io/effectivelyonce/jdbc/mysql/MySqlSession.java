@@ -59,7 +59,7 @@ final class MySqlSession extends JdbcSession {
     }
 
     @Override
-    public TransactionStarter start() {
+    public TransactionStarter transactionStarter() {
         return start;
     }
 

@@ -223,7 +223,7 @@ public final class OffsetUpdates {
      * Returns the name of the row in which the server-side commit loop stores its progress in a partition, for a sink
      * without claims.
      */
-    public static TopicPartition progressRow(TopicPartition partition, int writer) {
+    public static TopicPartition loopCounterRow(TopicPartition partition, int writer) {
         return new TopicPartition(partition.topic() + " (loop " + (writer + 1) + ")", partition.partition());
     }
 
@@ -265,7 +265,7 @@ public final class OffsetUpdates {
     }
 
     /** Returns the marks that the record's partition had before the transaction. */
-    public List<OffsetMark> marksOf(PendingRecord<?> record) {
+    public List<OffsetMark> checkpointsBeforeTransaction(PendingRecord<?> record) {
         return marks.computeIfAbsent(
                 record.assignment().partition(),
                 partition -> storedMark(partition).marks());

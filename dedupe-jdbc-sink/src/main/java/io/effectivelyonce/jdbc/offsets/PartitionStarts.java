@@ -174,7 +174,7 @@ public final class PartitionStarts {
     }
 
     /** Returns the mark of the partition's stored first record, if the given record has the same offset. */
-    public List<OffsetMark> marksAt(PendingRecord<?> record) {
+    public List<OffsetMark> firstRecordCheckpoint(PendingRecord<?> record) {
         Start first = firstRecords.get(record.assignment().partition());
         // Half a second is tolerated, because a table that was created by hand may round times to seconds.
         return first != null && first.offset() == record.offset()

@@ -68,7 +68,7 @@ final class CommitLoopClaims {
 
     List<Execution> of(CommitLoop.Event event) {
         if (claims.isEmpty()) {
-            CommitLoop.LoopCounterStep progress = event.progress().orElseThrow();
+            CommitLoop.LoopCounterStep progress = event.counterStep().orElseThrow();
             return List.of(statement.with(List.of(
                     consumer,
                     progress.row().topic(),

@@ -133,12 +133,12 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     @Override
-    public void startProgress(Set<TopicPartition> rows, long value) throws DatabaseException {
+    public void startLoopCounters(Set<TopicPartition> rows, long value) throws DatabaseException {
         write(rows, value, "excluded.next_offset");
     }
 
     @Override
-    public Map<TopicPartition, Long> stopProgress(Set<TopicPartition> rows) throws DatabaseException {
+    public Map<TopicPartition, Long> stopLoopCounters(Set<TopicPartition> rows) throws DatabaseException {
         return write(rows, 1, "held.next_offset | 1");
     }
 

@@ -59,7 +59,7 @@ public final class PostgresDialect implements Dialect {
     public WriteSession open(Connection connection, RefreshableConnectionConfig others, boolean connectedBefore)
             throws SQLException, DatabaseException {
         new PoolerDetector(others.current()).adapt(connection);
-        prepareOwnTables(connection, connectedBefore);
+        prepareSinkTables(connection, connectedBefore);
         return new PostgresSession(config, connection, others, connectedBefore, offsetsTable(), sharedConsumer);
     }
 

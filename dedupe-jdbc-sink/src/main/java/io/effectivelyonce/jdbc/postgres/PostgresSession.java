@@ -147,7 +147,7 @@ final class PostgresSession extends JdbcSession {
     }
 
     @Override
-    public TransactionStarter start() {
+    public TransactionStarter transactionStarter() {
         return starter;
     }
 

@@ -42,12 +42,13 @@ final class LoopCounters {
         Map<TopicPartition, Long> values = new HashMap<>();
         steps.clear();
         for (PendingRecord<JdbcEvent> record : records) {
-            TopicPartition row = OffsetUpdates.progressRow(record.assignment().partition(), writer);
+            TopicPartition row =
+                    OffsetUpdates.loopCounterRow(record.assignment().partition(), writer);
             long before = values.getOrDefault(row, first);
             values.put(row, before + 2);
             steps.put(record, new CommitLoop.LoopCounterStep(row, before, before + 2));
         }
-        loop.startProgress(values.keySet(), first);
+        loop.startLoopCounters(values.keySet(), first);
     }
 
     CommitLoop.LoopCounterStep of(PendingRecord<JdbcEvent> record) {
@@ -62,8 +63,8 @@ final class LoopCounters {
             throws DatabaseException {
         List<PendingRecord<JdbcEvent>> sent =
                 records.stream().filter(steps::containsKey).toList();
-        Map<TopicPartition, Long> values =
-                loop.stopProgress(sent.stream().map(record -> of(record).row()).collect(Collectors.toSet()));
+        Map<TopicPartition, Long> values = loop.stopLoopCounters(
+                sent.stream().map(record -> of(record).row()).collect(Collectors.toSet()));
         return sent.stream()
                 .filter(record -> {
                     long value = values.get(of(record).row());

@@ -81,9 +81,9 @@ final class OffsetSteps {
     /** Rolls the claims back, and lowers the stored offsets of another log in a transaction of their own. */
     void lowerInOwnTransaction(WriteSession session, OffsetUpdates offsets) throws DatabaseException {
         try {
-            session.start().rollback();
-            session.start().begin(Optional.of(offsets.withoutRows()), Attempt.ALONE);
-            offsets.lower(session.starts());
+            session.transactionStarter().rollback();
+            session.transactionStarter().begin(Optional.of(offsets.withoutRows()), Attempt.ALONE);
+            offsets.lower(session.partitionStartRows());
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(kind, "lowering the stored offsets", e);
         }
@@ -97,7 +97,7 @@ final class OffsetSteps {
     /** Stores and reads the offsets at which this consumer began in each partition. Returns whether it has read any. */
     boolean refreshStarts(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets)
             throws DatabaseException {
-        PartitionStarts.Rows rows = session.starts();
+        PartitionStarts.Rows rows = session.partitionStartRows();
         try {
             if (claimsEvents) {
                 starts.storeClaimsBegin(rows, offsets, clock.millis());

@@ -56,8 +56,8 @@ final class RecreatedTopicCheck {
             throws RepeatException {
         if (needed) {
             for (PendingRecord<JdbcEvent> record : records) {
-                stopAtAnotherLog(record, starts.marksAt(record));
-                for (OffsetMark mark : offsets.marksOf(record)) {
+                stopAtAnotherLog(record, starts.firstRecordCheckpoint(record));
+                for (OffsetMark mark : offsets.checkpointsBeforeTransaction(record)) {
                     beforeApplying(record, mark);
                 }
                 if (offsetsAreVersions && checkedTopics.add(record.record().originalTopic())) {
@@ -119,7 +119,7 @@ final class RecreatedTopicCheck {
         if (needed) {
             for (WriteResult<JdbcEvent> result : results) {
                 if (isDropped(result)) {
-                    stopAtAnotherLog(result.entry(), offsets.marksOf(result.entry()));
+                    stopAtAnotherLog(result.entry(), offsets.checkpointsBeforeTransaction(result.entry()));
                 }
             }
         }
@@ -137,7 +137,7 @@ final class RecreatedTopicCheck {
         }
         for (WriteResult<JdbcEvent> result : results) {
             if (result instanceof WriteResult.Done<JdbcEvent> done && isDropped(done)) {
-                List<OffsetMark> marks = offsets.marksOf(done.entry());
+                List<OffsetMark> marks = offsets.checkpointsBeforeTransaction(done.entry());
                 boolean isAboveMarks =
                         marks.stream().allMatch(mark -> done.entry().offset() > mark.to());
                 if (reused.judge(done.entry(), marks) instanceof LogVerdict.Doubtful doubt) {

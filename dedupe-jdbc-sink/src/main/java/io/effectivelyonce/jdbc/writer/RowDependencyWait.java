@@ -242,7 +242,7 @@ final class RowDependencyWait {
      * transaction of its own, because it is the most likely to fail.
      */
     List<List<PendingRecord<JdbcEvent>>> beginRetry() {
-        Optional<String> stored = sessions.current().flatMap(WriteSession::progress);
+        Optional<String> stored = sessions.current().flatMap(WriteSession::changeToken);
         if (!stored.equals(storedOffsets)) {
             storedOffsets = stored;
             anyProgress = clock.instant();

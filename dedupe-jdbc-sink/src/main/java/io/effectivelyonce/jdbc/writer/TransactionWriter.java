@@ -90,7 +90,7 @@ final class TransactionWriter {
             afterCommit(applied.results(), offsets);
             return applied;
         } catch (DatabaseException e) {
-            if (records.size() > 1 && session.start().givesWayAfter(e)) {
+            if (records.size() > 1 && session.transactionStarter().givesWayAfter(e)) {
                 return new Contended(e, attempt);
             }
             DatabaseException cause = actualCause(session, records, e);
@@ -121,8 +121,8 @@ final class TransactionWriter {
             throws DatabaseException {
         offsetSteps.readStartsIfDetached(session);
         Map<EventId, Long> beforeClaims = offsetSteps.beforeClaims(records);
-        ClaimResult claims =
-                newEvents.beginTransaction(session.start(), records, offsets, beforeClaims.keySet(), attempt);
+        ClaimResult claims = newEvents.beginTransaction(
+                session.transactionStarter(), records, offsets, beforeClaims.keySet(), attempt);
         if (offsets.isPresent()) {
             verifyOffsets(session, offsets.get());
             boolean readStarts = offsetSteps.refreshStarts(session, records, offsets.get());
@@ -186,7 +186,7 @@ final class TransactionWriter {
     void checkResults(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws DatabaseException {
         offsetSteps.checkDropped(results, offsets);
         if (offsets.ensureLossWouldShow(() -> appliedRecords(results).toList()) == Decision.REPEAT) {
-            throw new RepeatException(RepeatReason.COUNTER_NEEDED);
+            throw new RepeatException(RepeatReason.COUNTER_ROW_NEEDED);
         }
     }
 

@@ -47,12 +47,12 @@ final class MemoryLoop implements CommitLoop {
     }
 
     @Override
-    public void startProgress(Set<TopicPartition> rows, long value) throws DatabaseException {
+    public void startLoopCounters(Set<TopicPartition> rows, long value) throws DatabaseException {
         write("starts the progress", rows, before -> value);
     }
 
     @Override
-    public Map<TopicPartition, Long> stopProgress(Set<TopicPartition> rows) throws DatabaseException {
+    public Map<TopicPartition, Long> stopLoopCounters(Set<TopicPartition> rows) throws DatabaseException {
         return write("stops the progress", rows, before -> before | 1);
     }
 
@@ -132,7 +132,7 @@ final class MemoryLoop implements CommitLoop {
         server.work(scheduler.random().nextLong(TIME_LIMIT / (scheduler.random().nextInt(8) == 0 ? 1 : 50)));
         if (!(config.claims().isPresent()
                 ? claim(server, event)
-                : advance(server, event.progress().orElseThrow()))) {
+                : advance(server, event.counterStep().orElseThrow()))) {
             return false;
         }
         table.begin(server, 1, table.version);

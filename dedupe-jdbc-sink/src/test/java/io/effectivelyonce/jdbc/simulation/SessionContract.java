@@ -113,7 +113,7 @@ public abstract class SessionContract {
     /** Begins a transaction, and returns the events that are new. */
     private List<Integer> claim(WriteSession session, int... numbers) throws DatabaseException {
         try {
-            Set<EventId> fresh = session.start()
+            Set<EventId> fresh = session.transactionStarter()
                     .insertMissing(noOffsets(), ids(numbers), BATCH)
                     .fresh();
             return fresh.stream()
@@ -175,10 +175,11 @@ public abstract class SessionContract {
     @Test
     void anOptimisticClaimFailsIfOneEventIsKnown() throws DatabaseException, SQLException {
         WriteSession session = session();
-        assertThat(session.start().insertAll(noOffsets(), ids(1, 2), BATCH)).isPresent();
+        assertThat(session.transactionStarter().insertAll(noOffsets(), ids(1, 2), BATCH))
+                .isPresent();
         session.commit();
 
-        assertThatThrownBy(() -> session.start().insertAll(noOffsets(), ids(2, 3), BATCH))
+        assertThatThrownBy(() -> session.transactionStarter().insertAll(noOffsets(), ids(2, 3), BATCH))
                 .isInstanceOfSatisfying(
                         SQLException.class,
                         e -> assertThat(SqlStateClassifier.causeOf(
@@ -186,7 +187,7 @@ public abstract class SessionContract {
                                 .isEqualTo(FailureCause.DUPLICATE_KEY));
 
         session.rollback();
-        assertThat(session.start().findClaimed(ids(1, 2, 3)))
+        assertThat(session.transactionStarter().findClaimed(ids(1, 2, 3)))
                 .isEqualTo(ids(1, 2).keySet());
     }
 
@@ -226,7 +227,7 @@ public abstract class SessionContract {
         SortedMap<EventId, Optional<LocalDate>> ids = ids(1);
         ids.replaceAll((id, none) -> Optional.of(today));
 
-        LocalDate cutoff = session.start()
+        LocalDate cutoff = session.transactionStarter()
                 .insertMissing(noOffsets(), ids, Attempt.ALONE)
                 .cutoff()
                 .orElseThrow();
@@ -247,7 +248,7 @@ public abstract class SessionContract {
         JdbcOffsetStore<String> store = newStore();
         store.progress(Map.of(assignment, new PartitionProgress(begin, next, next, next)), List.of());
         OffsetUpdates updates = store.updatesFor(List.of());
-        session.start().insertMissing(Optional.of(updates), ids(), BATCH);
+        session.transactionStarter().insertMissing(Optional.of(updates), ids(), BATCH);
         updates.verify();
         return assignment.requestedRewind().map(Rewind::target).stream().toList();
     }
@@ -262,7 +263,7 @@ public abstract class SessionContract {
         assertThat(storeOffset(session, 5, 7)).isEmpty();
         session.rollback();
 
-        assertThat(session.progress()).hasValue("5");
+        assertThat(session.changeToken()).hasValue("5");
         assertThat(storeOffset(session, 7, 9)).containsExactly(5L);
     }
 
@@ -272,11 +273,11 @@ public abstract class SessionContract {
         OffsetsTable.Start first = new OffsetsTable.Start(7, 1_700_000_000_000L);
         claim(session, 1);
 
-        session.starts().store(PARTITION, " (claims begin)", first);
-        session.starts().store(PARTITION, " (claims begin)", new OffsetsTable.Start(9, 1_800_000_000_000L));
+        session.partitionStartRows().store(PARTITION, " (claims begin)", first);
+        session.partitionStartRows().store(PARTITION, " (claims begin)", new OffsetsTable.Start(9, 1_800_000_000_000L));
 
-        assertThat(session.starts().read(" (claims begin)")).containsExactly(Map.entry(PARTITION, first));
-        assertThat(session.starts().read(" (first record)")).isEmpty();
+        assertThat(session.partitionStartRows().read(" (claims begin)")).containsExactly(Map.entry(PARTITION, first));
+        assertThat(session.partitionStartRows().read(" (first record)")).isEmpty();
     }
 
     @ParameterizedTest
@@ -299,7 +300,7 @@ public abstract class SessionContract {
     private List<Outcome> write(WriteSession session, Event... events) throws DatabaseException {
         List<Change> changes = convert(Mode.VERSIONS, events);
         session.changes().prepare(changes);
-        session.start().begin(noOffsets(), attempt(events));
+        session.transactionStarter().begin(noOffsets(), attempt(events));
         List<Outcome> outcomes = session.changes().write(changes, attempt(events));
         session.commit();
         return outcomes;
