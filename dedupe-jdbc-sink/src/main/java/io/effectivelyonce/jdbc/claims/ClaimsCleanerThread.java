@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes expired claims every hour on its own connection. A failure never stops the task, and only means that claims
- * are kept longer.
+ * Deletes expired claims every hour on a separate connection. A failure never stops the task, and only means that
+ * claims are kept longer.
  */
 public final class ClaimsCleanerThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimsCleanerThread.class);
@@ -43,9 +43,9 @@ public final class ClaimsCleanerThread implements AutoCloseable {
     }
 
     public static ClaimsCleanerThread start(
-            RefreshableConnectionConfig connections, ClaimsCleaner cleaner, String task) {
+            RefreshableConnectionConfig connections, ClaimsCleaner cleaner, String taskName) {
         ClaimsCleanerThread cleanerThread = new ClaimsCleanerThread(connections, cleaner);
-        TaskThread.factory("dedupe-jdbc-sink-retention-" + task)
+        TaskThread.factory("dedupe-jdbc-sink-retention-" + taskName)
                 .newThread(cleanerThread::run)
                 .start();
         return cleanerThread;

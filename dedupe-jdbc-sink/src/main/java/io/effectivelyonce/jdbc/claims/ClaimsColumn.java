@@ -40,7 +40,7 @@ public record ClaimsColumn(
         OTHER
     }
 
-    /** Returns whether the column keeps apart all texts that {@link #whyNotStorable} lets pass. */
+    /** Returns whether the column keeps apart all texts that pass {@link #whyNotStorable}. */
     boolean isExactText() {
         return kind == Kind.TEXT || kind == Kind.BYTES || kind == Kind.TEXT_IGNORING_TRAILING_SPACES;
     }

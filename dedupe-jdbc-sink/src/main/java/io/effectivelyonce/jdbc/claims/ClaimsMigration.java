@@ -53,7 +53,7 @@ public abstract class ClaimsMigration {
     /** Returns the statements that create the sink's tables for another configuration. */
     protected abstract String definition(ClaimsConfig other);
 
-    /** Claims without a day of their own get today's, so that they are kept for the whole retention. */
+    /** Claims without a day get today's, so that they are kept for the whole retention. */
     String addDay() {
         return "ADD event_day date NOT NULL DEFAULT (" + today() + ")";
     }
@@ -64,65 +64,104 @@ public abstract class ClaimsMigration {
 
     /** Returns the advice to alter the table. */
     String alteration(ClaimsLayout layout, List<String> clauses) {
-        return (layout.column(CONSUMER).isPresent() ? "" : ownership()) + "To keep its claims, run: ALTER TABLE "
+        return (layout.column(CONSUMER).isPresent() ? "" : whoseIdsWarning()) + "To keep its claims, run: ALTER TABLE "
                 + config.table().sql() + " " + String.join(", ", clauses);
     }
 
     /** The ids of another consumer would make the sink skip events. */
-    private String ownership() {
+    private String whoseIdsWarning() {
         return "Its ids become the claims of consumer '" + config.consumer() + "', so " + DedupeOptions.TABLE
                 + " must name the table of the consumer that this connector replaces. ";
     }
 
     /**
      * Returns the advice for ids of several parts that are to be text, although the table has UUIDs. Those UUIDs are
-     * hashes, which no copy can turn back into the parts.
+     * hashes, which no migration can turn back into the parts.
      */
     Optional<String> adviceForHashedIds(ClaimsLayout layout) {
         return idColumn(layout)
                 .filter(id -> id.kind() == Kind.UUID && config.composite() && config.type() == EventIdType.TEXT)
-                .map(id ->
-                        "Ids from several selectors are hashed to UUIDs, so a copy of the claims would never match them"
-                                + " as text, and their events would be applied again. If consumer '" + config.consumer()
-                                + "' has claims in this table, keep " + EventIdOptions.TYPE
-                                + "=uuid. Only for a new consumer, set "
-                                + DedupeOptions.TABLE + "=" + config.table().with("_text"));
+                .map(id -> "Ids from several selectors are hashed to UUIDs, so migrated claims would never match them"
+                        + " as text, and their events would be applied again. If consumer '" + config.consumer()
+                        + "' has claims in this table, keep " + EventIdOptions.TYPE
+                        + "=uuid. Only for a new consumer, set "
+                        + DedupeOptions.TABLE + "=" + config.table().with("_text"));
     }
 
-    /** Returns the advice to copy the ids, with a script if the table shows which ids are this consumer's. */
-    String copy(ClaimsLayout layout, boolean hasCutoff) {
+    /**
+     * Returns the advice to copy the ids, with a script if the table shows which ids are this consumer's.
+     *
+     * @param hasCutoff whether the old table has a table of retention cutoffs, which holds the day before which claims
+     *     may be gone
+     */
+    String migrationToNewTable(ClaimsLayout layout, boolean hasCutoff) {
         Optional<ClaimsColumn> id = idColumn(layout);
         if (id.isEmpty() || !id.get().isConvertible()) {
-            return copyByHand();
+            return migrationByHand();
         }
         Optional<ClaimsColumn> consumer = consumerColumn(layout, id.get());
         if (consumer.isEmpty() && !layout.keys().contains(Set.of(id.get().name()))) {
-            return copyByHand();
+            return migrationByHand();
         }
         EventIdType type = id.get().kind() == Kind.UUID ? config.type() : EventIdType.TEXT;
-        TableName copy = config.table().with("_" + type.columnType());
-        Optional<RetentionConfig> plain = config.retention().map(how -> new RetentionConfig(false, how.keep()));
-        String whose = consumer.isEmpty()
-                ? ownership()
-                : "The following SQL copies the ids whose " + consumer.get().name() + " is '" + config.consumer()
-                        + "', as in " + DedupeOptions.CONSUMER + ". ";
-        boolean respelt = id.get().kind() == Kind.UUID && type == EventIdType.TEXT;
-        return whose + (respelt ? "The copies match only UUIDs in lower case with dashes. " : "")
-                + "Stop whatever writes the ids in the column " + id.get().name() + ", copy them, and only then set "
-                + (type == config.type() ? "" : EventIdOptions.TYPE + "=text and ") + DedupeOptions.TABLE + "=" + copy
-                + ". As the connector's user, run: " + definition(config.in(copy, type, plain)) + "; "
-                + copyOfIds(layout, id.get(), consumer, copy, type)
-                + (hasCutoff && plain.isPresent() ? "; " + copyOfCutoff(copy) : "");
+        TableName newTable = config.table().with("_" + type.columnType());
+        Migration migration = new Migration(id.get(), consumer, newTable, type);
+        return explanation(migration) + script(migration, layout, hasCutoff);
+    }
+
+    /**
+     * Says which ids are copied, and where to.
+     *
+     * @param id the old table's column with the event ids
+     * @param consumer the old table's column with the consumer; empty if all its ids count as this consumer's
+     * @param type the type of the ids in the new table
+     */
+    private record Migration(ClaimsColumn id, Optional<ClaimsColumn> consumer, TableName newTable, EventIdType type) {}
+
+    private String explanation(Migration migration) {
+        String whose = migration.consumer().isEmpty()
+                ? whoseIdsWarning()
+                : "The following SQL copies the ids whose "
+                        + migration.consumer().get().name() + " is '" + config.consumer() + "', as in "
+                        + DedupeOptions.CONSUMER + ". ";
+        boolean uuidsBecomeText = migration.id().kind() == Kind.UUID && migration.type() == EventIdType.TEXT;
+        return whose + (uuidsBecomeText ? "The migrated ids match only UUIDs in lower case with dashes. " : "")
+                + "Stop whatever writes the ids in the column " + migration.id().name()
+                + ", copy them, and only then set "
+                + (migration.type() == config.type() ? "" : EventIdOptions.TYPE + "=text and ") + DedupeOptions.TABLE
+                + "=" + migration.newTable()
+                + ". As the connector's user, run: ";
+    }
+
+    /**
+     * Returns the statements that create and fill the new table. On PostgreSQL, with a retention and a cutoff, they
+     * are:
+     *
+     * <pre>{@code
+     * CREATE TABLE IF NOT EXISTS claims_text (...); CREATE TABLE IF NOT EXISTS claims_text_horizon (...);
+     * INSERT INTO claims_text (consumer, event_id, processed_at, event_day)
+     *     SELECT 'shop', event_id::text, coalesce(max(processed_at), now()), coalesce(max(event_day), TODAY)
+     *     FROM claims WHERE event_id IS NOT NULL AND consumer = 'shop' GROUP BY 2;
+     * INSERT INTO claims_text_horizon SELECT 'shop', max(forgotten_before)
+     *     FROM claims_horizon WHERE consumer IN ('', 'shop') HAVING count(*) > 0
+     * }</pre>
+     */
+    private String script(Migration migration, ClaimsLayout layout, boolean hasCutoff) {
+        TableName newTable = migration.newTable();
+        Optional<RetentionConfig> unpartitioned = config.retention().map(how -> new RetentionConfig(false, how.keep()));
+        return definition(config.in(newTable, migration.type(), unpartitioned)) + "; "
+                + insertOfIds(layout, migration.id(), migration.consumer(), newTable, migration.type())
+                + (hasCutoff && unpartitioned.isPresent() ? "; " + insertOfCutoff(newTable) : "");
     }
 
     /** Returns the advice for a table whose ids only the operator can find or convert. */
-    String copyByHand() {
-        TableName copy = config.table().with("_new");
+    String migrationByHand() {
+        TableName newTable = config.table().with("_new");
         return "Without its ids, their events would be applied again. Insert each id of this consumer into a new table,"
                 + " with the consumer '" + config.consumer() + "'"
                 + (config.retention().isPresent() ? " and the day of its event" : "") + ", and only then name it in "
                 + DedupeOptions.TABLE + ". The new table is: "
-                + definition(config.in(copy, config.type(), config.retention()));
+                + definition(config.in(newTable, config.type(), config.retention()));
     }
 
     /** Returns the column that is named for the event's id, or else a key that is the only possible id. */
@@ -153,21 +192,25 @@ public abstract class ClaimsMigration {
     }
 
     /** Claims keep their times, because operators' decisions refer to a claim by its time. */
-    private String copyOfIds(
-            ClaimsLayout layout, ClaimsColumn id, Optional<ClaimsColumn> consumer, TableName copy, EventIdType type) {
+    private String insertOfIds(
+            ClaimsLayout layout,
+            ClaimsColumn id,
+            Optional<ClaimsColumn> consumer,
+            TableName newTable,
+            EventIdType type) {
         String ids = type == EventIdType.UUID ? asUuid(id) : asText(id);
         String time = layout.has(TIME, Kind.TIMESTAMP) ? "coalesce(max(processed_at), now())" : "now()";
         String day = layout.has(DAY, Kind.DATE) ? "coalesce(max(event_day), " + today() + ")" : today();
         boolean dated = config.retention().isPresent();
-        return "INSERT INTO " + copy.sql() + " (consumer, event_id, processed_at" + (dated ? ", event_day" : "")
+        return "INSERT INTO " + newTable.sql() + " (consumer, event_id, processed_at" + (dated ? ", event_day" : "")
                 + ") SELECT " + consumerLiteral() + ", " + ids + ", " + time + (dated ? ", " + day : "") + " FROM "
                 + config.table().sql() + " WHERE " + quoted(id) + " IS NOT NULL"
                 + (consumer.isEmpty() ? "" : " AND " + quoted(consumer.get()) + " = " + consumerLiteral())
                 + " GROUP BY 2";
     }
 
-    private String copyOfCutoff(TableName copy) {
-        return "INSERT INTO " + ClaimsTable.cutoffTableOf(copy).sql() + " SELECT " + consumerLiteral()
+    private String insertOfCutoff(TableName newTable) {
+        return "INSERT INTO " + ClaimsTable.cutoffTableOf(newTable).sql() + " SELECT " + consumerLiteral()
                 + ", max(forgotten_before) FROM "
                 + ClaimsTable.cutoffTableOf(config.table()).sql() + " WHERE consumer IN ('', " + consumerLiteral()
                 + ") HAVING count(*) > 0";

@@ -70,12 +70,12 @@ public abstract class ClaimsTable extends OwnTable {
         if (hashed.isPresent()) {
             return Optional.of(problems + ". " + hashed.get());
         }
-        if (check.needsCopy()) {
-            // A script can't know which partitions the copy would need.
+        if (check.needsNewTable()) {
+            // A script can't know which partitions the new table would need.
             return Optional.of(problems + ". "
                     + (byDay
-                            ? migration.copyByHand()
-                            : migration.copy(layout, database.exists(connection, cutoffTableOf(name)))));
+                            ? migration.migrationByHand()
+                            : migration.migrationToNewTable(layout, database.exists(connection, cutoffTableOf(name)))));
         }
         return Optional.of(
                 check.alterations().isEmpty()
@@ -85,9 +85,11 @@ public abstract class ClaimsTable extends OwnTable {
 
     /** Returns an error message if the role may not write claims or delete expired ones. */
     protected Optional<String> privilegeProblem(Connection connection) throws SQLException {
-        return config.retention()
-                        .filter(how -> !how.daily() && how.keep().isPresent())
-                        .isPresent()
+        // With daily partitions, expired claims are dropped with their partition.
+        boolean deletesClaims = config.retention()
+                .filter(how -> !how.daily() && how.keep().isPresent())
+                .isPresent();
+        return deletesClaims
                 ? privilegeProblem(connection, name, "INSERT", "SELECT", "DELETE")
                 : privilegeProblem(connection, name, "INSERT", "SELECT");
     }
@@ -155,6 +157,6 @@ public abstract class ClaimsTable extends OwnTable {
     }
 
     protected boolean hasCutoffTable(Connection connection) throws SQLException {
-        return parts().size() > 1 && exists(connection);
+        return config.retention().isPresent() && exists(connection);
     }
 }

@@ -19,7 +19,8 @@ import java.util.Set;
 
 /**
  * Finds all reasons why an existing table may refuse a claim, or treat two events as one. Each reason is cured by an
- * option, by an ALTER after which the table's other users work as before, or else by a copy of the claims.
+ * option, by an ALTER after which the table's other users work as before, or else by a migration of the claims to a new
+ * table. The constructor runs all checks.
  */
 final class ClaimsTableCheck {
     private static final int USUAL_LENGTH = 255;
@@ -30,9 +31,9 @@ final class ClaimsTableCheck {
     private final boolean partitionedByDay;
     private final List<String> problems = new ArrayList<>();
     private final List<String> alterations = new ArrayList<>();
-    private boolean needsCopy;
+    private boolean needsNewTable;
 
-    /** @param others the problems that only this database has, each of which a copy of the claims would cure */
+    /** @param others the problems that only this database has, each of which a new table would cure */
     ClaimsTableCheck(
             ClaimsConfig config,
             ClaimsLayout layout,
@@ -43,11 +44,11 @@ final class ClaimsTableCheck {
         this.layout = layout;
         this.migration = migration;
         this.partitionedByDay = partitionedByDay;
-        others.forEach(this::copy);
+        others.forEach(this::cureByNewTable);
         checkPartitions();
         Optional<ClaimsColumn> id = layout.column(EVENT_ID);
         if (id.isEmpty()) {
-            copy("has no column event_id");
+            cureByNewTable("has no column event_id");
             return;
         }
         checkId(id.get());
@@ -66,18 +67,18 @@ final class ClaimsTableCheck {
         return alterations;
     }
 
-    boolean needsCopy() {
-        return needsCopy;
+    boolean needsNewTable() {
+        return needsNewTable;
     }
 
-    private void alter(String problem, String clause) {
+    private void cureByAlter(String problem, String clause) {
         problems.add(problem);
         alterations.add(clause);
     }
 
-    private void copy(String problem) {
+    private void cureByNewTable(String problem) {
         problems.add(problem);
-        needsCopy = true;
+        needsNewTable = true;
     }
 
     private void checkPartitions() {
@@ -95,7 +96,7 @@ final class ClaimsTableCheck {
         if (id.kind() == Kind.UUID) {
             if (config.type() != EventIdType.UUID) {
                 String keep = "; if all ids are UUIDs, set " + EventIdOptions.TYPE + "=uuid, and keep the table";
-                copy(config.composite() ? mismatch : mismatch + keep);
+                cureByNewTable(config.composite() ? mismatch : mismatch + keep);
             }
         } else if (id.isExactText() || id.kind() == Kind.INEXACT_TEXT) {
             if (config.type() != EventIdType.TEXT) {
@@ -103,13 +104,13 @@ final class ClaimsTableCheck {
             }
             checkExactness(id, id.length());
         } else {
-            copy(mismatch);
+            cureByNewTable(mismatch);
         }
     }
 
     private void checkExactness(ClaimsColumn column, int length) {
         if (column.kind() == Kind.INEXACT_TEXT) {
-            alter(
+            cureByAlter(
                     "has " + column.name() + " of type " + column.declared() + ", which may treat different values as"
                             + " equal, and so an event as a duplicate of another",
                     migration.toExactText(column, length));
@@ -124,12 +125,12 @@ final class ClaimsTableCheck {
             return;
         }
         ClaimsColumn consumer = found.get();
-        Optional<String> refusal = consumer.whyNotStorable(config.consumer());
+        Optional<String> whyNotStorable = consumer.whyNotStorable(config.consumer());
         if (!consumer.isExactText() && consumer.kind() != Kind.INEXACT_TEXT) {
-            copy("has consumer of type " + consumer.declared() + ", which may refuse or change names");
-        } else if (refusal.isPresent()) {
-            alter(
-                    "can't hold the name in " + DedupeOptions.CONSUMER + ", which " + refusal.get(),
+            cureByNewTable("has consumer of type " + consumer.declared() + ", which may refuse or change names");
+        } else if (whyNotStorable.isPresent()) {
+            cureByAlter(
+                    "can't hold the name in " + DedupeOptions.CONSUMER + ", which " + whyNotStorable.get(),
                     migration.toExactText(consumer, length));
         } else {
             checkExactness(consumer, consumer.length());
@@ -144,10 +145,10 @@ final class ClaimsTableCheck {
     private void addConsumer(int length) {
         Set<String> key = Set.of(EVENT_ID);
         if (!layout.keys().contains(key)) {
-            copy("has no column consumer");
+            cureByNewTable("has no column consumer");
             return;
         }
-        alter("has no column consumer", migration.addConsumer(length) + ", ADD UNIQUE (event_id, consumer)");
+        cureByAlter("has no column consumer", migration.addConsumer(length) + ", ADD UNIQUE (event_id, consumer)");
         if (layout.column(TIME).isEmpty() && config.retention().isEmpty()) {
             // The CLI needs the time of a claim in order to apply its event again.
             alterations.add(migration.addTime());
@@ -159,12 +160,13 @@ final class ClaimsTableCheck {
         Set<String> key = partitionedByDay ? Set.of(EVENT_ID, CONSUMER, DAY) : Set.of(EVENT_ID, CONSUMER);
         if (layout.keys().contains(key)) {
             // A key on the id alone can't refuse a claim of the only consumer that uses the table.
-            boolean ownsTable = consumer.defaultValue().equals(Optional.of(config.consumer()));
-            checkFurtherKeys(ownsTable && !partitionedByDay ? Set.of(EVENT_ID) : key);
+            boolean isOnlyConsumer = consumer.defaultValue().equals(Optional.of(config.consumer()));
+            checkFurtherKeys(isOnlyConsumer && !partitionedByDay ? Set.of(EVENT_ID) : key);
         } else if (layout.keys().stream().anyMatch(columns -> columns.contains(TIME))) {
-            copy("has processed_at in its key: a redelivered event would get another key, and be applied twice");
+            cureByNewTable(
+                    "has processed_at in its key: a redelivered event would get another key, and be applied twice");
         } else {
-            copy("has no unique key over exactly the whole columns (event_id, consumer"
+            cureByNewTable("has no unique key over exactly the whole columns (event_id, consumer"
                     + (partitionedByDay ? ", event_day)" : ")"));
         }
     }
@@ -173,7 +175,7 @@ final class ClaimsTableCheck {
     private void checkFurtherKeys(Set<String> identifying) {
         for (Set<String> key : layout.keys()) {
             if (!key.containsAll(identifying) && key.stream().noneMatch(this::isNewInEachClaim)) {
-                copy("has the additional unique key " + key + ", which may refuse claims");
+                cureByNewTable("has the additional unique key " + key + ", which may refuse claims");
             }
         }
     }
@@ -203,9 +205,9 @@ final class ClaimsTableCheck {
 
     private void requireColumn(String name, Kind kind, String problem, String addition) {
         if (layout.column(name).isEmpty()) {
-            alter(problem, addition);
+            cureByAlter(problem, addition);
         } else if (!layout.has(name, kind)) {
-            copy(problem);
+            cureByNewTable(problem);
         }
     }
 
@@ -221,7 +223,7 @@ final class ClaimsTableCheck {
                 if (column.name().equals(DAY)) {
                     problems.add(problem + " without a retention; set " + RetentionOptions.KEEP);
                 } else {
-                    alter(problem, migration.allowNull(column));
+                    cureByAlter(problem, migration.allowNull(column));
                 }
             }
         }

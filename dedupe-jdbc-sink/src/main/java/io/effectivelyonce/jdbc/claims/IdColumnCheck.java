@@ -26,27 +26,27 @@ public final class IdColumnCheck {
      * @throws RecordException if the column can't hold one of the ids
      */
     public void requireStorable(Collection<EventId> ids) throws SQLException {
-        if (refusal(ids).isEmpty()) {
+        if (problem(ids).isEmpty()) {
             return;
         }
         // The column is read again, because an operator may have altered it in order to re-drive this very record.
         column = table.layout(connection).column(ClaimsLayout.EVENT_ID);
         connection.rollback();
-        Optional<String> refusal = refusal(ids);
-        if (refusal.isPresent()) {
-            throw new RecordException("the event id " + refusal.get() + " in " + table + "; alter that column, or"
+        Optional<String> problem = problem(ids);
+        if (problem.isPresent()) {
+            throw new RecordException("the event id " + problem.get() + " in " + table + "; alter that column, or"
                     + " correct the id that " + EventIdOptions.FROM + " selects");
         }
     }
 
-    private Optional<String> refusal(Collection<EventId> ids) {
+    private Optional<String> problem(Collection<EventId> ids) {
         if (column.isEmpty() || !column.get().isExactText()) {
             return Optional.empty();
         }
         for (EventId id : ids) {
-            Optional<String> refusal = column.get().whyNotStorable(id.text());
-            if (refusal.isPresent()) {
-                return refusal;
+            Optional<String> problem = column.get().whyNotStorable(id.text());
+            if (problem.isPresent()) {
+                return problem;
             }
         }
         return Optional.empty();

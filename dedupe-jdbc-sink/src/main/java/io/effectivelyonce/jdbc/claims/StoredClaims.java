@@ -29,8 +29,12 @@ public final class StoredClaims implements DedupeTable {
     private final OnDemandConnection database;
     private final ClaimsTable table;
     private final Optional<OffsetsTable> offsets;
-    private final OnDemandConnection.Work<TransactionStarter> transactions;
+    private final OnDemandConnection.Work<TransactionStarter> newStarter;
+    /**
+     * Whether the claims table was found. Only a yes is remembered, because a task may create the table at any time.
+     */
     private boolean exists;
+    /** Whether {@link #wasPrepared} has answered yes. */
     private boolean prepared;
 
     /**
@@ -42,13 +46,13 @@ public final class StoredClaims implements DedupeTable {
             OnDemandConnection database,
             ClaimsTable table,
             Optional<OffsetsTable> offsets,
-            OnDemandConnection.Work<TransactionStarter> transactions) {
+            OnDemandConnection.Work<TransactionStarter> newStarter) {
         this.config = config;
         this.claims = config.claims().orElseThrow();
         this.database = database;
         this.table = table;
         this.offsets = offsets;
-        this.transactions = transactions;
+        this.newStarter = newStarter;
     }
 
     @Override
@@ -66,8 +70,9 @@ public final class StoredClaims implements DedupeTable {
     }
 
     /**
-     * A claims table that an application has created lacks the table of cutoffs before a task has started. Once the
-     * consumer has offsets, a missing table of cutoffs may have been lost, so reading it has to fail.
+     * Returns whether a task has completed the claims table. A claims table that an application has created lacks the
+     * table of cutoffs before a task has started. Once the consumer has offsets, a missing table of cutoffs may have
+     * been lost, so reading it has to fail.
      */
     private boolean wasPrepared() {
         if (!prepared && exists()) {
@@ -98,16 +103,16 @@ public final class StoredClaims implements DedupeTable {
         Optional<LocalDate> day = claims.retention()
                 .flatMap(kept -> config.eventTime())
                 .map(time -> LocalDate.ofInstant(time.of(record, event.asUuid()), ZoneOffset.UTC));
-        boolean isNew = !wasPrepared();
+        boolean needsPreparing = !wasPrepared();
         database.run("claiming the event", connection -> {
-            if (isNew) {
-                table.prepare(connection, false, OffsetsTable.traces(connection, offsets));
+            if (needsPreparing) {
+                table.prepare(connection, /* connectedBefore= */ false, OffsetsTable.traces(connection, offsets));
             }
-            TransactionStarter begin = transactions.run(connection);
+            TransactionStarter starter = newStarter.run(connection);
             connection.setAutoCommit(false);
-            begin.requireStorable(List.of(event));
-            begin.createPartitions(day.stream().toList());
-            begin.insertMissing(Optional.empty(), Map.of(event, day), Attempt.ALONE);
+            starter.requireStorable(List.of(event));
+            starter.createPartitions(day.stream().toList());
+            starter.insertMissing(Optional.empty(), Map.of(event, day), Attempt.ALONE);
             connection.commit();
             return null;
         });
@@ -127,10 +132,10 @@ public final class StoredClaims implements DedupeTable {
 
     /** Returns the retention cutoff, which is the day before which claims may have been deleted. */
     public LocalDate cutoff() {
-        return claims.retention()
-                .filter(kept -> wasPrepared())
-                .flatMap(kept -> database.run("reading the retention cutoff", table::cutoff))
-                .orElse(LocalDate.MIN);
+        if (claims.retention().isEmpty() || !wasPrepared()) {
+            return LocalDate.MIN;
+        }
+        return database.run("reading the retention cutoff", table::cutoff).orElse(LocalDate.MIN);
     }
 
     /** An id that doesn't fit the table's id type is left out, because such an id can't have a claim. */

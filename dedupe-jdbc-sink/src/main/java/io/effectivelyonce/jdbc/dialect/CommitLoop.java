@@ -22,7 +22,7 @@ public interface CommitLoop {
      *
      * @param id the id to claim, if events are claimed
      * @param day the day of the event, if claims have one
-     * @param progress the change to the offsets table that shows that the event was committed, if events are not
+     * @param counterStep the change of a loop counter that shows that the event was committed, if events are not
      *     claimed
      */
     record Event(
@@ -31,18 +31,21 @@ public interface CommitLoop {
             Optional<LoopCounterStep> counterStep,
             PlannedChange change) {}
 
-    /** Changes a row of the offsets table. The event is not committed unless the row has the value {@code before}. */
+    /**
+     * Raises a loop counter, which is a row of the offsets table. The event is not committed unless the row has the
+     * value {@code before}.
+     */
     record LoopCounterStep(TopicPartition row, long before, long after) {}
 
     /**
-     * Sets the progress counters in these rows of the offsets table to this even value. An earlier loop that is still
+     * Sets the loop counters in these rows of the offsets table to this even value. An earlier loop that is still
      * running on these rows then ends before its next event.
      */
     void startLoopCounters(Set<TopicPartition> rows, long value) throws DatabaseException;
 
     /**
-     * Makes the progress counters in these rows odd, which ends a loop that is still running on these rows, and returns
-     * the counters.
+     * Makes the loop counters in these rows odd, which ends a loop that is still running on these rows, and returns
+     * their values.
      */
     Map<TopicPartition, Long> stopLoopCounters(Set<TopicPartition> rows) throws DatabaseException;
 

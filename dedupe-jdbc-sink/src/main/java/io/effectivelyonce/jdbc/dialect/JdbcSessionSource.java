@@ -21,7 +21,9 @@ public final class JdbcSessionSource implements SessionSource {
     private final RefreshableConnectionConfig connectionConfig;
 
     private volatile boolean stopped;
+    /** The latest connection, or null. The writer's thread sets it, and the task's thread may abort it. */
     private volatile Connection connection;
+    /** The thread that is inside {@link #open}, or null. It is accessed under this object's lock. */
     private Thread connecting;
 
     public JdbcSessionSource(Dialect dialect, RefreshableConnectionConfig connectionConfig) {

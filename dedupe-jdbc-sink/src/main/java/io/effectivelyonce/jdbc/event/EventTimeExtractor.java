@@ -42,7 +42,9 @@ public final class EventTimeExtractor {
 
     private static final String REMEDY = "; repair the record, or set event.time.from to where its time is";
 
+    /** Selects the time in a record. It is empty if the time is inside the event id. */
     private final Optional<Selector> selector;
+
     private final Optional<HeaderTimeWarning> headerTimes;
     private final Clock clock;
 

@@ -30,12 +30,13 @@ final class MySqlSession extends JdbcSession {
     private static final int PING_SECONDS = 10;
 
     private final MySqlTransactionControl transactions;
-    private final TransactionStarter start;
+    private final TransactionStarter starter;
     private final ChangeWriter changes;
 
     private final Optional<String> warning;
     private final ConnectionFactory others;
     private final Optional<ServerThread> thread;
+    /** When {@link #closed} was last called, which the writer does before each transaction. */
     private long lastUse = System.nanoTime();
 
     MySqlSession(JdbcSinkConfig config, Connection connection, ConnectionFactory others, ChangeWriter changes)
@@ -44,7 +45,7 @@ final class MySqlSession extends JdbcSession {
         this.transactions = new MySqlTransactionControl(
                 connection,
                 config.statements().stream().anyMatch(each -> each.sql().verb().equals("CALL")));
-        this.start = new MySqlTransactionStarter(connection, config, transactions);
+        this.starter = new MySqlTransactionStarter(connection, config, transactions);
         this.changes = changes;
         this.warning = config.table().isPresent()
                 ? MySqlTriggersAndCascades.apply(connection, config.table().get())
@@ -52,7 +53,8 @@ final class MySqlSession extends JdbcSession {
 
         this.others = others;
         this.thread = ServerThread.of(connection);
-        // Notes are turned off, because MySQL's harmless note about storing now() in a date column has the error code
+        // MySQL's warnings of the level Note are turned off, because MySQL's harmless note about storing now() in a
+        // date column has the error code
         // of an invalid value.
         Sql.run(connection, "SET sql_notes = 0");
         connection.setAutoCommit(false);
@@ -60,7 +62,7 @@ final class MySqlSession extends JdbcSession {
 
     @Override
     public TransactionStarter transactionStarter() {
-        return start;
+        return starter;
     }
 
     @Override

@@ -23,7 +23,7 @@ record ServerThread(long id, String client) {
         return client(connection, id).map(client -> new ServerThread(id, client));
     }
 
-    /** Reading the process list needs no privilege, because every user may see and kill its own threads. */
+    /** Reading the process list needs no privilege, because every user may see and kill that user's threads. */
     private static Optional<String> client(Connection connection, long id) throws SQLException {
         return Sql.text(
                 connection, "SELECT host FROM information_schema.processlist WHERE host LIKE '%:%' AND id = " + id);

@@ -7,14 +7,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a sink does if its stored offsets may belong to another log. That follows from what protects its writes.
+ * What a sink does if its stored offsets may belong to another topic of the same name. That follows from what protects
+ * its writes.
  *
  * @param seeksBeginning whether the consumer continues at the oldest record if it seeks to an offset that has expired
  * @param retention how long claims are kept; empty if they don't expire
  */
 public record CheckpointPolicy(Response response, boolean seeksBeginning, Optional<Duration> retention) {
 
-    /** The policy of a sink that stores no marks. */
+    /** The policy of a sink that stores no checkpoints. */
     public static final CheckpointPolicy NONE = new CheckpointPolicy(Response.NONE, false, Optional.empty());
 
     public enum Response {

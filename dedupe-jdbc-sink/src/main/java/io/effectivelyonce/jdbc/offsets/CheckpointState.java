@@ -15,16 +15,19 @@ final class CheckpointState {
     /** Whether two transactions have found different offsets, so that a restore may have come in between. */
     boolean storedOffsetChanged;
 
-    /** The task stores no position up to this offset, so that a mark which it has contradicted remains as evidence. */
+    /**
+     * The task stores no new checkpoint up to this offset, so that a checkpoint which it has contradicted remains as
+     * evidence.
+     */
     long keptUpTo = -1;
 
-    /** Whether the assignment has replaced the offsets of another log. */
+    /** Whether the assignment has replaced the offsets of another topic of the same name. */
     boolean rowsLowered;
 
     /** The time of the first empty poll since the partition's last record, in nanoseconds. */
     OptionalLong idleSince = OptionalLong.empty();
 
-    void noteFound(StoredCheckpoint now) {
+    void recordFound(StoredCheckpoint now) {
         storedOffsetChanged |= found.isPresent() && !found.get().offset().equals(now.offset());
         found = Optional.of(now);
     }

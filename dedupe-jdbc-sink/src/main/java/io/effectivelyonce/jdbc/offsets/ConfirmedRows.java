@@ -12,14 +12,23 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Knows what the database has confirmed to one assignment in the partition's row and in its counters. It plans the next
- * values of those rows, and compares the values that a transaction finds.
+ * Knows what the database has confirmed to one assignment in the partition's row of the offsets table and in its
+ * counter rows. It plans the next values of those rows, and compares the values that a transaction finds.
  *
- * <p>A task trusts only values that it has written itself, because a replaced task can raise a counter again after a
- * failover.
+ * <p>A <em>counter row</em> is an extra row of the offsets table whose value, taken from the clock, rises with each
+ * transaction. It shows a lost commit where the partition's offset can't, because that offset doesn't rise with the
+ * transaction. A row is named by the suffix that follows the topic's name, such as {@code (writer 1)}.
+ *
+ * <p>For each transaction, {@link JdbcOffsetStore} plans the rows with {@link #write}, {@link #raise} or
+ * {@link #check}, calls {@link #compare} for each row, and {@link #committed} after the commit. It calls this class
+ * under its lock.
+ *
+ * <p>A task trusts only values that it has written itself, because a replaced task can raise a counter row again after
+ * a failover.
  */
 final class ConfirmedRows {
-    private static final String OWN_ROW = "";
+    /** The row with the partition's offset has no suffix. */
+    private static final String PARTITION_ROW = "";
 
     /** Says what the value in a row of the offsets table shows about lost commits. */
     enum RowCheck {
@@ -32,7 +41,7 @@ final class ConfirmedRows {
         FIRST_READ,
         /** The row is missing or lower than the server has confirmed, so commits were lost. */
         BELOW_CONFIRMED,
-        /** Another task has raised the counter, which could hide a loss of commits. */
+        /** Another task has raised the counter row, which could hide a loss of commits. */
         RAISED_BY_OTHER_TASK
     }
 
@@ -42,25 +51,28 @@ final class ConfirmedRows {
     /** The offset at which the assignment began. */
     private final long begin;
 
+    /** The highest safe offset of a committed transaction, whichever row that transaction has raised, or -1. */
     private long confirmed = -1;
 
     /**
      * This map has the last value that the server confirmed to this task for each row, by the row's suffix, or -1 if
      * there is none.
      */
-    private final Map<String, Long> inRows = new TreeMap<>(Map.of(OWN_ROW, -1L));
-
-    /** For each counter, this map has the values that this task has tried to write since the last confirmed value. */
-    private final Map<String, Set<Long>> unconfirmed = new HashMap<>();
-
-    /** This is the highest value that this task has written to a counter or found in one. */
-    private long highestCounter;
+    private final Map<String, Long> confirmedBySuffix = new TreeMap<>(Map.of(PARTITION_ROW, -1L));
 
     /**
-     * If an event was new although the stored offset was already past it, this is that stored offset. Otherwise it is
-     * -1.
+     * For each counter row, this map has the values that this task has tried to write since the last confirmed value.
      */
-    private long counterUpTo = -1;
+    private final Map<String, Set<Long>> unconfirmedBySuffix = new HashMap<>();
+
+    /** This is the highest value that this task has written to a counter row or found in one. */
+    private long highestCounterValue;
+
+    /**
+     * If an event was new although the stored offset was already past it, as in a replay, this is that stored offset,
+     * and each transaction raises the row {@link OffsetUpdate#COUNTER}. Otherwise it is -1.
+     */
+    private long counterRowUpTo = -1;
 
     ConfirmedRows(PartitionAssignment assignment, long begin, InstantSource clock) {
         this.assignment = assignment;
@@ -70,26 +82,30 @@ final class ConfirmedRows {
 
     /**
      * Returns the rows for a transaction with these records: the partition's row if its offset increases, and a counter
-     * if one is needed. The other counters are only checked, so that no offset is stored that covers a lost commit.
+     * row if one is needed. The other counter rows are only checked, so that no offset is stored that covers a lost
+     * commit.
+     *
+     * @param safeOffset the offset below which all records have their outcome once the transaction is committed
      */
     List<OffsetUpdate> write(List<? extends PendingRecord<?>> records, long safeOffset) {
         OptionalLong safe = OptionalLong.of(safeOffset);
         Map<String, OffsetUpdate> rows = checks();
-        if (safeOffset > counterUpTo) {
-            rows.put(OWN_ROW, row(OWN_ROW, safe, safe));
+        if (safeOffset > counterRowUpTo) {
+            rows.put(PARTITION_ROW, row(PARTITION_ROW, safe, safe));
         }
-        if (counterUpTo >= 0) {
+        if (counterRowUpTo >= 0) {
             rows.put(OffsetUpdate.COUNTER, raised(OffsetUpdate.COUNTER, safe));
         } else if (!records.isEmpty() && records.get(records.size() - 1).offset() >= safeOffset) {
+            // The stored offset doesn't cover the last record, because an earlier record has no outcome yet.
             rows.put(OffsetUpdate.counterOf(0), raised(OffsetUpdate.counterOf(0), safe));
         }
         return List.copyOf(rows.values());
     }
 
-    /** Returns the rows for a transaction that raises this counter and only checks the partition's other rows. */
-    List<OffsetUpdate> raise(String counter) {
+    /** Returns the rows for a transaction that raises this counter row and only checks the partition's other rows. */
+    List<OffsetUpdate> raise(String suffix) {
         Map<String, OffsetUpdate> rows = checks();
-        rows.put(counter, raised(counter, OptionalLong.empty()));
+        rows.put(suffix, raised(suffix, OptionalLong.empty()));
         return List.copyOf(rows.values());
     }
 
@@ -100,19 +116,21 @@ final class ConfirmedRows {
 
     private Map<String, OffsetUpdate> checks() {
         Map<String, OffsetUpdate> rows = new TreeMap<>();
-        inRows.keySet().forEach(suffix -> rows.put(suffix, row(suffix, OptionalLong.empty(), OptionalLong.empty())));
+        confirmedBySuffix
+                .keySet()
+                .forEach(suffix -> rows.put(suffix, row(suffix, OptionalLong.empty(), OptionalLong.empty())));
         return rows;
     }
 
-    private OffsetUpdate raised(String counter, OptionalLong safe) {
-        highestCounter = Math.max(highestCounter + 1, clock.millis());
-        unconfirmed.computeIfAbsent(counter, first -> new HashSet<>()).add(highestCounter);
-        return row(counter, OptionalLong.of(highestCounter), safe);
+    private OffsetUpdate raised(String suffix, OptionalLong safe) {
+        highestCounterValue = Math.max(highestCounterValue + 1, clock.millis());
+        unconfirmedBySuffix.computeIfAbsent(suffix, first -> new HashSet<>()).add(highestCounterValue);
+        return row(suffix, OptionalLong.of(highestCounterValue), safe);
     }
 
-    /** Makes the next counter higher than a value that was found in a counter's row. */
-    void noteCounter(long found) {
-        highestCounter = Math.max(highestCounter, found);
+    /** Makes the next value of a counter row higher than a value that a transaction has found in one. */
+    void raiseCounterRowsAbove(long found) {
+        highestCounterValue = Math.max(highestCounterValue, found);
     }
 
     /**
@@ -121,19 +139,19 @@ final class ConfirmedRows {
      */
     RowCheck compare(OffsetUpdate update, OptionalLong found) {
         if (update.confirmed().isEmpty()) {
-            return update.isCounter() ? RowCheck.AS_EXPECTED : RowCheck.FIRST_READ;
+            return update.isCounterRow() ? RowCheck.AS_EXPECTED : RowCheck.FIRST_READ;
         }
         if (found.orElse(-1) < update.confirmed().getAsLong()) {
             return RowCheck.BELOW_CONFIRMED;
         }
-        return update.isCounter() && isFromOtherTask(update.suffix(), found.getAsLong())
+        return update.isCounterRow() && isFromOtherTask(update.suffix(), found.getAsLong())
                 ? RowCheck.RAISED_BY_OTHER_TASK
                 : RowCheck.AS_EXPECTED;
     }
 
-    private boolean isFromOtherTask(String counter, long value) {
-        return value > inRows.get(counter)
-                && !unconfirmed.getOrDefault(counter, Set.of()).contains(value);
+    private boolean isFromOtherTask(String suffix, long value) {
+        return value > confirmedBySuffix.get(suffix)
+                && !unconfirmedBySuffix.getOrDefault(suffix, Set.of()).contains(value);
     }
 
     /** Returns the offset at which the task would continue if no commit was lost. */
@@ -142,17 +160,18 @@ final class ConfirmedRows {
     }
 
     /**
-     * Returns the offset below which the table proves that no record was lost. A counter doesn't show how much was
+     * Returns the offset below which the table proves that no record was lost. A counter row doesn't show how much was
      * lost, so only the partition's own row counts. If that row is missing, or is ahead as in a replay, the task must
      * go back to its first offset.
      */
-    long provenOffset(OptionalLong inOwnRow) {
-        boolean rowHasFollowed = counterUpTo < 0;
-        return Math.min(rowHasFollowed ? inOwnRow.orElse(begin) : begin, reached());
+    long provenOffset(OptionalLong inPartitionRow) {
+        boolean rowHasFollowed = counterRowUpTo < 0;
+        return Math.min(rowHasFollowed ? inPartitionRow.orElse(begin) : begin, reached());
     }
 
     private OffsetUpdate row(String suffix, OptionalLong next, OptionalLong safe) {
-        return new OffsetUpdate(assignment, begin, next, orEmpty(inRows.getOrDefault(suffix, -1L)), safe, suffix);
+        return new OffsetUpdate(
+                assignment, begin, next, orEmpty(confirmedBySuffix.getOrDefault(suffix, -1L)), safe, suffix);
     }
 
     private static OptionalLong orEmpty(long number) {
@@ -160,26 +179,26 @@ final class ConfirmedRows {
     }
 
     /**
-     * Returns whether the stored offset is ahead of this task's progress, while no counter is in use for that offset
-     * yet.
+     * Returns whether the stored offset is ahead of the offset that this task has reached, while no counter row is in
+     * use for that offset yet.
      */
-    boolean isAheadWithoutCounter(OffsetUpdate update, long stored) {
-        return stored > update.confirmed().orElse(begin) && stored > counterUpTo;
+    boolean isAheadWithoutCounterRow(OffsetUpdate update, long stored) {
+        return stored > update.confirmed().orElse(begin) && stored > counterRowUpTo;
     }
 
     /**
-     * Makes all later transactions raise a counter, and leave the partition's row alone until they pass this stored
-     * offset.
+     * Makes all later transactions raise a counter row, and leave the partition's row alone until their safe offset
+     * exceeds this stored offset.
      */
-    void useCounterUpTo(long stored) {
-        counterUpTo = stored;
+    void useCounterRowUpTo(long stored) {
+        counterRowUpTo = stored;
     }
 
-    /** Notes that the transaction with this update was committed. */
+    /** Records that the transaction with this update was committed. */
     void committed(OffsetUpdate update) {
         confirmed = Math.max(confirmed, update.safe().orElse(-1));
-        unconfirmed.remove(update.suffix());
-        inRows.merge(update.suffix(), update.next().orElse(-1), Math::max);
+        unconfirmedBySuffix.remove(update.suffix());
+        confirmedBySuffix.merge(update.suffix(), update.next().orElse(-1), Math::max);
     }
 
     /** Returns the last offset that the database has confirmed, or nothing before the first commit. */

@@ -32,6 +32,21 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * round trip. If a previous offset is lower than the one that the server has confirmed to this task, commits were lost.
  * The check runs even if the connection didn't break, because a pooler may have switched to another server.
  *
+ * <p>A writer calls {@link #updatesFor} before a transaction, {@link #verify} and {@link #ensureLossWouldShow} inside
+ * it, and {@link #committed} after it. Four terms recur:
+ *
+ * <ul>
+ *   <li>A <em>counter row</em> has a value that rises with each transaction, and so shows a lost commit where the
+ *       partition's offset doesn't rise ({@link ConfirmedRows}).
+ *   <li>A <em>checkpoint</em> is the last offset that the sink has read, with the newest timestamp up to there. A
+ *       record that contradicts it suggests another topic of the same name, which was recreated or is on another
+ *       cluster.
+ *   <li>Rows are <em>lowered</em> if their offsets belong to such another topic ({@link TopicChangeRecovery}).
+ *       Otherwise a task only raises them.
+ *   <li>A row is <em>established</em> once the task has seen it for a minute, so that no failover explains its loss
+ *       ({@link SeenRows}).
+ * </ul>
+ *
  * @param <E> the type into which records are converted
  */
 public final class JdbcOffsetStore<E> implements OffsetStore<E> {
@@ -44,17 +59,22 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private static final Duration NOTHING_TO_DO = Duration.ofHours(1);
 
     private final CheckpointPolicy policy;
-    private final TopicChangeRecovery logChanges;
+    private final TopicChangeRecovery topicChanges;
     private final Scheduler clock;
     private final Runnable wakeWriter;
     private final Map<PartitionAssignment, PartitionOffsetState<E>> partitions = new LinkedHashMap<>();
     private final LostCommitDetector lostCommits = new LostCommitDetector();
     private final SeenRows seen = new SeenRows();
 
-    /** The marks that were stored when a row last caused a rewind. The task's thread can't read the table itself. */
-    private final Map<TopicPartition, StoredCheckpoint> lastFound = new HashMap<>();
+    /**
+     * The checkpoints that were stored when a row last caused a rewind. The task's thread can't read the table itself.
+     */
+    private final Map<TopicPartition, StoredCheckpoint> checkpointsAtRewind = new HashMap<>();
 
+    /** When the last transaction without records was planned, in nanoseconds of the monotonic clock. */
     private long lastWrite;
+
+    /** When the rows of all partitions were last checked, in nanoseconds of the monotonic clock. */
     private long lastCheck;
 
     /** Counts how often rows were lowered. A transaction that began before that may have read their old values. */
@@ -67,7 +87,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
      */
     public JdbcOffsetStore(Scheduler clock, CheckpointPolicy policy, Runnable wakeWriter) {
         this.policy = policy;
-        this.logChanges = new TopicChangeRecovery(policy, clock);
+        this.topicChanges = new TopicChangeRecovery(policy, clock);
         this.clock = clock;
         this.wakeWriter = wakeWriter;
         this.lastWrite = clock.nanoTime() - BETWEEN_WRITES.toNanos();
@@ -114,30 +134,31 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     @Override
     public synchronized void checkFirstRecord(PartitionAssignment assignment, SinkRecord record) {
-        Rewind done = assignment.begunBy().orElseThrow();
+        Rewind rewindDone = assignment.begunBy().orElseThrow();
         long offset = record.originalKafkaOffset();
-        if (offset >= done.origin()) {
-            return; // Kafka has no record between the target and where the task was.
+        if (offset >= rewindDone.origin()) {
+            return; // Kafka has no record between the offset to which the task went back and where it was.
         }
-        StoredCheckpoint stored = lastFound.get(assignment.partition());
-        if (done.reason() == Reason.GAP) {
-            Rewind loss = LostCommitDetector.loss(assignment.partition(), done.origin(), done.stored());
-            assignment.requestRewind(logChanges.includeMarkedRecord(loss, stored, offset));
-        } else if (done.reason() == Reason.LOST_COMMITS && done.hasScan()) {
-            logChanges.checkMarkedRecord(assignment, stored, record);
+        StoredCheckpoint stored = checkpointsAtRewind.get(assignment.partition());
+        if (rewindDone.reason() == Reason.GAP) {
+            // The gap between the stored and the committed offset has a record, which proves a loss.
+            Rewind loss = LostCommitDetector.loss(assignment.partition(), rewindDone.origin(), rewindDone.stored());
+            assignment.requestRewind(topicChanges.includeCheckpointRecord(loss, stored, offset));
+        } else if (rewindDone.reason() == Reason.LOST_COMMITS && rewindDone.hasScan()) {
+            topicChanges.checkCheckpointRecord(assignment, stored, record);
         }
     }
 
     @Override
     public synchronized boolean awaitsRecords() {
-        return partitions.values().stream().anyMatch(logChanges::awaitsRecords);
+        return partitions.values().stream().anyMatch(topicChanges::awaitsRecords);
     }
 
     @Override
     public synchronized void polledNothing() {
         partitions.values().stream()
-                .filter(logChanges::awaitsRecords)
-                .forEach(partition -> logChanges.polledNothing(partition, clock.nanoTime()));
+                .filter(topicChanges::awaitsRecords)
+                .forEach(partition -> topicChanges.polledNothing(partition, clock.nanoTime()));
     }
 
     /** Returns whether there are offsets to store. */
@@ -184,8 +205,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     /** Returns the rows of the offsets table that a transaction with these records must write and check. */
     public synchronized OffsetUpdates updatesFor(List<PendingRecord<E>> records) {
         removeRevoked();
-        boolean all = untilCheck().isZero();
-        if (all) {
+        boolean checkIsDue = untilCheck().isZero();
+        if (checkIsDue) {
             lastCheck = clock.nanoTime();
         }
         if (records.isEmpty()) {
@@ -202,18 +223,19 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             if (!ofPartition.isEmpty() || partition.hasAdvanced()) {
                 updates.addAll(
                         partition.rows().write(ofPartition, partition.records().safeAfter(ofPartition)));
+                // The position becomes the new checkpoint, unless the stored one has to remain as evidence.
                 ReadPosition position = partition.records().positionAfter(ofPartition);
-                if (position.offset() > partition.mark().keptUpTo) {
+                if (position.offset() > partition.checkpointState().keptUpTo) {
                     positions.put(partition.name(), position);
                 }
-            } else if (all) {
+            } else if (checkIsDue) {
                 updates.addAll(partition.rows().check());
             }
         }
-        return new OffsetUpdates(this, updates, hasMarks() ? positions : Map.of(), generation);
+        return new OffsetUpdates(this, updates, hasCheckpoints() ? positions : Map.of(), generation);
     }
 
-    boolean hasMarks() {
+    boolean hasCheckpoints() {
         return policy.stops() || policy.readsAgain();
     }
 
@@ -252,19 +274,23 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Returns the established rows that a transaction for these assignments must find. If one of its own rows is
+     * Returns the established rows that a transaction for these assignments must find. If the row of one of them is
      * younger, the rows of the task's other partitions tell a failover from an emptied table.
      */
-    synchronized List<TopicPartition> requiredRows(List<PartitionAssignment> own) {
-        boolean suffice = own.stream().map(PartitionAssignment::partition).allMatch(seen::isEstablished);
-        Collection<PartitionAssignment> asked = suffice ? own : partitions.keySet();
+    synchronized List<TopicPartition> requiredRows(List<PartitionAssignment> assignments) {
+        boolean allEstablished =
+                assignments.stream().map(PartitionAssignment::partition).allMatch(seen::isEstablished);
+        Collection<PartitionAssignment> asked = allEstablished ? assignments : partitions.keySet();
         return asked.stream()
                 .map(PartitionAssignment::partition)
                 .filter(seen::isEstablished)
                 .toList();
     }
 
-    /** See {@link OffsetUpdates#verify}. */
+    /**
+     * Looks for lost commits and for another topic of the same name in the rows that a transaction has found, and
+     * requests the rewinds that they call for.
+     */
     synchronized Decision verify(OffsetUpdates updates) {
         if (!updates.isCurrent()) {
             return Decision.REPEAT;
@@ -274,9 +300,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         for (OffsetUpdate update : updates.all()) {
             decision = decision.and(verifyRow(update, updates));
         }
-        if (decision == Decision.CONTINUE && hasMarks()) {
+        if (decision == Decision.CONTINUE && hasCheckpoints()) {
             for (PartitionAssignment assignment : updates.assignments()) {
-                decision = decision.and(logChanges.checkMark(partitions.get(assignment), updates));
+                decision = decision.and(topicChanges.compareWithCheckpoint(partitions.get(assignment), updates));
             }
         }
         return decision;
@@ -295,19 +321,19 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         }
         Optional<Rewind> rewind = lostCommits.checkRow(partition, update, updates);
         if (rewind.isPresent()) {
-            StoredCheckpoint stored = updates.storedMark(partition.name());
-            lastFound.put(partition.name(), stored);
+            StoredCheckpoint stored = updates.storedCheckpoint(partition.name());
+            checkpointsAtRewind.put(partition.name(), stored);
             update.assignment()
-                    .requestRewind(logChanges.includeMarkedRecord(rewind.get(), stored, partition.watermark()));
+                    .requestRewind(topicChanges.includeCheckpointRecord(rewind.get(), stored, partition.watermark()));
             return Decision.REPEAT;
         }
-        if (!update.isCounter()) {
+        if (!update.isCounterRow()) {
             return Decision.CONTINUE;
         }
-        // Counters are clock values, and the clock of the partition's previous owner may have been ahead.
-        // This transaction is then repeated with a higher counter.
+        // Counter rows hold clock values, and the clock of the partition's previous owner may have been ahead.
+        // This transaction is then repeated with a higher value.
         long found = updates.before(update).orElse(-1);
-        partition.rows().noteCounter(found);
+        partition.rows().raiseCounterRowsAbove(found);
         return update.next().orElse(Long.MAX_VALUE) > found ? Decision.CONTINUE : Decision.REPEAT;
     }
 
@@ -315,28 +341,31 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return generation;
     }
 
-    /** Notes that the rows of these partitions no longer have the offsets of another log. */
+    /** Records that the rows of these partitions no longer have the offsets of another topic of the same name. */
     synchronized void lowered(Collection<PartitionAssignment> assignments) {
         generation++;
         assignments.stream()
                 .filter(partitions::containsKey)
-                .forEach(assignment -> partitions.get(assignment).mark().rowsLowered = true);
+                .forEach(assignment -> partitions.get(assignment).checkpointState().rowsLowered = true);
     }
 
-    /** See {@link OffsetUpdates#ensureLossWouldShow}. */
+    /**
+     * Has the transaction repeated with a counter row if it applies events below a stored offset that it may not raise,
+     * because a failover could then lose those events unnoticed.
+     */
     synchronized Decision ensureLossWouldShow(
-            OffsetUpdates updates, Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
+            OffsetUpdates updates, Supplier<? extends List<? extends PendingRecord<?>>> newEvents) {
         Decision decision = Decision.CONTINUE;
         for (OffsetUpdate update : updates.all()) {
             PartitionOffsetState<E> partition = partitions.get(update.assignment());
-            if (partition == null || update.isCounter()) {
+            if (partition == null || update.isCounterRow()) {
                 continue;
             }
             long stored = updates.before(update).orElse(-1);
             boolean unprotected =
-                    partition.rows().isAheadWithoutCounter(update, stored) && !updates.surelyRaises(update);
-            if (unprotected && hasEventBelow(fresh.get(), update.assignment(), stored)) {
-                partition.rows().useCounterUpTo(stored);
+                    partition.rows().isAheadWithoutCounterRow(update, stored) && !updates.surelyRaises(update);
+            if (unprotected && hasEventBelow(newEvents.get(), update.assignment(), stored)) {
+                partition.rows().useCounterRowUpTo(stored);
                 decision = Decision.REPEAT;
             }
         }
@@ -360,7 +389,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         });
     }
 
-    /** Notes that the transaction with these offsets and records was committed. */
+    /** Records that the transaction with these offsets and records was committed. */
     public synchronized void committed(OffsetUpdates updates, List<PendingRecord<E>> records) {
         remove(records);
         updates.newPartitions().forEach(LostCommitDetector::logBeginWithoutRow);

@@ -18,28 +18,40 @@ import org.slf4j.LoggerFactory;
  * compaction and retention leave gaps in a topic, and transforms drop records. So the task reads that gap, once. Only a
  * record in the gap proves a loss, and only a loss may take the task below the stored offset.
  *
+ * <p>The methods share these terms:
+ *
+ * <ul>
+ *   <li>{@code reached} is the offset at which the task would continue if no commit was lost. A rewind keeps it as its
+ *       <em>origin</em>.
+ *   <li>{@code proven} is the offset below which the offsets table proves that no record was lost.
+ *   <li>A <em>counter row</em> has a value that rises with each transaction, and so shows a lost commit where the
+ *       partition's offset doesn't rise.
+ *   <li>A <em>scan</em> covers the first records after a rewind, which the task skips because they have had their
+ *       outcome.
+ * </ul>
+ *
  * <p>{@link JdbcOffsetStore} calls this class under its lock.
  */
 final class LostCommitDetector {
     private static final Logger LOG = LoggerFactory.getLogger(LostCommitDetector.class);
 
     /**
-     * A task goes back to the same offset at most this often because of another task's counter. Two connectors that
+     * A task goes back to the same offset at most this often because of another task's counter row. Two connectors that
      * share a consumer would otherwise rewind each other forever.
      */
-    private static final int MAX_DOUBTS = 5;
+    private static final int MAX_REWINDS_TO_ONE_OFFSET = 5;
 
-    /** Counts how often the task has gone back to one offset because another task had raised a counter. */
-    private record Doubt(long to, int times) {}
+    /** Counts how often the task has gone back to one offset because another task had raised a counter row. */
+    private record RepeatedRewind(long proven, int times) {}
 
-    private final Map<TopicPartition, Doubt> doubts = new HashMap<>();
+    private final Map<TopicPartition, RepeatedRewind> rewindsAfterOtherTask = new HashMap<>();
 
     /** Returns the rewind that the value of a row calls for, as a transaction has found it. */
     Optional<Rewind> checkRow(PartitionOffsetState<?> partition, OffsetUpdate update, OffsetUpdates updates) {
         OptionalLong found = updates.before(update);
         long reached = partition.rows().reached();
         long proven = partition.rows().provenOffset(updates.before(partition.name()));
-        if (!update.isCounter() && scansBeyond(partition.assignment(), found.orElse(-1))) {
+        if (!update.isCounterRow() && scansBeyond(partition.assignment(), found.orElse(-1))) {
             return Optional.of(loss(partition.name(), reached, proven));
         }
         return switch (partition.rows().compare(update, found)) {
@@ -50,7 +62,7 @@ final class LostCommitDetector {
         };
     }
 
-    /** Returns whether a scan passes over records that the table no longer covers, after a further loss of commits. */
+    /** Returns whether a scan skips records that the table no longer covers, after a further loss of commits. */
     private static boolean scansBeyond(PartitionAssignment assignment, long stored) {
         return assignment
                 .begunBy()
@@ -61,13 +73,15 @@ final class LostCommitDetector {
 
     /** Compares the stored offset with the offset at which the task has begun to read. */
     private static Optional<Rewind> checkFirstRead(PartitionOffsetState<?> partition, OptionalLong stored) {
-        Optional<Rewind> done = partition
+        // If the assignment began with a rewind to the stored offset, and no further commit was lost since, the gap has
+        // been read.
+        Optional<Rewind> lastRewind = partition
                 .assignment()
                 .begunBy()
                 .filter(Rewind::isFromOffsetStore)
                 .filter(rewind -> stored.orElse(rewind.stored()) >= rewind.stored());
-        if (done.isPresent() && partition.rows().confirmed().isEmpty()) {
-            return checkForJump(partition, done.get());
+        if (lastRewind.isPresent() && partition.rows().confirmed().isEmpty()) {
+            return checkForJump(partition, lastRewind.get());
         }
         if (stored.isEmpty() || stored.getAsLong() >= partition.begin()) {
             return Optional.empty();
@@ -81,38 +95,43 @@ final class LostCommitDetector {
         return Optional.of(Rewind.toStored(Reason.GAP, stored.getAsLong(), partition.begin()));
     }
 
-    /** If the target has expired, a consumer with {@code auto.offset.reset=latest} continues at the topic's end. */
-    private static Optional<Rewind> checkForJump(PartitionOffsetState<?> partition, Rewind done) {
-        if (partition.begin() <= done.origin() || done.target() == done.origin()) {
+    /**
+     * Returns a rewind to the last rewind's origin if the task has begun beyond that origin. If the offset to which the
+     * task went back has expired, a consumer with {@code auto.offset.reset=latest} jumps to the topic's end.
+     */
+    private static Optional<Rewind> checkForJump(PartitionOffsetState<?> partition, Rewind lastRewind) {
+        if (partition.begin() <= lastRewind.origin() || lastRewind.target() == lastRewind.origin()) {
             return Optional.empty();
         }
         LOG.info(
                 "{}: the task went back to offset {}, but got no record before {}. A transform may have dropped some."
                         + " Reading from {} again, in case the consumer has jumped ahead from an expired offset.",
                 partition.name(),
-                done.target(),
+                lastRewind.target(),
                 partition.begin(),
-                done.origin());
-        return Optional.of(done.withTarget(done.origin()));
+                lastRewind.origin());
+        return Optional.of(lastRewind.withTarget(lastRewind.origin()));
     }
 
-    /** A counter that another task has raised could hide a loss of commits. */
-    private Optional<Rewind> afterOtherTask(TopicPartition partition, long confirmed, long to) {
-        Doubt doubt = doubts.merge(
-                partition, new Doubt(to, 1), (last, next) -> last.to() == to ? new Doubt(to, last.times() + 1) : next);
-        if (doubt.times() > MAX_DOUBTS) {
+    /** A counter row that another task has raised could hide a loss of commits. */
+    private Optional<Rewind> afterOtherTask(TopicPartition partition, long reached, long proven) {
+        RepeatedRewind repeated = rewindsAfterOtherTask.merge(
+                partition,
+                new RepeatedRewind(proven, 1),
+                (last, next) -> last.proven() == proven ? new RepeatedRewind(proven, last.times() + 1) : next);
+        if (repeated.times() > MAX_REWINDS_TO_ONE_OFFSET) {
             return Optional.empty();
         }
         LOG.info(
                 "{}: another task has written for the same dedupe.consumer, probably one that this task has replaced. Reading again"
                         + " from offset {}, in case that hides a failover.",
                 partition,
-                to);
-        return Optional.of(Rewind.toStored(Reason.OTHER_TASK, to, confirmed));
+                proven);
+        return Optional.of(Rewind.toStored(Reason.OTHER_TASK, proven, reached));
     }
 
     /** Logs a proven loss, and returns the rewind that writes the lost records again. */
-    static Rewind loss(TopicPartition partition, long known, long to) {
+    static Rewind loss(TopicPartition partition, long reached, long proven) {
         LOG.warn(
                 "{}: the database has lost commits, probably in a failover to a replica that was behind. It had confirmed offset"
                         + " {} and now has {}. Writing the records from {} on again, as far as Kafka still has them. A move to"
@@ -120,10 +139,10 @@ final class LostCommitDetector {
                         + " offsets, stop it and follow docs/runbook/another-cluster.md. Otherwise check the result"
                         + " with effectively-once verify.",
                 partition,
-                known,
-                to,
-                to);
-        return Rewind.toStored(Reason.LOST_COMMITS, to, known);
+                reached,
+                proven,
+                proven);
+        return Rewind.toStored(Reason.LOST_COMMITS, proven, reached);
     }
 
     /**

@@ -8,15 +8,16 @@ import org.apache.kafka.common.TopicPartition;
  * One row of the offsets table that a transaction writes, or only checks.
  *
  * <p>Usually the row holds a partition's offset. If that row already has a higher offset than the new events, as after
- * a topic was recreated, it can't show that commits were lost. A second row then holds a counter, which is a number
- * that increases with each transaction. A writer also raises a counter of its own when the stored offset doesn't cover
- * its records, because an earlier record has no outcome yet or another writer stores the offset.
+ * a topic was recreated, it can't show that commits were lost. The transaction then raises a <em>counter row</em>,
+ * whose value is taken from the clock and rises with each transaction. Each writer also has a counter row, which it
+ * raises when the stored offset doesn't cover its records, because an earlier record has no outcome yet or another
+ * writer stores the offset.
  *
  * @param begin the offset at which the task began to read the partition
- * @param next the offset or counter to write; empty if the row is only checked
+ * @param next the value to write; empty if the row is only checked
  * @param confirmed the last value of the row that the server has confirmed to this task; empty if there is none
  * @param safe the offset that is safe once the transaction is committed; empty if this row doesn't confirm one
- * @param suffix the text after the topic's name in the row of a counter; empty for the row of the partition's offset
+ * @param suffix the text after the topic's name in a counter row; empty for the row of the partition's offset
  */
 record OffsetUpdate(
         PartitionAssignment assignment,
@@ -45,13 +46,13 @@ record OffsetUpdate(
     }
 
     /**
-     * Returns a copy of this update whose offset does not exceed the given one. The value of a counter is not limited.
+     * Returns this update with an offset that does not exceed the given one. The value of a counter row is not limited.
      */
     OffsetUpdate atMost(long offset) {
         return new OffsetUpdate(
                 assignment,
                 begin,
-                isCounter() ? next : lowered(next, offset),
+                isCounterRow() ? next : lowered(next, offset),
                 confirmed,
                 lowered(safe, offset),
                 suffix);
@@ -61,13 +62,13 @@ record OffsetUpdate(
         return value.isPresent() ? OptionalLong.of(Math.min(value.getAsLong(), most)) : value;
     }
 
-    boolean isCounter() {
+    boolean isCounterRow() {
         return !suffix.isEmpty();
     }
 
     /** Returns the topic and partition under which the row is stored. */
     TopicPartition row() {
         TopicPartition partition = assignment.partition();
-        return isCounter() ? new TopicPartition(partition.topic() + suffix, partition.partition()) : partition;
+        return isCounterRow() ? new TopicPartition(partition.topic() + suffix, partition.partition()) : partition;
     }
 }

@@ -20,23 +20,52 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * The rows of the offsets table that one transaction writes and checks, together with the values that those rows had
  * before.
+ *
+ * <p>One writer's thread uses an instance, and calls it in this order:
+ *
+ * <ol>
+ *   <li>{@link #rows} tells the first statement what to write, and {@link #read} takes the values that it has found.
+ *   <li>{@link #requireEstablishedRows} and {@link #verify} check those values. After {@link Decision#LOWER_ROWS}, a
+ *       separate transaction calls {@link #withoutRows}, {@link #lower} and {@link #lowered}.
+ *   <li>{@link #ensureLossWouldShow} follows when the new events are known.
+ *   <li>With the server's commit loop, {@link #mayStopEarly} precedes the third step, {@link #bounds} tells the loop
+ *       what to store, and {@link #stopBefore} follows the loop.
+ * </ol>
+ *
+ * <p>A <em>checkpoint</em> is the last offset that the sink has read in a partition, with the newest timestamp up to
+ * there. It reveals another topic of the same name, which was recreated or is on another cluster.
  */
 public final class OffsetUpdates {
 
     private final JdbcOffsetStore<?> store;
-    private final Map<TopicPartition, ReadPosition> positions;
+    /** The checkpoints that the transaction stores together with the offsets. */
+    private final Map<TopicPartition, ReadPosition> newCheckpoints;
+    /** How often the store had lowered rows when this transaction was planned. */
     private final int generation;
-    private final List<TopicPartition> required;
-    private final Map<PartitionAssignment, Long> toLower = new TreeMap<>(
+    /** The rows that must exist, because the task has seen them for longer than a failover could undo. */
+    private final List<TopicPartition> establishedRows;
+    /**
+     * The offset to which each partition's row is to be lowered. {@link #verify} fills this map, which is sorted so
+     * that all writers lock the rows in the same order.
+     */
+    private final Map<PartitionAssignment, Long> offsetsToLower = new TreeMap<>(
             Comparator.comparing(assignment -> assignment.partition().toString()));
-    private final Map<TopicPartition, List<OffsetMark>> marks = new HashMap<>();
+    /** Caches the results of {@link #checkpointsBeforeTransaction}, which is called for each record. */
+    private final Map<TopicPartition, List<OffsetMark>> storedCheckpoints = new HashMap<>();
+    /** The planned rows: those with the partitions' offsets, and the counter rows ({@link OffsetUpdate}). */
     private List<OffsetUpdate> updates;
+
     private boolean mayStopEarly;
+    /**
+     * The rows as the transaction has found them. It is empty before {@link #read}, and lacks the rows that don't
+     * exist.
+     */
     private Map<TopicPartition, Row> previous = Map.of();
 
     /**
      * The content of a row before the transaction.
      *
+     * @param next the row's offset or other value
      * @param updated the time at which the row was written, in milliseconds since 1970
      */
     public record Row(long next, long updated) {}
@@ -46,10 +75,10 @@ public final class OffsetUpdates {
         CONTINUE,
         /** Roll back, and write the records again unless their partition is rewound. */
         REPEAT,
-        /** Roll back, {@link #lower} the offsets of another log, and then repeat. */
+        /** Roll back, {@link #lower} the offsets of another topic of the same name, and then repeat. */
         LOWER_ROWS;
 
-        /** Returns the decision that satisfies both checks. */
+        /** Returns the decision that satisfies both checks, which is the later constant. */
         Decision and(Decision other) {
             return compareTo(other) >= 0 ? this : other;
         }
@@ -58,13 +87,13 @@ public final class OffsetUpdates {
     OffsetUpdates(
             JdbcOffsetStore<?> store,
             List<OffsetUpdate> updates,
-            Map<TopicPartition, ReadPosition> positions,
+            Map<TopicPartition, ReadPosition> newCheckpoints,
             int generation) {
-        this.positions = positions;
+        this.newCheckpoints = newCheckpoints;
         this.generation = generation;
         this.store = store;
         this.updates = updates;
-        this.required = store.requiredRows(assignments());
+        this.establishedRows = store.requiredRows(assignments());
     }
 
     /**
@@ -74,14 +103,14 @@ public final class OffsetUpdates {
     public Map<TopicPartition, OptionalLong> rows() {
         Map<TopicPartition, OptionalLong> rows =
                 new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
-        required.forEach(row -> rows.put(row, OptionalLong.empty()));
-        if (store.hasMarks()) {
+        establishedRows.forEach(row -> rows.put(row, OptionalLong.empty()));
+        if (store.hasCheckpoints()) {
             for (PartitionAssignment assignment : assignments()) {
                 StoredCheckpoint.SUFFIXES.forEach(
                         suffix -> rows.put(StoredCheckpoint.row(assignment.partition(), suffix), OptionalLong.empty()));
             }
         }
-        positions.forEach((partition, position) -> StoredCheckpoint.values(partition, position)
+        newCheckpoints.forEach((partition, position) -> StoredCheckpoint.values(partition, position)
                 .forEach((row, value) -> rows.put(row, OptionalLong.of(value))));
         updates.forEach(update -> rows.put(update.row(), update.next()));
         return rows;
@@ -109,27 +138,34 @@ public final class OffsetUpdates {
      * effects then, so the rewind of {@link #verify} could apply them twice.
      */
     public void requireEstablishedRows() throws DatabaseException {
-        List<TopicPartition> gone =
-                required.stream().filter(row -> !previous.containsKey(row)).toList();
+        List<TopicPartition> gone = establishedRows.stream()
+                .filter(row -> !previous.containsKey(row))
+                .toList();
         if (!gone.isEmpty()) {
             throw DatabaseException.lostState("the sink's own rows for " + gone + " are gone from its offsets table");
         }
     }
 
-    /** Looks for lost commits and for another log in the previous rows, and requests the rewinds that they call for. */
+    /**
+     * Looks for lost commits and for another topic of the same name in the previous rows, and requests the rewinds that
+     * they call for.
+     */
     public Decision verify() {
         return store.verify(this);
     }
 
     void planLowering(PartitionAssignment assignment, long offset) {
-        toLower.put(assignment, offset);
+        offsetsToLower.put(assignment, offset);
     }
 
-    /** Lowers the rows of another log. The caller must commit that without events, and then call {@link #lowered}. */
+    /**
+     * Lowers the rows of another topic of the same name. The caller must commit that without events, and then call
+     * {@link #lowered}.
+     */
     public void lower(PartitionStarts.Rows rows) throws SQLException {
-        for (Map.Entry<PartitionAssignment, Long> each : toLower.entrySet()) {
+        for (Map.Entry<PartitionAssignment, Long> each : offsetsToLower.entrySet()) {
             TopicPartition partition = each.getKey().partition();
-            StoredCheckpoint found = storedMark(partition);
+            StoredCheckpoint found = storedCheckpoint(partition);
             rows.lower(partition, found.offset().next(), Math.min(found.offset().next(), each.getValue()));
             rows.lower(
                     StoredCheckpoint.row(partition, StoredCheckpoint.UNTIL),
@@ -144,7 +180,7 @@ public final class OffsetUpdates {
     }
 
     public void lowered() {
-        store.lowered(toLower.keySet());
+        store.lowered(offsetsToLower.keySet());
     }
 
     /** Returns updates without any rows, with which the transaction of {@link #lower} begins. */
@@ -154,12 +190,13 @@ public final class OffsetUpdates {
 
     /**
      * Makes sure that the offsets table would reveal it if a failover lost this transaction. It wouldn't if a row is
-     * already above new events, as after a topic was recreated. The transaction is then repeated with a counter.
+     * already above new events, as after a topic was recreated. The transaction is then repeated with a counter row,
+     * whose value rises with each transaction.
      *
-     * @param fresh supplies the new events; it is called only if a stored offset is ahead of this task
+     * @param newEvents supplies the new events; it is called only if a stored offset is ahead of this task
      */
-    public Decision ensureLossWouldShow(Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
-        return store.ensureLossWouldShow(this, fresh);
+    public Decision ensureLossWouldShow(Supplier<? extends List<? extends PendingRecord<?>>> newEvents) {
+        return store.ensureLossWouldShow(this, newEvents);
     }
 
     /**
@@ -169,7 +206,7 @@ public final class OffsetUpdates {
     public record Bound(TopicPartition row, long offset, int commits) {}
 
     /**
-     * Returns the limits that keep each stored offset from passing a record that the server-side commit loop has not
+     * Returns the limits that keep each stored offset below the first record that the server-side commit loop has not
      * reached.
      *
      * @param commits for each record, how many events the loop must commit to reach that record
@@ -177,13 +214,14 @@ public final class OffsetUpdates {
     public List<Bound> bounds(List<? extends PendingRecord<?>> records, int[] commits) {
         Map<TopicPartition, OptionalLong> rows = rows();
         List<Bound> bounds = new ArrayList<>();
+        // The planned value limits its row however many events are committed.
         rows.forEach((row, next) -> next.ifPresent(value -> bounds.add(new Bound(row, value, Integer.MAX_VALUE))));
         for (int i = 0; i < records.size(); i++) {
             TopicPartition row = records.get(i).assignment().partition();
             if (commits[i] > 0 && rows.getOrDefault(row, OptionalLong.empty()).isPresent()) {
                 bounds.add(new Bound(row, records.get(i).offset(), commits[i]));
             }
-            if (commits[i] > 0 && positions.containsKey(row)) {
+            if (commits[i] > 0 && newCheckpoints.containsKey(row)) {
                 int needed = commits[i];
                 StoredCheckpoint.values(row, records.get(i).readBefore())
                         .forEach((name, value) -> bounds.add(new Bound(name, value, needed)));
@@ -193,7 +231,7 @@ public final class OffsetUpdates {
     }
 
     /**
-     * Notes that the server-side commit loop may stop early and store lower offsets than planned, which
+     * Records that the server-side commit loop may stop early and store lower offsets than planned, which
      * {@link #ensureLossWouldShow} must allow for.
      */
     public void mayStopEarly() {
@@ -220,8 +258,8 @@ public final class OffsetUpdates {
     }
 
     /**
-     * Returns the name of the row in which the server-side commit loop stores its progress in a partition, for a sink
-     * without claims.
+     * Returns the name of the row in which the server-side commit loop counts the events that it has committed in a
+     * partition, for a sink without claims.
      */
     public static TopicPartition loopCounterRow(TopicPartition partition, int writer) {
         return new TopicPartition(partition.topic() + " (loop " + (writer + 1) + ")", partition.partition());
@@ -247,7 +285,7 @@ public final class OffsetUpdates {
     Map<TopicPartition, Long> newPartitions() {
         Map<TopicPartition, Long> begins = new HashMap<>();
         for (OffsetUpdate update : updates) {
-            if (!update.isCounter()
+            if (!update.isCounterRow()
                     && update.next().isPresent()
                     && before(update).isEmpty()) {
                 begins.put(update.row(), update.begin());
@@ -260,14 +298,14 @@ public final class OffsetUpdates {
         return updates.stream().map(OffsetUpdate::assignment).distinct().toList();
     }
 
-    StoredCheckpoint storedMark(TopicPartition partition) {
+    StoredCheckpoint storedCheckpoint(TopicPartition partition) {
         return StoredCheckpoint.in(previous, partition);
     }
 
-    /** Returns the marks that the record's partition had before the transaction. */
+    /** Returns the checkpoints that the record's partition had before the transaction. */
     public List<OffsetMark> checkpointsBeforeTransaction(PendingRecord<?> record) {
-        return marks.computeIfAbsent(
+        return storedCheckpoints.computeIfAbsent(
                 record.assignment().partition(),
-                partition -> storedMark(partition).marks());
+                partition -> storedCheckpoint(partition).checkpoints());
     }
 }

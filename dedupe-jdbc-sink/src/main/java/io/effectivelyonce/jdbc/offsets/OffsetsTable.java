@@ -22,7 +22,16 @@ import org.slf4j.LoggerFactory;
  * The database table that stores an offset for each consumer, topic and partition. All records below a row's
  * {@code next_offset} were applied, rejected or filtered.
  *
- * <p>Rows whose topic is like {@code '% (%'} are the sink's own notes, not offsets.
+ * <p>Rows whose topic is like {@code '% (%'} hold no offset of a partition. Their topic column has the topic's name and
+ * a suffix, as in {@code orders (newest)}:
+ *
+ * <ul>
+ *   <li>A <em>counter row</em> has a value that rises with each transaction, so that a lost commit shows
+ *       ({@link OffsetUpdate}).
+ *   <li>Two rows make up the <em>checkpoint</em>, which is the last offset read and the newest timestamp up to there
+ *       ({@link StoredCheckpoint}).
+ *   <li>Two <em>write-once rows</em> say where the consumer began ({@link PartitionStarts}).
+ * </ul>
  */
 public abstract class OffsetsTable extends OwnTable {
     /** This regular expression matches the suffix that follows the topic's name in a counter row. */
@@ -38,11 +47,11 @@ public abstract class OffsetsTable extends OwnTable {
                 "offsets table",
                 config.table(),
                 unless(config.create(), OffsetOptions.CREATE)
-                        .map(refusal -> refusal + " (offsets.mode=none needs no table)"));
+                        .map(reason -> reason + " (offsets.mode=none needs no table)"));
         this.config = config;
     }
 
-    /** The offset and the time in one of the write-once rows that {@link PartitionStarts} describes. */
+    /** The columns {@code next_offset} and {@code updated_at} of a row, usually of a write-once row. */
     public record Start(long offset, long millis) {}
 
     /** Returns the table's columns, each as its name followed by its type. */
@@ -50,14 +59,14 @@ public abstract class OffsetsTable extends OwnTable {
 
     /**
      * Inserts a write-once row unless it exists. The row's topic column holds the topic's name followed by the suffix
-     * {@code kind}.
+     * {@code suffix}.
      */
-    protected abstract void store(Connection connection, TopicPartition partition, String kind, Start start)
+    protected abstract void store(Connection connection, TopicPartition partition, String suffix, Start start)
             throws SQLException;
 
     /**
-     * Returns the query for topic, partition, offset and milliseconds of the write-once rows. Its parameters are the
-     * consumer and a LIKE pattern for the topic column.
+     * Returns the query for the topic without its suffix, the partition, the offset and the milliseconds of rows. Its
+     * parameters are the consumer and a LIKE pattern for the topic column.
      */
     protected abstract String selectStarts();
 
@@ -65,7 +74,8 @@ public abstract class OffsetsTable extends OwnTable {
     protected abstract String set();
 
     /**
-     * Returns the statement that removes an offset and its counters. Its parameters are consumer, topic and partition.
+     * Returns the statement that removes an offset and its counter rows. Its parameters are consumer, topic and
+     * partition.
      */
     protected abstract String remove();
 
@@ -89,7 +99,7 @@ public abstract class OffsetsTable extends OwnTable {
     }
 
     /**
-     * Returns the sum of the consumer's stored offsets and counters, which changes whenever a task of that consumer
+     * Returns the sum of the consumer's stored offsets and other values, which changes whenever a task of that consumer
      * makes progress.
      */
     public String sum(Connection connection) throws SQLException {
@@ -151,8 +161,8 @@ public abstract class OffsetsTable extends OwnTable {
      * Stores the offsets that an operator has requested, which may be lower than before. A null value removes an
      * offset. All changes are made in one transaction, which the caller ends. Does nothing if the table doesn't exist.
      *
-     * <p>It also clears the mark, so that a replay doesn't look like a move to another cluster. With offsets as ids or
-     * versions, the mark stays.
+     * <p>It also clears the checkpoint, so that a replay doesn't look like a move to another cluster. With offsets as
+     * ids or versions, the checkpoint stays.
      */
     public void alter(Connection connection, Map<TopicPartition, Long> offsets, CheckpointPolicy policy)
             throws SQLException {
@@ -179,11 +189,12 @@ public abstract class OffsetsTable extends OwnTable {
                         partition.partition(),
                         entry.getValue());
             }
-            // A replay may deliver records that the sink has never seen. They could contradict the mark, and a scan
+            // A replay may deliver records that the sink has never seen. They could contradict the checkpoint, and a
+            // scan
             // would then apply records from before the operator's offset. A sink that stops never scans, and keeps its
-            // mark, because its ids or versions remain.
+            // checkpoint, because its ids or versions remain.
             if (policy.readsAgain()) {
-                clearMark(connection, partition);
+                clearCheckpoint(connection, partition);
                 if (!removed && before != null && entry.getValue() > before.offset()) {
                     warnOfSkip(partition, before, entry.getValue());
                 }
@@ -205,7 +216,7 @@ public abstract class OffsetsTable extends OwnTable {
                 offset);
     }
 
-    private void clearMark(Connection connection, TopicPartition partition) throws SQLException {
+    private void clearCheckpoint(Connection connection, TopicPartition partition) throws SQLException {
         for (String suffix : List.of(StoredCheckpoint.NEWEST, StoredCheckpoint.UNTIL)) {
             Start found = read(connection, partition.topic() + suffix).get(partition);
             if (found != null) {
@@ -222,7 +233,9 @@ public abstract class OffsetsTable extends OwnTable {
     private void storeClaimsBegin(Connection connection, TopicPartition partition, Long offset) throws SQLException {
 
         boolean known = read(connection, partition.topic()).containsKey(partition);
-        if (known == (offset == null)) {
+        boolean removesKnownOffset = known && offset == null;
+        boolean setsFirstOffset = !known && offset != null;
+        if (removesKnownOffset || setsFirstOffset) {
             store(
                     connection,
                     partition,
@@ -235,13 +248,13 @@ public abstract class OffsetsTable extends OwnTable {
     public PartitionStarts.Rows starts(Connection connection) {
         return new PartitionStarts.Rows() {
             @Override
-            public void store(TopicPartition partition, String kind, Start start) throws SQLException {
-                OffsetsTable.this.store(connection, partition, kind, start);
+            public void store(TopicPartition partition, String suffix, Start start) throws SQLException {
+                OffsetsTable.this.store(connection, partition, suffix, start);
             }
 
             @Override
-            public Map<TopicPartition, Start> read(String kind) throws SQLException {
-                return OffsetsTable.this.read(connection, "%" + kind);
+            public Map<TopicPartition, Start> read(String suffix) throws SQLException {
+                return OffsetsTable.this.read(connection, "%" + suffix);
             }
 
             @Override

@@ -11,7 +11,10 @@ import org.apache.kafka.common.TopicPartition;
 
 /** What the offset store knows about one assignment. */
 record PartitionOffsetState<E>(
-        PartitionAssignment assignment, UncommittedRecords<E> records, ConfirmedRows rows, CheckpointState mark) {
+        PartitionAssignment assignment,
+        UncommittedRecords<E> records,
+        ConfirmedRows rows,
+        CheckpointState checkpointState) {
 
     PartitionOffsetState(PartitionAssignment assignment, PartitionProgress progress, InstantSource clock) {
         this(
@@ -23,7 +26,7 @@ record PartitionOffsetState<E>(
 
     void update(PartitionProgress progress) {
         records.update(progress);
-        mark.idleSince = OptionalLong.empty();
+        checkpointState.idleSince = OptionalLong.empty();
     }
 
     TopicPartition name() {
@@ -44,7 +47,7 @@ record PartitionOffsetState<E>(
         return records.safeAfter(List.of()) > rows.confirmed().orElse(-1);
     }
 
-    /** Returns whether the task has read a record that contradicts the mark. */
+    /** Returns whether the task has read a record that contradicts the checkpoint. */
     boolean contradicts(OffsetMark stored) {
         ReadPosition known = records.positionUpTo(stored.to(), assignment.first());
         return stored.isContradictedBy(known.offset(), known.newest());

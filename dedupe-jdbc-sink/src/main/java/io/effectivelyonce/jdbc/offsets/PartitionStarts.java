@@ -32,7 +32,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *       recognised.
  * </ul>
  *
- * <p>Only the first transaction with records of an assignment reads these rows. Each writer has its own instance.
+ * <p>Only the first transaction with records of an assignment reads these rows. Each writer has one instance, and calls
+ * {@link #storeClaimsBegin} and {@link #refresh} in each transaction, and {@link #committed} after it.
  */
 public final class PartitionStarts {
     static final String CLAIMS_BEGIN = " (claims begin)";
@@ -48,21 +49,25 @@ public final class PartitionStarts {
     private static final long LATEST = Instant.parse("9999-01-01T00:00:00Z").toEpochMilli();
 
     private final boolean storesFirstRecords;
-    private final Set<PartitionAssignment> known = new HashSet<>();
-    private final Set<PartitionAssignment> uncommitted = new HashSet<>();
+    /** The assignments for which a committed transaction has read the rows. */
+    private final Set<PartitionAssignment> assignmentsRead = new HashSet<>();
+    /** The assignments for which the current transaction reads the rows. */
+    private final Set<PartitionAssignment> assignmentsBeingRead = new HashSet<>();
+    /** The partitions that had no first record when the consumer had already read other topics. */
     private final Set<TopicPartition> addedPartitions = new HashSet<>();
+
     private Map<TopicPartition, Start> claimsBegin = Map.of();
     private Map<TopicPartition, Start> firstRecords = Map.of();
 
     /**
-     * Reads and writes the write-once rows in a database. The argument {@code kind} is the suffix that follows the
-     * topic's name.
+     * Reads and writes the write-once rows in a database. The {@code suffix} follows the topic's name in a row, and
+     * says which kind of row it is.
      */
     public interface Rows {
         /** Inserts a row unless it exists. */
-        void store(TopicPartition partition, String kind, Start start) throws SQLException;
+        void store(TopicPartition partition, String suffix, Start start) throws SQLException;
 
-        Map<TopicPartition, Start> read(String kind) throws SQLException;
+        Map<TopicPartition, Start> read(String suffix) throws SQLException;
 
         /** Sets the number of any row of the table, unless another writer has changed it from {@code found}. */
         void lower(TopicPartition row, long found, long value) throws SQLException;
@@ -100,14 +105,14 @@ public final class PartitionStarts {
      * whether the rows were read.
      */
     public boolean refresh(Rows rows, List<? extends PendingRecord<?>> records) throws SQLException {
-        uncommitted.clear();
+        assignmentsBeingRead.clear();
         // The partitions are sorted, so that all writers lock the rows in the same order.
         SortedMap<String, PendingRecord<?>> firsts = new TreeMap<>();
         PartitionAssignment last = null;
         for (PendingRecord<?> record : records) {
             if (record.assignment() != last
-                    && !known.contains(record.assignment())
-                    && uncommitted.add(record.assignment())) {
+                    && !assignmentsRead.contains(record.assignment())
+                    && assignmentsBeingRead.add(record.assignment())) {
                 firsts.put(record.assignment().partition().toString(), record);
             }
             last = record.assignment();
@@ -119,8 +124,8 @@ public final class PartitionStarts {
             Set<TopicPartition> earlier = rows.read(FIRST_RECORD).keySet();
             firsts.values().stream()
                     .map(first -> first.assignment().partition())
-                    .filter(own -> !earlier.contains(own)
-                            && earlier.stream().anyMatch(other -> !other.topic().equals(own.topic())))
+                    .filter(partition -> !earlier.contains(partition)
+                            && earlier.stream().anyMatch(other -> !other.topic().equals(partition.topic())))
                     .forEach(addedPartitions::add);
             storeFirstRecords(rows, firsts.values());
             firstRecords = rows.read(FIRST_RECORD);
@@ -132,8 +137,8 @@ public final class PartitionStarts {
 
     /** Must be called when the transaction of the last {@link #refresh} has been committed. */
     public void committed() {
-        if (known.addAll(uncommitted)) {
-            known.removeIf(assignment -> !assignment.isActive());
+        if (assignmentsRead.addAll(assignmentsBeingRead)) {
+            assignmentsRead.removeIf(assignment -> !assignment.isActive());
         }
     }
 
@@ -173,7 +178,10 @@ public final class PartitionStarts {
         return before ? Optional.of(begin) : Optional.empty();
     }
 
-    /** Returns the mark of the partition's stored first record, if the given record has the same offset. */
+    /**
+     * Returns the offset and the timestamp of the partition's stored first record as a checkpoint, if the given record
+     * has the same offset. Otherwise the list is empty.
+     */
     public List<OffsetMark> firstRecordCheckpoint(PendingRecord<?> record) {
         Start first = firstRecords.get(record.assignment().partition());
         // Half a second is tolerated, because a table that was created by hand may round times to seconds.

@@ -14,9 +14,10 @@ import org.apache.kafka.common.TopicPartition;
  * rows are raised together with the partition's offset: {@code TOPIC (read until)} has the offset after the last record
  * that was read, and {@code TOPIC (newest)} has the highest timestamp up to there.
  *
- * <p>Earlier versions and operators move the partition's offset without these rows, so the mark has its own offset.
+ * <p>Earlier releases and operators move the partition's offset without these rows, so the checkpoint's offset is
+ * stored separately.
  */
-record StoredCheckpoint(Row offset, Row until, Row newest, Row counter) {
+record StoredCheckpoint(Row offset, Row until, Row newest, Row counterRow) {
 
     static final String UNTIL = " (read until)";
     static final String NEWEST = " (newest)";
@@ -49,24 +50,28 @@ record StoredCheckpoint(Row offset, Row until, Row newest, Row counter) {
         return Math.max(offset.next(), until.next());
     }
 
-    /** Returns the stored mark. If there is none, the result covers no offset. */
-    OffsetMark mark() {
+    /** Returns the stored checkpoint. If there is none, the result covers no offset. */
+    OffsetMark checkpoint() {
         return OffsetMark.upTo(new ReadPosition(until.next() - 1, newest.next()), until.updated());
     }
 
-    /** Returns the stored mark, and a weaker one if the partition's offset was raised beyond the stored mark. */
-    List<OffsetMark> marks() {
+    /**
+     * Returns the stored checkpoint, and a weaker one if the partition's offset was raised beyond the stored
+     * checkpoint.
+     */
+    List<OffsetMark> checkpoints() {
         return offset.next() > until.next() && offset.updated() > 0
                 ? List.of(
-                        mark(),
+                        checkpoint(),
                         OffsetMark.withoutTimestamps(offset.next() - 1, Math.max(offset.updated(), newest.next())))
-                : List.of(mark());
+                : List.of(checkpoint());
     }
 
     /**
-     * Returns the timestamp at whose first occurrence in another log the sink must resume. A mirror keeps the order of
-     * the records, so those before the newest one that the database has seen have had their outcome, whatever their
-     * clocks said. A timestamp in the future is not trusted, because its record may be missing from the other log.
+     * Returns the timestamp at whose first occurrence in another topic of the same name the sink must resume. A mirror
+     * keeps the order of the records, so those before the newest one that the database has seen have had their outcome,
+     * whatever their clocks said. A timestamp in the future is not trusted, because its record may be missing from the
+     * other topic.
      *
      * @param claimsSince the claims of older records may have expired, so such records are not written a second time
      */
@@ -74,7 +79,7 @@ record StoredCheckpoint(Row offset, Row until, Row newest, Row counter) {
         boolean storedWithOffset = until.next() > 0 && until.updated() <= offset.updated();
         long last = storedWithOffset
                 ? Math.min(newest.next(), until.updated())
-                : Math.max(offset.updated(), counter.updated());
+                : Math.max(offset.updated(), counterRow.updated());
         long first = storedWithOffset ? last : last - ASSUMED_LAG.toMillis();
         return Math.max(first, Math.min(claimsSince, last + 1));
     }

@@ -21,15 +21,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the place of a sink with the producer's ids or versions, when its stored offset may belong to another log. Such
- * an offset says nothing about which of this log's records the database has. So the task scans the partition from its
- * beginning, writes again from {@link StoredCheckpoint#resumeAt}, and lowers the stored offset, which ends the doubt.
- * For a sink with offsets as ids or versions, which stops instead, this class only preserves the mark.
+ * Finds the place of a sink with the producer's ids or versions, when its stored offset may belong to another topic of
+ * the same name, which was recreated or is on another cluster. Such an offset says nothing about which of this topic's
+ * records the database has. For a sink with offsets as ids or versions, which stops instead, this class only preserves
+ * the checkpoint.
  *
- * <p>{@link JdbcOffsetStore} calls this class under its lock.
+ * <ol>
+ *   <li>A <em>suspicion</em> arises if a record contradicts the stored <em>checkpoint</em>, which is the last offset
+ *       that the sink has read, with the newest timestamp up to there.
+ *   <li>The task <em>scans</em> the partition: it reads from the beginning, skips the records before the time
+ *       {@link StoredCheckpoint#resumeAt}, and writes the others again.
+ *   <li>The first transaction after that lowers the stored offset, which ends the suspicion.
+ * </ol>
  *
- * <p>The doubt can also arise in the same topic: if it is compacted and the database has lost commits, or if a
+ * <p>The suspicion can also arise in the same topic: if it is compacted and the database has lost commits, or if a
  * transform that dropped records was removed and the timestamps are out of order.
+ *
+ * <p>{@link JdbcOffsetStore} calls this class under its lock. A partition's <em>watermark</em> is the offset below
+ * which every record has its outcome.
  */
 final class TopicChangeRecovery {
 
@@ -37,39 +46,46 @@ final class TopicChangeRecovery {
 
     /**
      * A task scans a partition at most this often. Connectors that share a consumer name on two clusters, or a
-     * transform that sets timestamps, would otherwise cause doubt forever.
+     * transform that sets timestamps, would otherwise cause suspicions forever.
      */
     private static final int MAX_SCANS = 3;
 
-    /** The count of scans begins anew after this long without a doubt. A cause that lasts never allows that. */
+    /** The count of scans begins anew after this long without a suspicion. A cause that lasts never allows that. */
     private static final Duration FORGET_AFTER = Duration.ofDays(1);
 
     /** More than one offset is read, because the last ones may be markers of transactions. */
     private static final int LAST_OFFSETS = 5;
 
-    /** If Kafka delivers nothing for this long although the stored offset is ahead, the log may end before it. */
+    /** If Kafka delivers nothing for this long although the stored offset is ahead, the partition may end before it. */
     private static final Duration WAIT_FOR_RECORDS = Duration.ofSeconds(10);
+
+    private static final String LIMIT_REACHED = "That has happened " + MAX_SCANS
+            + " times before, so this task no longer reads the partition again, and may miss lost commits."
+            + " The task checks again after a day without such an offset."
+            + " If a connector on another cluster has the same dedupe.consumer, give each its own"
+            + " offsets.table.name";
 
     private final CheckpointPolicy policy;
     private final InstantSource clock;
-    private final Map<TopicPartition, Doubts> doubts = new HashMap<>();
+    private final Map<TopicPartition, Suspicions> suspicions = new HashMap<>();
 
-    private record Doubts(int count, Instant last) {}
+    private record Suspicions(int count, Instant last) {}
 
     TopicChangeRecovery(CheckpointPolicy policy, InstantSource clock) {
         this.policy = policy;
         this.clock = clock;
     }
 
-    /** Compares what the task has read with the mark that a transaction has found. */
-    Decision checkMark(PartitionOffsetState<?> partition, OffsetUpdates updates) {
-        StoredCheckpoint stored = updates.storedMark(partition.name());
+    /** Compares what the task has read with the checkpoint that a transaction has found. */
+    Decision compareWithCheckpoint(PartitionOffsetState<?> partition, OffsetUpdates updates) {
+        StoredCheckpoint stored = updates.storedCheckpoint(partition.name());
         if (policy.stops()) {
             return keepIfContradicted(partition, stored);
         }
         PartitionAssignment assignment = partition.assignment();
         Optional<Rewind> scanning = assignment.begunBy().filter(rewind -> rewind.reason() == Reason.ANOTHER_LOG);
-        if (scanning.isPresent() && !partition.mark().rowsLowered) {
+        if (scanning.isPresent() && !partition.checkpointState().rowsLowered) {
+            // This assignment began with a scan, and the rows still have the offsets of the other topic.
             Scan scan = scanning.get().scan();
             if (stored.until().next() > 0 && resumeAt(stored) < scan.resumeAt()) {
                 requestScan(partition, stored, scan.until(), "the database has lost further commits");
@@ -80,8 +96,8 @@ final class TopicChangeRecovery {
             updates.planLowering(assignment, partition.begin());
             return Decision.LOWER_ROWS;
         }
-        partition.mark().noteFound(stored);
-        if (stored.marks().stream().anyMatch(partition::contradicts)) {
+        partition.checkpointState().recordFound(stored);
+        if (stored.checkpoints().stream().anyMatch(partition::contradicts)) {
             requestScan(
                     partition,
                     stored,
@@ -91,11 +107,14 @@ final class TopicChangeRecovery {
         return assignment.isRewindRequested() ? Decision.REPEAT : Decision.CONTINUE;
     }
 
-    /** The transaction is repeated without its position, which would overwrite the evidence. */
+    /**
+     * Has the transaction repeated without a new checkpoint if the task has contradicted the stored one, which must
+     * remain as evidence.
+     */
     private static Decision keepIfContradicted(PartitionOffsetState<?> partition, StoredCheckpoint stored) {
-        for (OffsetMark mark : stored.marks()) {
-            if (mark.to() > partition.mark().keptUpTo && partition.contradicts(mark)) {
-                partition.mark().keptUpTo = mark.to();
+        for (OffsetMark mark : stored.checkpoints()) {
+            if (mark.to() > partition.checkpointState().keptUpTo && partition.contradicts(mark)) {
+                partition.checkpointState().keptUpTo = mark.to();
                 return Decision.REPEAT;
             }
         }
@@ -105,45 +124,48 @@ final class TopicChangeRecovery {
     private void requestScan(PartitionOffsetState<?> partition, StoredCheckpoint stored, long reached, String reason) {
         boolean hasReadAll = partition.begin() == 0
                 && partition.assignment().begunBy().isEmpty()
-                && !partition.mark().storedOffsetChanged;
-        doubt(partition.name(), stored, Math.min(reached, partition.watermark()), hasReadAll, reason)
+                && !partition.checkpointState().storedOffsetChanged;
+        planScan(partition.name(), stored, Math.min(reached, partition.watermark()), hasReadAll, reason)
                 .ifPresent(partition.assignment()::requestRewind);
     }
 
     /**
-     * Extends the rewind after a loss to the marked record, because a restored backup may be from a log that this one
-     * has since outgrown. Returns other rewinds unchanged.
+     * Extends the rewind after a loss to the checkpoint's record, because a restored backup may be from another topic
+     * of the same name that this one has since outgrown. Returns other rewinds unchanged.
      *
-     * @param watermark the scan must not pass over this offset, whose record may still wait for its dead letter
+     * @param watermark the scan must not skip this offset, whose record may still wait for its dead letter
      */
-    Rewind includeMarkedRecord(Rewind rewind, StoredCheckpoint stored, long watermark) {
-        long marked = stored.mark().to();
+    Rewind includeCheckpointRecord(Rewind rewind, StoredCheckpoint stored, long watermark) {
+        long checkpointOffset = stored.checkpoint().to();
         boolean isLoss =
                 rewind.reason() == Reason.LOST_COMMITS && rewind.target() == rewind.stored() && !rewind.hasScan();
         boolean canScan = policy.readsAgain() && policy.seeksBeginning() && rewind.stored() <= watermark;
-        return isLoss && canScan && marked >= 0 && marked < rewind.stored()
-                ? rewind.withScan(marked, Scan.upTo(rewind.stored()))
+        return isLoss && canScan && checkpointOffset >= 0 && checkpointOffset < rewind.stored()
+                ? rewind.withScan(checkpointOffset, Scan.upTo(rewind.stored()))
                 : rewind;
     }
 
-    /** Requests a scan unless the first record after {@link #includeMarkedRecord} can be the marked one. */
-    void checkMarkedRecord(PartitionAssignment assignment, StoredCheckpoint stored, SinkRecord record) {
+    /** Requests a scan unless the first record after {@link #includeCheckpointRecord} can be that of the checkpoint. */
+    void checkCheckpointRecord(PartitionAssignment assignment, StoredCheckpoint stored, SinkRecord record) {
         ReadPosition found = ReadPosition.NONE.after(record);
-        if (found.offset() != stored.mark().to() || stored.mark().isContradictedBy(found.offset(), found.newest())) {
+        if (found.offset() != stored.checkpoint().to()
+                || stored.checkpoint().isContradictedBy(found.offset(), found.newest())) {
             long until = Math.min(assignment.begunBy().orElseThrow().stored(), record.originalKafkaOffset());
             String reason = "Kafka doesn't have the last record that the sink has read before that offset";
-            doubt(assignment.partition(), stored, until, false, reason).ifPresent(assignment::requestRewind);
+            planScan(assignment.partition(), stored, until, false, reason).ifPresent(assignment::requestRewind);
         }
     }
 
-    /** Returns whether the task has begun below the stored offset, and has had no record to compare with the mark. */
+    /**
+     * Returns whether the task has begun below the stored offset, and has had no record to compare with the checkpoint.
+     */
     boolean awaitsRecords(PartitionOffsetState<?> partition) {
         PartitionAssignment assignment = partition.assignment();
         PartitionProgress progress = partition.records().progress();
         return progress.read().equals(ReadPosition.NONE)
                 && progress.begin() > 0
                 && partition
-                        .mark()
+                        .checkpointState()
                         .found
                         .filter(mark -> mark.highestOffset() > progress.next())
                         .isPresent()
@@ -155,12 +177,13 @@ final class TopicChangeRecovery {
     }
 
     /**
-     * Notes an empty poll while the partition {@link #awaitsRecords}. Silence is no evidence, because the connector may
-     * be paused or a broker down. So after a while the task compares the records just before its offset with the mark.
+     * Handles an empty poll while the partition {@link #awaitsRecords}. Silence is no evidence, because the connector
+     * may be paused or a broker down. So after a while the task compares the records just before its offset with the
+     * checkpoint.
      */
     void polledNothing(PartitionOffsetState<?> partition, long nanoTime) {
-        long idleSince = partition.mark().idleSince.orElse(nanoTime);
-        partition.mark().idleSince = OptionalLong.of(idleSince);
+        long idleSince = partition.checkpointState().idleSince.orElse(nanoTime);
+        partition.checkpointState().idleSince = OptionalLong.of(idleSince);
         if (nanoTime - idleSince >= WAIT_FOR_RECORDS.toNanos()) {
             long next = partition.watermark();
             Rewind rewind = Rewind.toStored(Reason.NO_RECORDS, next, next);
@@ -169,47 +192,33 @@ final class TopicChangeRecovery {
     }
 
     private boolean mayScan(TopicPartition partition) {
-        return policy.readsAgain() && recentDoubts(partition) <= MAX_SCANS;
+        return policy.readsAgain() && recentSuspicions(partition) <= MAX_SCANS;
     }
 
-    private int recentDoubts(TopicPartition partition) {
-        Doubts known = doubts.get(partition);
+    private int recentSuspicions(TopicPartition partition) {
+        Suspicions known = suspicions.get(partition);
         return known == null || known.last().plus(FORGET_AFTER).isBefore(clock.instant()) ? 0 : known.count();
     }
 
     /**
-     * Plans the scan of a partition whose stored offset is in doubt. Returns nothing if the task has scanned too often.
+     * Plans the scan of a partition whose stored offset is suspected. Returns nothing if the task has scanned too
+     * often.
      *
      * @param until the offset from which all records must be written in any case
      * @param hasReadAll whether the database already has the outcomes of all records below that offset
      */
-    Optional<Rewind> doubt(
+    Optional<Rewind> planScan(
             TopicPartition partition, StoredCheckpoint stored, long until, boolean hasReadAll, String reason) {
         boolean ignored = !mayScan(partition);
-        doubts.put(partition, new Doubts(recentDoubts(partition) + (ignored ? 0 : 1), clock.instant()));
+        suspicions.put(partition, new Suspicions(recentSuspicions(partition) + (ignored ? 0 : 1), clock.instant()));
         if (ignored) {
             return Optional.empty();
         }
+        // The count now includes this suspicion. The first one beyond the limit is still logged, but causes no scan.
+        boolean limitReached = !mayScan(partition);
         Instant resumeAt = Instant.ofEpochMilli(resumeAt(stored));
         boolean fromBeginning = policy.seeksBeginning() && !hasReadAll;
-        String action;
-        if (!mayScan(partition)) {
-            action = "That has happened " + MAX_SCANS
-                    + " times before, so this task no longer reads the partition again, and may miss lost commits."
-                    + " The task checks again after a day without such an offset."
-                    + " If a connector on another cluster has the same dedupe.consumer, give each its own"
-                    + " offsets.table.name";
-        } else if (fromBeginning) {
-            action = "Reading the partition from its beginning, and writing its records again from the time " + resumeAt
-                    + " on";
-        } else if (hasReadAll) {
-            action = "The task has read the partition from its beginning, and stores its offsets from now on";
-        } else {
-            action =
-                    "The task can't go back to the beginning, because auto.offset.reset isn't earliest. If the database"
-                            + " has lost commits, replay from the time " + resumeAt
-                            + " (see docs/runbook/replay.md#replay-a-topic)";
-        }
+        String action = limitReached ? LIMIT_REACHED : describeScan(fromBeginning, hasReadAll, resumeAt);
         LOG.warn(
                 "{}: the stored offset {} may belong to another Kafka cluster or to an earlier topic, because {}. {}."
                         + " Check the result with effectively-once verify.",
@@ -217,13 +226,26 @@ final class TopicChangeRecovery {
                 stored.highestOffset(),
                 reason,
                 action);
-        if (!mayScan(partition)) {
+        if (limitReached) {
             return Optional.empty();
         }
         long from = fromBeginning ? 0 : until;
         Rewind rewind = Rewind.toStored(
                 Reason.ANOTHER_LOG, Math.min(from, stored.offset().next()), until);
         return Optional.of(rewind.withScan(from, new Scan(until, resumeAt.toEpochMilli())));
+    }
+
+    private static String describeScan(boolean fromBeginning, boolean hasReadAll, Instant resumeAt) {
+        if (fromBeginning) {
+            return "Reading the partition from its beginning, and writing its records again from the time " + resumeAt
+                    + " on";
+        }
+        if (hasReadAll) {
+            return "The task has read the partition from its beginning, and stores its offsets from now on";
+        }
+        return "The task can't go back to the beginning, because auto.offset.reset isn't earliest. If the database"
+                + " has lost commits, replay from the time " + resumeAt
+                + " (see docs/runbook/replay.md#replay-a-topic)";
     }
 
     private long resumeAt(StoredCheckpoint stored) {

@@ -37,10 +37,10 @@ final class UncommittedRecords<E> {
 
     /** Returns the offset that may be stored together with these records, which must be in offset order. */
     long safeAfter(List<PendingRecord<E>> records) {
-        return firstOpenAfter(records).map(PendingRecord::offset).orElse(progress.held());
+        return firstPendingAfter(records).map(PendingRecord::offset).orElse(progress.held());
     }
 
-    private Optional<PendingRecord<E>> firstOpenAfter(List<PendingRecord<E>> records) {
+    private Optional<PendingRecord<E>> firstPendingAfter(List<PendingRecord<E>> records) {
         Iterator<PendingRecord<E>> done = records.iterator();
         for (PendingRecord<E> record : pending) {
             if (!done.hasNext() || done.next() != record) {
@@ -52,7 +52,7 @@ final class UncommittedRecords<E> {
 
     /** Returns the position that belongs to the offset {@link #safeAfter}. */
     ReadPosition positionAfter(List<PendingRecord<E>> records) {
-        return firstOpenAfter(records).map(PendingRecord::readBefore).orElse(progress.read());
+        return firstPendingAfter(records).map(PendingRecord::readBefore).orElse(progress.read());
     }
 
     /**
@@ -75,17 +75,17 @@ final class UncommittedRecords<E> {
 
     /** Stops tracking committed records. The list is in offset order, and usually holds the oldest pending records. */
     void removeCommitted(List<PendingRecord<E>> records) {
-        ArrayDeque<PendingRecord<E>> passed = new ArrayDeque<>();
+        ArrayDeque<PendingRecord<E>> stillPending = new ArrayDeque<>();
         for (PendingRecord<E> record : records) {
             while (!pending.isEmpty() && pending.getFirst().offset() < record.offset()) {
-                passed.addLast(pending.removeFirst());
+                stillPending.addLast(pending.removeFirst());
             }
             if (pending.peekFirst() == record) {
                 pending.removeFirst();
             }
         }
-        while (!passed.isEmpty()) {
-            pending.addFirst(passed.removeLast());
+        while (!stillPending.isEmpty()) {
+            pending.addFirst(stillPending.removeLast());
         }
     }
 }

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the statements with which each transaction of the server's commit loop begins. They claim the event, or record
- * the loop's progress if the sink has no claims.
+ * Builds the statements with which each transaction of the server's commit loop begins. They claim the event, or raise
+ * a loop counter if the sink has no claims.
  */
 final class CommitLoopClaims {
     private final Optional<ClaimsConfig> claims;
@@ -34,7 +34,8 @@ final class CommitLoopClaims {
         OffsetsConfig offsets = config.offsets().orElseThrow();
         this.claims = config.claims();
         this.consumer = offsets.consumer();
-        this.statement = claims.map(known -> claim(known, layout.orElseThrow())).orElseGet(() -> progress(offsets));
+        this.statement =
+                claims.map(known -> claim(known, layout.orElseThrow())).orElseGet(() -> raiseLoopCounter(offsets));
         this.cutoffCheck = claims.filter(any -> config.tooOld() != TooOldBehavior.APPLY)
                 .flatMap(known -> new PostgresClaimsTable(known).cutoffQuery(variable(0)))
                 .map(query -> LoopStatement.internal(
@@ -57,7 +58,7 @@ final class CommitLoopClaims {
         return "date '1970-01-01' + " + variable(parameter) + "::int";
     }
 
-    private static LoopStatement progress(OffsetsConfig offsets) {
+    private static LoopStatement raiseLoopCounter(OffsetsConfig offsets) {
         return LoopStatement.internal(
                 "UPDATE " + offsets.table().sql() + " SET next_offset = " + variable(4) + "::bigint WHERE consumer = "
                         + variable(0) + " AND topic = " + variable(1) + " AND partition = " + variable(2)
@@ -68,13 +69,13 @@ final class CommitLoopClaims {
 
     List<Execution> of(CommitLoop.Event event) {
         if (claims.isEmpty()) {
-            CommitLoop.LoopCounterStep progress = event.counterStep().orElseThrow();
+            CommitLoop.LoopCounterStep step = event.counterStep().orElseThrow();
             return List.of(statement.with(List.of(
                     consumer,
-                    progress.row().topic(),
-                    Integer.toString(progress.row().partition()),
-                    Long.toString(progress.before()),
-                    Long.toString(progress.after()))));
+                    step.row().topic(),
+                    Integer.toString(step.row().partition()),
+                    Long.toString(step.before()),
+                    Long.toString(step.after()))));
         }
         String id = event.id().orElseThrow().text();
         if (claims.get().retention().isEmpty()) {

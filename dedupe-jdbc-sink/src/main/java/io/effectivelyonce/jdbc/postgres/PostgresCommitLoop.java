@@ -37,7 +37,7 @@ import org.postgresql.PGStatement;
  * server connection even behind a pooler:
  *
  * <ol>
- *   <li>The open transaction binds the block's input to a setting of the session, and commits, because a block can't
+ *   <li>The running transaction binds the block's input to a setting of the session, and commits, because a block can't
  *       commit inside a client's transaction.
  *   <li>The block reads that setting and clears it, so that a pooler's next client doesn't find the input.
  *   <li>For each event, the block applies the sink's settings, claims the event, writes it and commits with
@@ -54,8 +54,19 @@ import org.postgresql.PGStatement;
  */
 final class PostgresCommitLoop implements CommitLoop {
     /**
-     * The input begins with the number of events, the consumer and four arrays for the offsets. The label "commit" ends
-     * an event.
+     * The DO block. Its input is an array of texts, of which {@code "loop at"} is the current position:
+     *
+     * <pre>{@code
+     * {2, consumer, topics, partitions, offsets, commits,  0, id, 1, value, commit,  0, id, 1, value, commit,  end}
+     * }</pre>
+     *
+     * <p>The six leading elements are the number of events, the consumer, and four arrays with the bounds of the
+     * offsets ({@link #head}). So the first event begins at position 7. For each statement, an event has the label of a
+     * branch and the statement's arguments. The label "commit" ends the event.
+     *
+     * <p>{@link #block} fills the seven slots, in this order: {@code resetTimeout}, the replica role's statement before
+     * the loop, {@code eventSettings}, {@code branches}, the replica role's statement after the loop,
+     * {@code offsetSettings} and {@code storeOffsets}.
      */
     private static final String BLOCK = LoopStatement.DECLARATIONS + """
                 "loop total" int := "loop input"[1];
@@ -103,6 +114,9 @@ final class PostgresCommitLoop implements CommitLoop {
 
     private static final String TIMEOUT = "statement_timeout";
 
+    /** The results of the message's first SELECT, its COMMIT and its DO precede the number of committed events. */
+    private static final int RESULTS_BEFORE_COUNT = 3;
+
     /**
      * Limits the distinct statements in one block, because the block tries its branches one after the other. Records
      * without a schema may each need a different statement.
@@ -111,7 +125,7 @@ final class PostgresCommitLoop implements CommitLoop {
 
     private final Connection connection;
     private final JdbcSinkConfig config;
-    private final PostgresTransactionStarter begin;
+    private final PostgresTransactionStarter starter;
     private final PostgresStatements statements;
     private final PostgresOffsetsTable offsetsTable;
     private final CommitLoopClaims claims;
@@ -120,34 +134,34 @@ final class PostgresCommitLoop implements CommitLoop {
     PostgresCommitLoop(
             Connection connection,
             JdbcSinkConfig config,
-            PostgresTransactionStarter begin,
+            PostgresTransactionStarter starter,
             PostgresStatements statements,
             ReplicaRoleScope replicaRole) {
         this.connection = connection;
         this.config = config;
-        this.begin = begin;
+        this.starter = starter;
         this.statements = statements;
         this.offsetsTable = new PostgresOffsetsTable(config.offsets().orElseThrow());
-        this.claims = new CommitLoopClaims(config, begin.claimsLayout());
+        this.claims = new CommitLoopClaims(config, starter.claimsLayout());
         this.replicaRole = replicaRole;
     }
 
     @Override
     public void startLoopCounters(Set<TopicPartition> rows, long value) throws DatabaseException {
-        write(rows, value, "excluded.next_offset");
+        writeLoopCounters(rows, value, "excluded.next_offset");
     }
 
     @Override
     public Map<TopicPartition, Long> stopLoopCounters(Set<TopicPartition> rows) throws DatabaseException {
-        return write(rows, 1, "held.next_offset | 1");
+        return writeLoopCounters(rows, 1, "held.next_offset | 1");
     }
 
-    private Map<TopicPartition, Long> write(Set<TopicPartition> rows, long value, String ifPresent)
+    private Map<TopicPartition, Long> writeLoopCounters(Set<TopicPartition> rows, long value, String ifPresent)
             throws DatabaseException {
         try {
-            return offsetsTable.write(connection, rows, value, ifPresent);
+            return offsetsTable.writeLoopCounters(connection, rows, value, ifPresent);
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "storing the progress of the loop", e);
+            throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "storing the loop counters", e);
         }
     }
 
@@ -180,7 +194,7 @@ final class PostgresCommitLoop implements CommitLoop {
             message.setString(
                     1, head(total, offsets).append(input).append("end}").toString());
             message.execute();
-            for (int skipped = 0; skipped < 3; skipped++) {
+            for (int skipped = 0; skipped < RESULTS_BEFORE_COUNT; skipped++) {
                 message.getMoreResults();
             }
             try (ResultSet commits = message.getResultSet()) {
@@ -208,6 +222,7 @@ final class PostgresCommitLoop implements CommitLoop {
         return executions;
     }
 
+    /** Returns the beginning of the block's input, up to the comma after its six leading elements. */
     private StringBuilder head(int total, List<OffsetUpdates.Bound> offsets) {
         StringBuilder head = new StringBuilder("{").append(total).append(',');
         ValueEncoder.element(config.offsets().orElseThrow().consumer(), head);
@@ -227,28 +242,40 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     /**
-     * Returns the SQL of the message. The server reads {@code statement_timeout} only when the block begins, so a
-     * session without a timeout gets the sink's timeout until then, and the block resets it.
+     * Returns the SQL of the message: {@code SELECT set_config(INPUT); COMMIT; DO BLOCK; SELECT COMMITTED_EVENTS}.
+     *
+     * <p>The server reads {@code statement_timeout} only when the block begins, so a session without a timeout gets the
+     * sink's timeout until then, and the block resets it.
      */
     private String sql(Map<LoopStatement, Integer> labels) {
-        Map<String, String> ofOffsets = begin.settings().byName();
-        Map<String, String> ofEvents = new LinkedHashMap<>(ofOffsets);
-        ofEvents.keySet().removeAll(List.of(TIMEOUT, "idle_in_transaction_session_timeout"));
-        ofEvents.put("synchronous_commit", "off");
+        Map<String, String> ofOffsets = starter.settings().byName();
         boolean lendsTimeout = ofOffsets.containsKey(TIMEOUT);
-        String block = BLOCK.formatted(
-                lendsTimeout ? ", " + set(TIMEOUT, "0", false) : "",
-                replicaRole.beforeLoop(),
-                setAll(ofEvents),
-                labels.entrySet().stream()
-                        .map(branch -> branch.getKey().checking(branch.getValue()))
-                        .collect(Collectors.joining()),
-                replicaRole.afterLoop(),
-                setAll(ofOffsets),
-                offsetsTable.raise(OFFSETS));
+        String block = block(labels, ofOffsets, lendsTimeout);
         return "SELECT set_config('effectively_once.loop', ?, false) IS NULL, " + set("synchronous_commit", "off", true)
                 + (lendsTimeout ? ", " + set(TIMEOUT, ofOffsets.get(TIMEOUT), false) : "") + "; COMMIT; DO "
                 + LoopStatement.quoted(block) + "; SELECT current_setting('effectively_once.loop')::int";
+    }
+
+    /** @param ofOffsets the settings of an ordinary transaction, which the block's last transaction gets */
+    private String block(Map<LoopStatement, Integer> labels, Map<String, String> ofOffsets, boolean lendsTimeout) {
+        Map<String, String> ofEvents = new LinkedHashMap<>(ofOffsets);
+        ofEvents.keySet().removeAll(List.of(TIMEOUT, "idle_in_transaction_session_timeout"));
+        ofEvents.put("synchronous_commit", "off");
+        String resetTimeout = lendsTimeout ? ", " + set(TIMEOUT, "0", false) : "";
+        String eventSettings = setAll(ofEvents);
+        String branches = labels.entrySet().stream()
+                .map(branch -> branch.getKey().checking(branch.getValue()))
+                .collect(Collectors.joining());
+        String offsetSettings = setAll(ofOffsets);
+        String storeOffsets = offsetsTable.raise(OFFSETS);
+        return BLOCK.formatted(
+                resetTimeout,
+                replicaRole.beforeLoop(),
+                eventSettings,
+                branches,
+                replicaRole.afterLoop(),
+                offsetSettings,
+                storeOffsets);
     }
 
     private static String setAll(Map<String, String> settings) {

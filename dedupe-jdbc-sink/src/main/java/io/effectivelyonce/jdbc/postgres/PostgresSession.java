@@ -88,7 +88,7 @@ final class PostgresSession extends JdbcSession {
         Map<String, String> settings = new LinkedHashMap<>();
         if (config.table().isPresent()) {
             TableConfig table = config.table().get();
-            PostgresTriggersAndCascades rules = copyRules(connection, table);
+            PostgresTriggersAndCascades rules = readTriggersAndCascades(connection, table);
             TableWriter tables = new TableWriter(
                     PostgresTableMode.on(
                             connection,
@@ -116,7 +116,7 @@ final class PostgresSession extends JdbcSession {
         connection.setAutoCommit(false);
     }
 
-    private static PostgresTriggersAndCascades copyRules(Connection connection, TableConfig config)
+    private static PostgresTriggersAndCascades readTriggersAndCascades(Connection connection, TableConfig config)
             throws SQLException, DatabaseException {
         connection.setAutoCommit(false);
         PostgresTriggersAndCascades rules = PostgresTriggersAndCascades.read(connection, config);
@@ -215,7 +215,7 @@ final class PostgresSession extends JdbcSession {
         connection.rollback();
     }
 
-    /** Runs each search for blocked rows in a transaction of its own. */
+    /** Runs each search for blocked rows in a separate transaction. */
     private final class BlockedRowLookup implements BlockedRows {
         private final TableDefinitions definitions;
         private final TableConfig config;

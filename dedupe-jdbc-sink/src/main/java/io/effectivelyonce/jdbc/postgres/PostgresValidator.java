@@ -27,7 +27,7 @@ final class PostgresValidator {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresValidator.class);
 
     /** Maps the errors that appear only when a statement is planned, whatever its arguments are, to their remedies. */
-    private static final Map<FailureCause, String> PLANNED = Map.of(
+    private static final Map<FailureCause, String> REMEDIES_FOR_PLANNING = Map.of(
             FailureCause.NO_PRIVILEGE,
                     "grant it to the role; a statement also needs SELECT on the columns in its WHERE, RETURNING or ON CONFLICT",
             FailureCause.NO_CONFLICT_KEY, "create the unique index, or name the columns of an existing one");
@@ -42,14 +42,14 @@ final class PostgresValidator {
 
     void check(Connection connection) throws SQLException {
         if (config.table().isPresent()) {
-            checkCopyRules(connection);
+            checkTriggersAndCascades(connection);
         }
         for (StatementConfig statement : config.statements()) {
             checkStatement(connection, statement);
         }
     }
 
-    private void checkCopyRules(Connection connection) throws SQLException {
+    private void checkTriggersAndCascades(Connection connection) throws SQLException {
         database.run(connection, TableModeOptions.REPLICATION_ROLE, "looking at foreign keys and triggers", () -> {
             PostgresTriggersAndCascades rules =
                     PostgresTriggersAndCascades.read(connection, config.table().orElseThrow());
@@ -62,7 +62,7 @@ final class PostgresValidator {
         database.run(connection, StatementOptions.sqlOf(statement.name()), "statement '" + statement + "'", () -> {
             StatementExecutor.describe(connection, statement);
             warnOfIntegerParameters(connection, statement);
-            return planned(connection, statement);
+            return problemOfPlanning(connection, statement);
         });
     }
 
@@ -97,7 +97,8 @@ final class PostgresValidator {
      * conflict target, but EXPLAIN does. Other errors of EXPLAIN are ignored, because they may be caused by the
      * parameters, which are all NULL.
      */
-    private static Optional<String> planned(Connection connection, StatementConfig statement) throws SQLException {
+    private static Optional<String> problemOfPlanning(Connection connection, StatementConfig statement)
+            throws SQLException {
         if (statement.sql().verb().equals("CALL")) {
             return Optional.empty();
         }
@@ -111,7 +112,7 @@ final class PostgresValidator {
         } catch (SQLException e) {
             DatabaseException failure =
                     SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "statement '" + statement + "'", e);
-            return Optional.ofNullable(PLANNED.get(failure.reason()))
+            return Optional.ofNullable(REMEDIES_FOR_PLANNING.get(failure.reason()))
                     .map(remedy -> failure.getMessage() + "; " + remedy);
         }
     }

@@ -18,7 +18,7 @@ public enum RepeatReason {
     NEWER_DELETE("a row was deleted with a higher version"),
     EXCLUSIVE_LOCK_NEEDED("the deletion of missing rows of table %s needs another lock"),
     SLOW_CALL("the procedure of %s took so long that a handler may have hidden a lock timeout"),
-    COUNTER_ROW_NEEDED("the offsets table needs a counter"),
+    COUNTER_ROW_NEEDED("the offsets table needs a counter row"),
     PARTITION_REVOKED("a partition was revoked"),
     COMMIT_CANCELLED("the COMMIT was cancelled"),
     WITHOUT_LOOP("the record is written without the loop"),

@@ -8,7 +8,7 @@ import io.effectivelyonce.database.DatabaseException;
  *
  * <p>The comparison follows the write, because the write may have waited for a migration. But a difference can also
  * come from the event itself, as when its function alters a column. So the repeat compares before its write: a
- * difference that has survived the rollback is a migration, and otherwise the event may commit its own change.
+ * difference that has survived the rollback is a migration, and otherwise the event may commit the change that it made.
  */
 public final class SingleEventMigrationCheck {
     /** Compares the catalog with what the session remembers of it. */

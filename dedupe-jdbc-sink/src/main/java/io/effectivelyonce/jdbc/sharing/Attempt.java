@@ -15,7 +15,7 @@ public record Attempt(int size, CommitKind commit, boolean takesTurn) {
         SHARED,
         /** A loop on the server commits each event separately, and may stop before the last one. */
         LOOP,
-        /** One event has its own transaction, and is written exactly as configured. */
+        /** One event is alone in its transaction, and is written exactly as configured. */
         ALONE
     }
 

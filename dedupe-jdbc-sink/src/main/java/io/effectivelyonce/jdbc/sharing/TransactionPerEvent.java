@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists the values of the option that says when an event gets a transaction of its own. */
+/** Lists the values of the option that says when an event gets a separate transaction. */
 public enum TransactionPerEvent {
     AUTO,
     ALWAYS,

@@ -24,6 +24,7 @@ final class BatchQueue {
     private final Deque<PendingRecord<JdbcEvent>> waiting = new ArrayDeque<>();
     private final BacklogDetector polls = new BacklogDetector();
     private boolean closed;
+    /** Whether {@link #take} has to ask again when the writer has other work, although no record has arrived. */
     private boolean woken;
 
     BatchQueue(int batchSize, Duration linger, Scheduler scheduler) {
@@ -49,6 +50,8 @@ final class BatchQueue {
      */
     List<PendingRecord<JdbcEvent>> take(Supplier<Duration> nextWrite) throws InterruptedException {
         while (scheduler.await(this, () -> closed || woken || !waiting.isEmpty(), nextWrite.get())) {
+            // The writer waits for a full batch as long as it may linger, and then as long as a backlog promises
+            // further polls.
             Duration wait = linger;
             while (!scheduler.await(this, this::isReady, wait)
                     && !untilNextPoll().isZero()) {
@@ -79,7 +82,7 @@ final class BatchQueue {
         return batch;
     }
 
-    /** Returns a copy of the waiting records. */
+    /** Returns the records that wait at this moment. */
     synchronized List<PendingRecord<JdbcEvent>> waiting() {
         return List.copyOf(waiting);
     }

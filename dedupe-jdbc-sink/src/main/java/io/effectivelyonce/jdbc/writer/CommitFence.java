@@ -20,8 +20,11 @@ import java.util.stream.Collectors;
 final class CommitFence {
     private final Scheduler scheduler;
     private final SessionSource sessions;
+    /** The partitions whose records the running COMMIT has. It is also empty if that COMMIT has only offsets. */
     private Set<PartitionAssignment> committing = Set.of();
+    /** Whether a COMMIT is running, between {@link #tryEnter} and {@link #exit}. */
     private boolean inProgress;
+
     private boolean cancelled;
     private boolean closed;
 
@@ -44,8 +47,8 @@ final class CommitFence {
     }
 
     /**
-     * Marks the end of a COMMIT, whether it succeeded or failed. Returns false if the COMMIT was cancelled, because its
-     * result is then unreliable.
+     * Records the end of a COMMIT, whether it succeeded or failed. Returns false if the COMMIT was cancelled, because
+     * its result is then unreliable.
      */
     synchronized boolean exit() {
         boolean reliable = !cancelled;
@@ -63,7 +66,7 @@ final class CommitFence {
      */
     void finishCommits(Set<PartitionAssignment> revoked, Duration atMost, boolean cancelsLate) {
         Duration wait = cancelsLate ? atMost.dividedBy(2) : atMost;
-        if (!awaitCommits(revoked, wait) && cancelsLate && markCancelled(revoked)) {
+        if (!awaitCommits(revoked, wait) && cancelsLate && recordCancellation(revoked)) {
             sessions.cancelStatement();
             awaitCommits(revoked, wait);
         }
@@ -82,7 +85,7 @@ final class CommitFence {
      * Marks a running COMMIT as cancelled. If a COMMIT is cancelled while it waits for a standby, the server reports
      * success, although a failover would lose the transaction.
      */
-    private synchronized boolean markCancelled(Set<PartitionAssignment> revoked) {
+    private synchronized boolean recordCancellation(Set<PartitionAssignment> revoked) {
         boolean cancels = !Collections.disjoint(committing, revoked);
         cancelled |= cancels;
         return cancels;

@@ -29,17 +29,22 @@ import java.util.Optional;
  * <p>A failure of the loop never rejects a record. After a failed message, the next message has no events: it only
  * finds out which records were committed, and makes those commits durable. The first uncommitted record is then written
  * alone by the {@link TransactionWriter}, which shows whether the record is invalid.
+ *
+ * <p>The claims show which events a failed message has committed. A sink without claims learns that from its
+ * {@link LoopCounters}, which each event's transaction raises. A record is <em>fresh</em> if its event has yet to be
+ * committed.
  */
 final class CommitLoopWriter {
     private static final int MOST_RECORDS = 2_000;
     private static final int FEWEST_RECORDS = 16;
 
     private final TransactionWriter transactions;
-    private final Optional<LoopCounters> progress;
+    /** It is present exactly if the sink has no claims. */
+    private final Optional<LoopCounters> loopCounters;
 
     /**
      * Holds the records of a failed message, each with the result that applies if the server committed the record
-     * before the failure.
+     * before the failure. The map is empty unless the last message has failed.
      */
     private final IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> unconfirmed =
             new IdentityHashMap<>();
@@ -56,9 +61,17 @@ final class CommitLoopWriter {
     /** @param writer the writer's number in its task */
     CommitLoopWriter(TransactionWriter transactions, WriterContext task, int writer) {
         this.transactions = transactions;
-        this.progress = task.config().claims().isPresent()
+        this.loopCounters = task.config().claims().isPresent()
                 ? Optional.empty()
                 : Optional.of(new LoopCounters(writer, task.scheduler().random()));
+    }
+
+    private boolean hasClaims() {
+        return loopCounters.isEmpty();
+    }
+
+    private boolean lastMessageFailed() {
+        return !unconfirmed.isEmpty();
     }
 
     /** Drops the records of a failed message, because a worker keeps a stopped task that has failed. */
@@ -80,7 +93,7 @@ final class CommitLoopWriter {
         }
         // Without claims, even a single record is sent to the loop, because that stops a loop that the partition's
         // previous owner may have left running.
-        return new AttemptPolicy.Loop(messageSize, mayUseLoop && !unconfirmed.isEmpty(), progress.isPresent());
+        return new AttemptPolicy.Loop(messageSize, mayUseLoop && lastMessageFailed(), !hasClaims());
     }
 
     /**
@@ -90,11 +103,11 @@ final class CommitLoopWriter {
     TransactionResult write(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, Attempt attempt) {
         transactions.startTiming(records);
-        boolean sent = false;
+        boolean succeeded = false;
         try {
             TransactionResult result =
                     send(session, records, offsets, prepare(session, records, offsets, attempt), attempt);
-            sent = result instanceof Committed;
+            succeeded = result instanceof Committed;
             return result;
         } catch (DatabaseException e) {
             return isConflictOrOutage(e) || records.size() > 1
@@ -105,7 +118,7 @@ final class CommitLoopWriter {
         } finally {
             // A loop whose connection has failed is cancelled, or the next message would wait for an event that hangs.
             // Cancelling is safe, because the next message flushes the loop's commits.
-            transactions.end(session, false, sent);
+            transactions.end(session, /* committing= */ false, succeeded);
         }
     }
 
@@ -136,13 +149,13 @@ final class CommitLoopWriter {
         TransactionWriter.Claimed claimed = transactions.claim(session, records, Optional.of(offsets), attempt);
         Message message = new Message(new ArrayList<>(claimed.fresh()), new ArrayList<>(), new IdentityHashMap<>());
         claimed.skipped().forEach(result -> message.results().put(result.entry(), result));
-        if (unconfirmed.isEmpty()) {
+        if (!lastMessageFailed()) {
             addEvents(session, message);
             offsets.mayStopEarly();
             transactions.checkResults(message.results().values(), offsets);
         } else {
             // The failed message has already passed the check that its loss would be visible, and may since have raised
-            // the offsets beyond its own records.
+            // the offsets beyond that message's records.
             findCommitted(loop, message);
         }
         return message;
@@ -157,15 +170,16 @@ final class CommitLoopWriter {
         List<PlannedChange> plans =
                 session.changes().planEach(TransactionWriter.preparedChanges(session, message.fresh()));
         List<PendingRecord<JdbcEvent>> planned = message.fresh().subList(0, plans.size());
-        if (progress.isPresent()) {
-            progress.get().start(session.loop().orElseThrow(), planned);
+        if (loopCounters.isPresent()) {
+            loopCounters.get().start(session.loop().orElseThrow(), planned);
         }
         for (int i = 0; i < planned.size(); i++) {
             PendingRecord<JdbcEvent> record = planned.get(i);
             JdbcEvent event = record.event();
             PlannedChange plan = plans.get(i);
             message.events()
-                    .add(new CommitLoop.Event(event.id(), event.day(), progress.map(steps -> steps.of(record)), plan));
+                    .add(new CommitLoop.Event(
+                            event.id(), event.day(), loopCounters.map(counters -> counters.of(record)), plan));
             message.results().put(record, new WriteResult.Done<>(record, plan.outcome()));
         }
     }
@@ -175,8 +189,8 @@ final class CommitLoopWriter {
      * aren't counted as duplicates.
      */
     private void findCommitted(CommitLoop loop, Message message) throws DatabaseException {
-        if (progress.isPresent()) {
-            for (PendingRecord<JdbcEvent> record : progress.get().stop(loop, message.fresh())) {
+        if (loopCounters.isPresent()) {
+            for (PendingRecord<JdbcEvent> record : loopCounters.get().stop(loop, message.fresh())) {
                 message.results().put(record, new WriteResult.Done<>(record, Outcome.DUPLICATE));
             }
             message.fresh().removeIf(message.results()::containsKey);
@@ -198,7 +212,7 @@ final class CommitLoopWriter {
             OffsetUpdates offsets,
             Message message,
             Attempt attempt) {
-        boolean afterFailure = !unconfirmed.isEmpty();
+        boolean afterFailure = lastMessageFailed();
         int[] needed = commitsNeeded(records, message.fresh());
         int commits;
         try {
@@ -226,21 +240,27 @@ final class CommitLoopWriter {
         if (confirmed < records.size() && (afterFailure || commits == 0)) {
             useOrdinaryTransaction(records.get(confirmed));
         }
-        messageSize = Math.min(
-                MOST_RECORDS,
-                confirmed < records.size()
-                        ? confirmed + confirmed / 4 + FEWEST_RECORDS
-                        : Math.max(messageSize, 2 * confirmed));
+        messageSize = nextMessageSize(confirmed, records.size());
         offsets.stopBefore(records.subList(confirmed, records.size()));
         List<WriteResult<JdbcEvent>> results = records.subList(0, confirmed).stream()
                 .map(message.results()::get)
                 .toList();
         transactions.afterCommit(results, Optional.of(offsets));
-        // Without claims, another event with the same version can't be distinguished from a redelivery.
-        long ties = message.fresh().subList(0, progress.isEmpty() ? commits : 0).stream()
+        // A tie is a newly claimed event with the version that its row already has. Without claims, a tie can't be
+        // distinguished from a redelivery.
+        long ties = message.fresh().subList(0, hasClaims() ? commits : 0).stream()
                 .filter(record -> hasOutcome(message.results().get(record), Outcome.DUPLICATE))
                 .count();
         return new Committed(results, (int) ties);
+    }
+
+    /**
+     * After an early stop, the next message gets a quarter more records than were confirmed. Otherwise it may double.
+     */
+    private int nextMessageSize(int confirmed, int sent) {
+        return Math.min(
+                MOST_RECORDS,
+                confirmed < sent ? confirmed + confirmed / 4 + FEWEST_RECORDS : Math.max(messageSize, 2 * confirmed));
     }
 
     /**

@@ -26,7 +26,7 @@ final class GivingWayWarning {
     private boolean warned;
 
     /**
-     * Notes a batch that has given way. A deadlock doesn't count, because waiting would not have prevented it.
+     * Records a batch that has given way. A deadlock doesn't count, because waiting would not have prevented it.
      *
      * @param now the time in nanoseconds of a monotonic clock
      */

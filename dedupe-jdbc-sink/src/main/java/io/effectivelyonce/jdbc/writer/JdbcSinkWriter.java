@@ -30,9 +30,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Passes records to the threads that write them. Each thread has its own queue and connection and writes one
- * transaction at a time, while the task's thread converts the records for the next transaction. A record's key
- * determines its thread, so events with the same key keep their order.
+ * Hands records on to the threads that write them. Each thread has a queue and a connection, and writes one transaction
+ * at a time, while the task's thread converts the records for the next transaction. A record's key determines its
+ * thread, so events with the same key keep their order.
  */
 public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     /** A task pauses its partitions when its records take this much memory, even if its share is larger. */
@@ -55,7 +55,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
      * Creates the writers and starts their threads. A writer connects when it has something to write.
      *
      * @param sources creates the source of database sessions for each writer
-     * @param task the name of the task, which becomes part of the threads' names
+     * @param taskName the name of the task, which becomes part of the threads' names
      */
     public JdbcSinkWriter(
             JdbcSinkConfig config,
@@ -63,8 +63,8 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             Optional<ClaimsCleanerThread> cleaner,
             Scheduler scheduler,
             ErrorTolerance tolerance,
-            String task,
-            TaskMetrics shown) {
+            String taskName,
+            TaskMetrics taskMetrics) {
         super(scheduler);
         this.config = config;
         this.cleaner = cleaner;
@@ -73,11 +73,12 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         }
         this.offsets = config.offsets()
                 .map(table -> new JdbcOffsetStore<>(scheduler, CheckpointPolicy.of(config), queues.get(0)::wakeUp));
-        WriterMetrics metrics = new WriterMetrics(shown);
+        WriterMetrics metrics = new WriterMetrics(taskMetrics);
         metrics.registerDays(
                 () -> cleaner.flatMap(ClaimsCleanerThread::cutoff),
                 () -> cleaner.flatMap(ClaimsCleanerThread::oldestDay));
-        InFlightLimit limit = new InFlightLimit(config.batchSize() * config.writers(), shown, scheduler::nanoTime);
+        InFlightLimit limit =
+                new InFlightLimit(config.batchSize() * config.writers(), taskMetrics, scheduler::nanoTime);
         startThreads(
                 new WriterContext(
                         config,
@@ -90,15 +91,16 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
                         new GivingWayWarning(),
                         new AtomicBoolean()),
                 sources,
-                task,
-                shown);
+                taskName,
+                taskMetrics);
     }
 
-    private void startThreads(WriterContext context, Supplier<SessionSource> sources, String task, TaskMetrics shown) {
+    private void startThreads(
+            WriterContext context, Supplier<SessionSource> sources, String taskName, TaskMetrics taskMetrics) {
         ExplanationLog explanations = new ExplanationLog();
         AtomicBoolean connectedBefore = new AtomicBoolean();
-        TooOldRecordHandler tooOld = new TooOldRecordHandler(config.tooOld(), shown);
-        RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, shown, scheduler());
+        TooOldRecordHandler tooOld = new TooOldRecordHandler(config.tooOld(), taskMetrics);
+        RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, taskMetrics, scheduler());
         for (int i = 0; i < queues.size(); i++) {
             boolean first = i == 0;
             BatchQueue queue = queues.get(i);
@@ -112,7 +114,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             });
             CommitFence fence = new CommitFence(scheduler(), source);
             SlowTransactionMonitor monitor = new SlowTransactionMonitor(scheduler());
-            shown.waiting().add(monitor::slowSince, () -> WaitCause.LOCK);
+            taskMetrics.waiting().add(monitor::slowSince, () -> WaitCause.LOCK);
             TransactionWriter transactions = new TransactionWriter(
                     new NewEventFilter(context, tooOld),
                     new OffsetSteps(context, recreatedTopics),
@@ -120,7 +122,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
                     fence,
                     monitor);
             BatchWriter batches = new BatchWriter(queue, sessions, transactions, context, i);
-            String name = "dedupe-jdbc-sink-" + task + (first ? "" : "-" + (i + 1));
+            String name = "dedupe-jdbc-sink-" + taskName + (first ? "" : "-" + (i + 1));
             writers.add(new Writer(batches, fence, monitor, scheduler().start(name, batches::run, results::fail)));
         }
     }

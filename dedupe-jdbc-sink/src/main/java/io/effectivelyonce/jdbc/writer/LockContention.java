@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the state of giving way. A batch gives way to another session that locks the same rows by rolling back. Its
+ * Keeps the state of giving way. A batch gives way to another session that locks the same rows by rolling back. Its
  * writer then goes through the {@linkplain Stage stages}, which {@link AttemptPolicy} applies to the next attempts.
  * Only the writer's thread uses this class.
  *
@@ -70,8 +70,11 @@ final class LockContention {
     /** Holds the state that began when a batch last gave way. It wears off with the time since then. */
     private State latest = State.of(Stage.FREE);
 
+    /** When a batch last gave way, in nanoseconds of the monotonic clock. */
     private long gaveWayAt;
+    /** How many batches in a row have given way although they took their turn. */
     private long failedTurns;
+
     private boolean logged;
 
     /**
@@ -87,11 +90,11 @@ final class LockContention {
 
     /** Returns the state for the next attempt. */
     State state(WriteSession session) {
-        if (latest.stage() == Stage.FREE || hasPassed(TURNS_FOR, gaveWayAt)) {
+        if (latest.stage() == Stage.FREE || hasElapsed(TURNS_FOR, gaveWayAt)) {
             return State.of(Stage.FREE);
         }
         boolean lostLoop = latest.stage() == Stage.EACH_EVENT && !gaveWayIn.equals(Optional.of(session));
-        return lostLoop || hasPassed(FEWER_LOCKS_FOR, gaveWayAt) ? State.of(Stage.IN_TURNS) : latest;
+        return lostLoop || hasElapsed(FEWER_LOCKS_FOR, gaveWayAt) ? State.of(Stage.IN_TURNS) : latest;
     }
 
     /** Moves to the next stage after an attempt was rolled back. This method must be called between transactions. */
@@ -121,7 +124,7 @@ final class LockContention {
         }
     }
 
-    private boolean hasPassed(Duration time, long since) {
+    private boolean hasElapsed(Duration time, long since) {
         return nanoTime.getAsLong() - since >= time.toNanos();
     }
 }

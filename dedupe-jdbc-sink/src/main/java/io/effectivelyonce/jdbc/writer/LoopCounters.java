@@ -13,15 +13,16 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Tracks which events the server's commit loop has committed, for a sink without claims. Each writer has a progress row
- * for each partition in the offsets table. Each message sets its rows to a random number, and each event increments the
- * row of its partition in the event's own transaction. An event commits only if it finds the number that the previous
- * event left, so a loop that is still running after a lost connection can't overtake a later loop.
+ * Tracks which events the server's commit loop has committed, for a sink without claims. Each writer has a row with a
+ * <em>loop counter</em> for each partition in the offsets table. Each message sets its rows to a random number, and
+ * each event increments the row of its partition in the transaction that applies the event. An event commits only if it
+ * finds the number that the previous event left, so a loop that is still running after a lost connection can't overtake
+ * a later loop.
  */
 final class LoopCounters {
     /**
-     * The progress numbers of one message differ only in this many low bits. They rise by two, because an odd number
-     * tells the loop to stop.
+     * The loop counters of one message differ only in this many low bits. They rise by two, because an odd number tells
+     * the loop to stop.
      */
     private static final int BITS = 12;
 
@@ -35,7 +36,7 @@ final class LoopCounters {
     }
 
     /**
-     * Assigns progress numbers to the records of a new message, and stores the starting number in the progress rows.
+     * Assigns values of the loop counters to the records of a new message, and stores the starting value in their rows.
      */
     void start(CommitLoop loop, List<PendingRecord<JdbcEvent>> records) throws DatabaseException {
         long first = random.nextLong(1, Long.MAX_VALUE >> BITS) << BITS;

@@ -22,16 +22,27 @@ import java.util.Optional;
 
 /**
  * The steps of a transaction that read or write the offsets table. {@link TransactionWriter} decides their order. Each
- * writer has its own instance.
+ * writer has one instance.
+ *
+ * <p>The <em>starts</em> are the rows that say where the consumer began in each partition, and so where its claims
+ * begin. A <em>checkpoint</em> is a stored offset with a timestamp. A record that contradicts it may be from another
+ * topic of the same name, which was recreated or is on another cluster.
  */
 final class OffsetSteps {
     private final DatabaseKind kind;
     private final boolean claimsEvents;
+    /** Whether the records are dead letters, whose original positions count. */
     private final boolean redrives;
+
     private final InstantSource clock;
+    /**
+     * Whether this is a task of the CLI, which stores no offsets, but has to know where the connector's claims begin.
+     */
     private final boolean onlyReadsStarts;
+
     private final RecreatedTopicCheck recreatedTopics;
     private PartitionStarts starts;
+    /** Whether {@link #readStartsIfDetached} has replaced {@link #starts}, which it does once. */
     private boolean hasReadStarts;
 
     OffsetSteps(WriterContext task, RecreatedTopicCheck recreatedTopics) {
@@ -78,8 +89,10 @@ final class OffsetSteps {
         return begins;
     }
 
-    /** Rolls the claims back, and lowers the stored offsets of another log in a transaction of their own. */
-    void lowerInOwnTransaction(WriteSession session, OffsetUpdates offsets) throws DatabaseException {
+    /**
+     * Rolls the claims back, and lowers the stored offsets of another topic of the same name in a separate transaction.
+     */
+    void lowerInSeparateTransaction(WriteSession session, OffsetUpdates offsets) throws DatabaseException {
         try {
             session.transactionStarter().rollback();
             session.transactionStarter().begin(Optional.of(offsets.withoutRows()), Attempt.ALONE);
@@ -108,12 +121,18 @@ final class OffsetSteps {
         }
     }
 
-    /** Stops the task, or first has the mark checked, if one of these records is from another log. */
-    void checkLog(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) throws DatabaseException {
+    /**
+     * Stops the task, or first has the checkpoint checked, if one of these records is from another topic of the same
+     * name.
+     */
+    void checkForAnotherTopic(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) throws DatabaseException {
         recreatedTopics.beforeWriting(records, offsets, starts);
     }
 
-    /** Stops the task, or first has the mark checked, if one of these results would drop an event of another log. */
+    /**
+     * Stops the task, or first has the checkpoint checked, if one of these results would drop an event of another topic
+     * of the same name.
+     */
     void checkDropped(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws DatabaseException {
         recreatedTopics.beforeCommit(results, offsets);
     }

@@ -20,11 +20,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads further in a partition that was paused because too many of its records wait for other rows. The changes that
  * they wait for may come later in the same partition. The waiting records are dropped from memory, and the partition is
- * read again afterwards, which versions make harmless. The first waiting record stays pending, so the committed offset
- * doesn't pass it.
+ * read again afterwards, which versions make harmless. The first waiting record stays pending, so no offset beyond it
+ * is committed.
  *
- * <p>The task alternates between waiting and scanning ahead, each for the same interval. The interval doubles after a
- * scan without progress, so that it eventually exceeds the timeout of the waiting records.
+ * <p>The task alternates between waiting and scanning ahead, each for the same interval. The next interval is twice as
+ * long, unless the scan has dropped fewer records than the scan before it, so that it eventually exceeds the timeout of
+ * the waiting records.
  */
 final class ReadAhead {
     private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);
@@ -36,17 +37,26 @@ final class ReadAhead {
     private final WaitingRecords waiting;
     private final WriterContext task;
     private final InstantSource clock;
+    /** The running scans. The rewind after a scan ends the assignment, and {@link #advance} then removes the scan. */
     private final Map<PartitionAssignment, Scan> scans = new HashMap<>();
-    private final Map<TopicPartition, FinishedScan> finished = new HashMap<>();
+    /**
+     * The last scan of each partition, which outlasts the rewind and gives the length of the next scan. It is forgotten
+     * once the first waiting record lies beyond the records that the scan has dropped.
+     */
+    private final Map<TopicPartition, FinishedScan> lastScans = new HashMap<>();
 
+    /** One reading ahead in a partition, from its first waiting record. */
     private final class Scan {
         final PendingRecord<JdbcEvent> first;
         final Instant waitingSince;
         final Duration length;
         final Instant begin = clock.instant();
         Instant lastRecord = begin;
+        /** The highest offset that the scan has dropped. */
         long lastDropped;
+        /** How many records the scan has dropped. */
         long dropped;
+
         boolean ended;
 
         Scan(PendingRecord<JdbcEvent> first, Instant waitingSince, Duration length) {
@@ -104,22 +114,30 @@ final class ReadAhead {
     boolean advance() {
         scans.keySet().removeIf(assignment -> !assignment.isActive());
         boolean madeRoom = false;
-        for (List<PendingRecord<JdbcEvent>> partition : waiting.all().stream()
-                .filter(record -> record.assignment().isHeldUp())
-                .sorted(Comparator.comparingLong(PendingRecord::offset))
-                .collect(Collectors.groupingBy(PendingRecord::assignment))
-                .values()) {
+        for (List<PendingRecord<JdbcEvent>> partition :
+                waitingByPausedPartition().values()) {
             madeRoom |= makeRoom(partition);
         }
         for (Scan scan : scans.values()) {
             if (!scan.ended
-                    && (hasPassed(scan.length, scan.begin) || (!madeRoom && hasPassed(QUIET, scan.lastRecord)))) {
+                    && (hasElapsed(scan.length, scan.begin) || (!madeRoom && hasElapsed(QUIET, scan.lastRecord)))) {
                 end(scan);
             }
         }
         return madeRoom;
     }
 
+    private Map<PartitionAssignment, List<PendingRecord<JdbcEvent>>> waitingByPausedPartition() {
+        return waiting.all().stream()
+                .filter(record -> record.assignment().isHeldUp())
+                .sorted(Comparator.comparingLong(PendingRecord::offset))
+                .collect(Collectors.groupingBy(PendingRecord::assignment));
+    }
+
+    /**
+     * Drops the waiting records of one partition, which are in offset order, if a scan runs or may begin. A scan may
+     * begin only if later records may overtake all of them. Returns whether the records were dropped.
+     */
     private boolean makeRoom(List<PendingRecord<JdbcEvent>> partition) {
         PendingRecord<JdbcEvent> first = partition.get(0);
         if (scans.containsKey(first.assignment())) {
@@ -134,10 +152,11 @@ final class ReadAhead {
     }
 
     private boolean beginIfDue(PendingRecord<JdbcEvent> first) {
-        FinishedScan last = finished.computeIfPresent(
-                first.assignment().partition(), (partition, scan) -> first.offset() > scan.lastDropped() ? null : scan);
+        TopicPartition partition = first.assignment().partition();
+        forgetScanThatEndedBefore(partition, first.offset());
+        FinishedScan last = lastScans.get(partition);
         Duration length = last == null ? firstLength : last.nextLength();
-        if (!hasPassed(length, waiting.since(first))) {
+        if (!hasElapsed(length, waiting.since(first))) {
             return false;
         }
         LOG.warn(
@@ -147,6 +166,13 @@ final class ReadAhead {
                 length.toMillis());
         scans.put(first.assignment(), new Scan(first, waiting.since(first), length));
         return true;
+    }
+
+    private void forgetScanThatEndedBefore(TopicPartition partition, long offset) {
+        FinishedScan last = lastScans.get(partition);
+        if (last != null && offset > last.lastDropped()) {
+            lastScans.remove(partition);
+        }
     }
 
     private void drop(List<PendingRecord<JdbcEvent>> records) {
@@ -167,14 +193,19 @@ final class ReadAhead {
      */
     private void end(Scan scan) {
         scan.ended = true;
-        finished.compute(scan.first.assignment().partition(), (partition, last) -> {
-            boolean fewer = last != null && scan.dropped < last.dropped();
-            return new FinishedScan(scan.lastDropped, scan.dropped, scan.length.multipliedBy(fewer ? 1 : 2));
-        });
+        rememberAsLastScan(scan);
         task.results().put(List.of(new WriteResult.ReadAgain<>(scan.first)));
     }
 
-    private boolean hasPassed(Duration time, Instant since) {
+    private void rememberAsLastScan(Scan scan) {
+        TopicPartition partition = scan.first.assignment().partition();
+        FinishedScan last = lastScans.get(partition);
+        boolean droppedFewer = last != null && scan.dropped < last.dropped();
+        Duration nextLength = scan.length.multipliedBy(droppedFewer ? 1 : 2);
+        lastScans.put(partition, new FinishedScan(scan.lastDropped, scan.dropped, nextLength));
+    }
+
+    private boolean hasElapsed(Duration time, Instant since) {
         return clock.instant().isAfter(since.plus(time));
     }
 }

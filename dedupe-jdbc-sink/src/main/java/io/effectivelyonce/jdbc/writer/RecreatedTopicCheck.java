@@ -24,43 +24,49 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Passes the records and the stored marks to the {@link ReusedOffsetDetector}, if event ids or versions are made of
- * offsets. This class is thread-safe.
+ * Protects a sink whose event ids or versions are made of offsets from another topic of the same name, which was
+ * recreated or is on another cluster. Such a topic uses the offsets again, so its events would look like duplicates.
+ * The {@link ReusedOffsetDetector} judges each record by <em>checkpoints</em>, which are stored offsets with the
+ * timestamps that their records had: that of the partition's first record, and those from before this transaction.
+ *
+ * <p>Each transaction calls {@link #beforeWriting}, {@link #beforeCommit} and {@link #afterCommit}. All writers of a
+ * task share one instance, which is thread-safe.
  */
 final class RecreatedTopicCheck {
     /** How far the clock of a record that the sink has never seen may have been ahead, without stopping its replay. */
     private static final long UNSEEN_CLOCK_SKEW_MILLIS = 60_000;
 
-    private final boolean needed;
+    private final boolean idsOrVersionsAreOffsets;
     private final boolean offsetsAreVersions;
     private final boolean hasOneTable;
     private final ReusedOffsetDetector reused;
-    private final Set<String> checkedTopics = ConcurrentHashMap.newKeySet();
+    private final Set<String> topicsCheckedForSharedTable = ConcurrentHashMap.newKeySet();
 
     RecreatedTopicCheck(JdbcSinkConfig config, TaskMetrics metrics, InstantSource clock) {
-        this.needed = CheckpointPolicy.of(config).stops();
+        this.idsOrVersionsAreOffsets = CheckpointPolicy.of(config).stops();
         this.offsetsAreVersions = config.offsetsAreVersions();
         this.hasOneTable = config.hasOneTable();
         this.reused = new ReusedOffsetDetector(metrics, clock);
     }
 
     boolean isNeeded() {
-        return needed;
+        return idsOrVersionsAreOffsets;
     }
 
     /**
-     * Stops the task at a record of another log even if it could be applied, because the stored offset of the old log
-     * hides commits that the database has lost.
+     * Stops the task at a record of another topic of the same name even if it could be applied, because the stored
+     * offset of the old topic hides commits that the database has lost.
      */
     void beforeWriting(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, PartitionStarts starts)
             throws RepeatException {
-        if (needed) {
+        if (idsOrVersionsAreOffsets) {
             for (PendingRecord<JdbcEvent> record : records) {
-                stopAtAnotherLog(record, starts.firstRecordCheckpoint(record));
+                stopAtAnotherTopic(record, starts.firstRecordCheckpoint(record));
                 for (OffsetMark mark : offsets.checkpointsBeforeTransaction(record)) {
                     beforeApplying(record, mark);
                 }
-                if (offsetsAreVersions && checkedTopics.add(record.record().originalTopic())) {
+                if (offsetsAreVersions
+                        && topicsCheckedForSharedTable.add(record.record().originalTopic())) {
                     warnOfOtherTopics(record, starts);
                 }
             }
@@ -75,14 +81,17 @@ final class RecreatedTopicCheck {
         }
         long timestamp = record.record().timestamp();
         if (timestamp - mark.passedAt() > UNSEEN_CLOCK_SKEW_MILLIS) {
-            stopAtAnotherLog(record, List.of(mark));
+            stopAtAnotherTopic(record, List.of(mark));
         } else {
             reused.warnOfApplied(record.record(), mark.describe(timestamp));
         }
     }
 
-    /** Doubt is reported only {@link #afterCommit}, because the transaction may be repeated. */
-    private void stopAtAnotherLog(PendingRecord<JdbcEvent> record, List<OffsetMark> marks) throws RepeatException {
+    /**
+     * Stops the task if the record is proved to be from another topic, and requests a rewind if Kafka has to be read to
+     * decide that. A mere suspicion is reported only {@link #afterCommit}, because the transaction may be repeated.
+     */
+    private void stopAtAnotherTopic(PendingRecord<JdbcEvent> record, List<OffsetMark> marks) throws RepeatException {
         LogVerdict verdict = reused.judge(record, marks);
         if (verdict instanceof LogVerdict.AnotherLog another) {
             throw ReusedOffsetDetector.error(another.evidence());
@@ -98,9 +107,9 @@ final class RecreatedTopicCheck {
      * names differ only before the last dot may share a table through the table name format or a transform.
      */
     private void warnOfOtherTopics(PendingRecord<JdbcEvent> record, PartitionStarts starts) {
-        String own = lastPart(record.record().originalTopic());
+        String lastPartOfTopic = lastPart(record.record().originalTopic());
         List<String> topics = starts.topics()
-                .filter(topic -> hasOneTable || lastPart(topic).equals(own))
+                .filter(topic -> hasOneTable || lastPart(topic).equals(lastPartOfTopic))
                 .toList();
         if (topics.size() > 1) {
             record.event()
@@ -114,12 +123,12 @@ final class RecreatedTopicCheck {
         return topic.substring(topic.lastIndexOf('.') + 1);
     }
 
-    /** Stops the task before it drops a record of another log as a duplicate or as stale. */
+    /** Stops the task before it drops a record of another topic of the same name as a duplicate or as stale. */
     void beforeCommit(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws RepeatException {
-        if (needed) {
+        if (idsOrVersionsAreOffsets) {
             for (WriteResult<JdbcEvent> result : results) {
                 if (isDropped(result)) {
-                    stopAtAnotherLog(result.entry(), offsets.checkpointsBeforeTransaction(result.entry()));
+                    stopAtAnotherTopic(result.entry(), offsets.checkpointsBeforeTransaction(result.entry()));
                 }
             }
         }
@@ -132,17 +141,17 @@ final class RecreatedTopicCheck {
 
     /** Warns if a record that was skipped as a duplicate or as stale looks like a new event of a recreated topic. */
     void afterCommit(List<WriteResult<JdbcEvent>> results, OffsetUpdates offsets, PartitionStarts starts) {
-        if (!needed) {
+        if (!idsOrVersionsAreOffsets) {
             return;
         }
         for (WriteResult<JdbcEvent> result : results) {
             if (result instanceof WriteResult.Done<JdbcEvent> done && isDropped(done)) {
                 List<OffsetMark> marks = offsets.checkpointsBeforeTransaction(done.entry());
-                boolean isAboveMarks =
+                boolean isAboveCheckpoints =
                         marks.stream().allMatch(mark -> done.entry().offset() > mark.to());
-                if (reused.judge(done.entry(), marks) instanceof LogVerdict.Doubtful doubt) {
-                    reused.warnOfDropped(done.entry().record(), doubt.evidence());
-                } else if (isAboveMarks && offsetsAreVersions && done.outcome() == Outcome.STALE) {
+                if (reused.judge(done.entry(), marks) instanceof LogVerdict.Doubtful suspicion) {
+                    reused.warnOfDropped(done.entry().record(), suspicion.evidence());
+                } else if (isAboveCheckpoints && offsetsAreVersions && done.outcome() == Outcome.STALE) {
                     reused.checkStale(
                             done.entry().record(),
                             starts.isAdded(done.entry()),

@@ -31,9 +31,10 @@ import org.slf4j.LoggerFactory;
  * missing parent, a child that still refers to the record's row, or a row that still has the record's unique value.
  * Kafka keeps no order between different keys, so the record that changes the other row may still arrive.
  *
- * <p>The timeout starts again whenever there is progress. If later records may overtake the waiting record, any write
- * by a task of the connector is progress. If the waiting record blocks its partition, only writes from this task's
- * backlog count, so that steady traffic doesn't prolong the block.
+ * <p>A wait has two timeouts. The <em>total timeout</em> ends it in any case. The <em>idle timeout</em>, which is the
+ * configured one, starts again with each write. If later records may overtake the waiting record, which then <em>waits
+ * alone</em>, any write by a task of the connector counts. If the waiting record blocks its partition, only writes from
+ * this task's backlog count, so that steady traffic doesn't prolong the block.
  *
  * <p>If the tables are a copy of another database, a long wait must not block the change that it waits for. So the
  * outdated row is removed, which frees its unique values, and the partition is {@linkplain ReadAhead read ahead}.
@@ -43,13 +44,13 @@ final class RowDependencyWait {
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
     /**
-     * Even with progress, a wait ends after this multiple of the timeout, because the waiting record holds back the
+     * The total timeout is this multiple of the idle timeout. It is needed because a waiting record holds back the
      * offset of its partition.
      */
-    private static final int LONGEST_WAIT = 60;
+    private static final int TOTAL_TIMEOUT_FACTOR = 60;
 
     /**
-     * A wait counts as long after the timeout divided by this number. Most waits end sooner, when the other row's
+     * A wait counts as long after the idle timeout divided by this number. Most waits end sooner, when the other row's
      * partition catches up.
      */
     private static final int LONG_WAIT_DIVISOR = 10;
@@ -63,18 +64,27 @@ final class RowDependencyWait {
     private final ReadAhead readAhead;
 
     /** Maps each row to its last record that, in the current retry, has waited long for a unique value. */
-    private final Map<List<Object>, PendingRecord<JdbcEvent>> outdated = new HashMap<>();
+    private final Map<List<Object>, PendingRecord<JdbcEvent>> outdatedRows = new HashMap<>();
 
     private final RepeatedWarning warning;
 
+    // The method publish sets these three fields for other threads.
     private volatile List<PendingRecord<JdbcEvent>> heldUp = List.of();
     private volatile long since;
     private volatile boolean needsLaterRecords;
+    /** When the waiting records are tried again. A time in the past means at once. */
     private Instant nextRetry = Instant.EPOCH;
+    /** When the writer last paused for an outage. Both timeouts start again from there. */
     private Instant lastOutage = Instant.EPOCH;
-    private Instant anyProgress = Instant.EPOCH;
-    private Instant backlogProgress = Instant.EPOCH;
-    private Optional<String> storedOffsets = Optional.empty();
+    /** When this writer last saw a write by any task. It restarts the idle timeout of the records that wait alone. */
+    private Instant lastWrite = Instant.EPOCH;
+    /**
+     * When this writer last wrote a record that was produced before the oldest wait began, and that has not waited
+     * itself. It restarts the idle timeout of the records that block their partition.
+     */
+    private Instant lastBacklogWrite = Instant.EPOCH;
+    /** The session's change token at the last retry. Another token shows that some task has written since. */
+    private Optional<String> changeToken = Optional.empty();
 
     RowDependencyWait(WriterContext task, SessionProvider sessions) {
         this.config = task.config();
@@ -133,25 +143,26 @@ final class RowDependencyWait {
     private boolean isWaitLong() {
         Instant begin = later(Instant.ofEpochMilli(since), lastOutage);
         Instant now = clock.instant();
-        return now.isAfter(later(anyProgress, begin).plus(longWait))
-                || now.isAfter(begin.plus(longWait.multipliedBy(LONGEST_WAIT)));
+        return now.isAfter(later(lastWrite, begin).plus(longWait))
+                || now.isAfter(begin.plus(longWait.multipliedBy(TOTAL_TIMEOUT_FACTOR)));
     }
 
     /**
-     * Returns whether records have waited long for a change that may follow in their own partition. Any thread may call
+     * Returns whether records have waited long for a change that may follow in the same partition. Any thread may call
      * this method.
      */
     boolean needsLaterRecords() {
         return needsLaterRecords;
     }
 
+    /** Restarts the idle timeouts, because these records were committed. */
     void written(List<PendingRecord<JdbcEvent>> part) {
         if (since != 0 && !part.isEmpty()) {
-            anyProgress = clock.instant();
+            lastWrite = clock.instant();
             if (part.stream()
                     .anyMatch(record -> !records.isRetried(record)
                             && Objects.requireNonNullElse(record.record().timestamp(), 0L) <= since)) {
-                backlogProgress = anyProgress;
+                lastBacklogWrite = lastWrite;
             }
         }
     }
@@ -176,6 +187,9 @@ final class RowDependencyWait {
         return keepBlocked(part);
     }
 
+    /**
+     * Sets aside the records that the database shows to be blocked by another row, and returns the remaining records.
+     */
     private List<PendingRecord<JdbcEvent>> keepBlocked(List<PendingRecord<JdbcEvent>> part) {
         List<RowChange> changes = part.stream()
                 .filter(record -> WaitingRecords.waitsAlone(record) && mayWait(record))
@@ -200,10 +214,14 @@ final class RowDependencyWait {
 
     private boolean mayWait(PendingRecord<JdbcEvent> record) {
         Instant begin = later(records.since(record), lastOutage);
-        Instant progress = WaitingRecords.waitsAlone(record) ? anyProgress : backlogProgress;
+        Instant idleSince = later(WaitingRecords.waitsAlone(record) ? lastWrite : lastBacklogWrite, begin);
+        Duration idleTimeout = config.referenceWait();
         Instant now = clock.instant();
-        return now.isBefore(later(progress, begin).plus(config.referenceWait()))
-                && now.isBefore(begin.plus(config.referenceWait().multipliedBy(LONGEST_WAIT)));
+        return now.isBefore(idleSince.plus(idleTimeout)) && now.isBefore(begin.plus(totalTimeout()));
+    }
+
+    private Duration totalTimeout() {
+        return config.referenceWait().multipliedBy(TOTAL_TIMEOUT_FACTOR);
     }
 
     private static Instant later(Instant one, Instant other) {
@@ -215,7 +233,7 @@ final class RowDependencyWait {
         if (reason.uniqueValue()
                 && later(records.since(record), lastOutage).plus(longWait).isBefore(clock.instant())
                 && record.event().change().replacesEarlierChanges()) {
-            outdated.put(WaitingRecords.row(record).rowId(), record);
+            outdatedRows.put(WaitingRecords.row(record).rowId(), record);
         }
         if (warning.isDue("")) {
             LOG.warn(
@@ -239,13 +257,13 @@ final class RowDependencyWait {
 
     /**
      * Returns the waiting records, divided into the transactions of a retry. The first record of each partition gets a
-     * transaction of its own, because it is the most likely to fail.
+     * separate transaction, because it is the most likely to fail.
      */
     List<List<PendingRecord<JdbcEvent>>> beginRetry() {
-        Optional<String> stored = sessions.current().flatMap(WriteSession::changeToken);
-        if (!stored.equals(storedOffsets)) {
-            storedOffsets = stored;
-            anyProgress = clock.instant();
+        Optional<String> token = sessions.current().flatMap(WriteSession::changeToken);
+        if (!token.equals(changeToken)) {
+            changeToken = token;
+            lastWrite = clock.instant();
         }
         List<List<PendingRecord<JdbcEvent>>> parts = new ArrayList<>();
         for (List<PendingRecord<JdbcEvent>> partition : keepBlocked(records.beginRetry()).stream()
@@ -264,30 +282,47 @@ final class RowDependencyWait {
      *     that new records get most of its time.
      */
     void endRetry(Duration took) {
-        if (records.endRetry() || (config.isCopy() && (removeOutdatedRows() || readAhead.advance()))) {
+        boolean fewerWait = records.endRetry();
+        if (fewerWait || tryToUnblockCopy()) {
             backoff.reset();
         } else {
             nextRetry = clock.instant().plus(backoff.next()).plus(took.multipliedBy(2));
         }
-        outdated.clear();
+        outdatedRows.clear();
         publish();
     }
 
+    /**
+     * If the tables are a copy, removes outdated rows, or else reads ahead. Returns whether that has changed anything,
+     * so that the next retry needn't wait.
+     */
+    private boolean tryToUnblockCopy() {
+        if (!config.isCopy()) {
+            return false;
+        }
+        if (removeOutdatedRows()) {
+            return true;
+        }
+        return readAhead.advance();
+    }
+
     private boolean removeOutdatedRows() {
-        List<RowChange> changes = outdated.values().stream()
+        List<RowChange> changes = outdatedRows.values().stream()
                 .filter(record -> record.assignment().isActive())
                 .map(WaitingRecords::row)
                 .toList();
+        if (changes.isEmpty()) {
+            return false;
+        }
         List<RowChange> removed = sessions.current()
-                .filter(session -> !changes.isEmpty())
                 .map(session -> session.changes().blockedRows().removeOutdated(changes))
                 .orElse(List.of());
         if (!removed.isEmpty()) {
-            anyProgress = clock.instant();
+            lastWrite = clock.instant();
             LOG.warn(
                     "{} still waits for a unique value. Its outdated row was removed ({} in all), in case rows swap their values."
                             + " The copy lacks the row until the record is written.",
-                    Coordinates.of(outdated.get(removed.get(0).rowId()).record()),
+                    Coordinates.of(outdatedRows.get(removed.get(0).rowId()).record()),
                     removed.size());
         }
         return !removed.isEmpty();

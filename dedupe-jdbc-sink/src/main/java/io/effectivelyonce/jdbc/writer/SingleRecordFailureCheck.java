@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks whether a record that failed in a transaction of its own really caused the server's data error. The record is
- * not at fault if a migration has altered the table or the statement's parameter types in the meantime, or if the error
+ * Checks whether a record that failed alone in a transaction really caused the server's data error. The record is not
+ * at fault if a migration has altered the table or the statement's parameter types in the meantime, or if the error
  * concerns a column to which the record gives no value.
  */
 final class SingleRecordFailureCheck {

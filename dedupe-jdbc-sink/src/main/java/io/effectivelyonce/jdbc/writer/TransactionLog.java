@@ -3,9 +3,9 @@ package io.effectivelyonce.jdbc.writer;
 import io.effectivelyonce.jdbc.sharing.Attempt;
 import io.effectivelyonce.jdbc.writer.FailurePolicy.Action;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
+import io.effectivelyonce.jdbc.writer.TransactionResult.DatabaseFailure;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
 import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
-import io.effectivelyonce.jdbc.writer.TransactionResult.Refusal;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Repeat;
 import io.effectivelyonce.sink.BatchSummary;
 import io.effectivelyonce.sink.PendingRecord;
@@ -72,6 +72,6 @@ final class TransactionLog {
         }
         return failure instanceof RecordFailed failed
                 ? failed.error().getMessage()
-                : ((Refusal) failure).error().getMessage();
+                : ((DatabaseFailure) failure).error().getMessage();
     }
 }

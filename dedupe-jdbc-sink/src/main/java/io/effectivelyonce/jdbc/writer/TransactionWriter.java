@@ -126,10 +126,11 @@ final class TransactionWriter {
         if (offsets.isPresent()) {
             verifyOffsets(session, offsets.get());
             boolean readStarts = offsetSteps.refreshStarts(session, records, offsets.get());
+            // The claims were made before this transaction had read where the claims of a partition begin.
             if (readStarts && !offsetSteps.beforeClaims(records).equals(beforeClaims)) {
                 throw new RepeatException(RepeatReason.BEFORE_CLAIMS);
             }
-            offsetSteps.checkLog(records, offsets.get());
+            offsetSteps.checkForAnotherTopic(records, offsets.get());
         }
         List<WriteResult<JdbcEvent>> skipped = new ArrayList<>();
         List<PendingRecord<JdbcEvent>> fresh = newEvents.filter(records, claims, beforeClaims, skipped);
@@ -141,7 +142,7 @@ final class TransactionWriter {
         offsets.requireEstablishedRows();
         Decision decision = offsets.verify();
         if (decision == Decision.LOWER_ROWS) {
-            offsetSteps.lowerInOwnTransaction(session, offsets);
+            offsetSteps.lowerInSeparateTransaction(session, offsets);
         }
         if (decision != Decision.CONTINUE) {
             throw new RepeatException(RepeatReason.REWIND);
@@ -156,7 +157,8 @@ final class TransactionWriter {
         for (int i = 0; i < fresh.size(); i++) {
             results.add(new WriteResult.Done<>(fresh.get(i), outcomes.get(i)));
         }
-        // Without claims, another event with the same version can't be distinguished from a redelivery.
+        // A tie is a newly claimed event with the version that its row already has. Without claims, a tie can't be
+        // distinguished from a redelivery.
         return new Committed(
                 results, newEvents.claimsEvents() ? Collections.frequency(outcomes, Outcome.DUPLICATE) : 0);
     }
@@ -180,8 +182,9 @@ final class TransactionWriter {
     }
 
     /**
-     * Stops the task if a result would drop an event of another log. Requests a repeat unless the transaction changes
-     * the offsets table, because that change lets the sink notice if a failover loses the transaction.
+     * Stops the task if a result would drop an event of another topic of the same name. Requests a repeat unless the
+     * transaction changes the offsets table, because that change lets the sink notice if a failover loses the
+     * transaction.
      */
     void checkResults(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws DatabaseException {
         offsetSteps.checkDropped(results, offsets);
@@ -252,6 +255,8 @@ final class TransactionWriter {
 
     /**
      * Ends the transaction. It is rolled back unless it was committed, and the session is closed if the rollback fails.
+     *
+     * @param committing whether the COMMIT was sent, which must not be cancelled
      */
     void end(WriteSession session, boolean committing, boolean committed) {
         if (!committed && !session.rollback()) {

@@ -19,23 +19,32 @@ import java.util.stream.Collectors;
  * Holds the records that wait for the change of another row. Later records may overtake a record that has a whole row
  * and a version, because the awaited change may come later in the same partition. Any other record keeps its order, so
  * the rest of its partition waits behind it.
+ *
+ * <p>A record that may be overtaken <em>waits alone</em>. The writer encloses each batch in {@link #beginBatch} and
+ * {@link #endBatch}, and each retry in {@link #beginRetry} and {@link #endRetry}. In between, it calls {@link #admit}
+ * before each transaction, and {@link #add} for each record that has to wait.
  */
 final class WaitingRecords {
     private final InstantSource clock;
+    /** Holds the waiting records, each with the time at which it began to wait. */
     private Map<PendingRecord<JdbcEvent>, Instant> waiting = new LinkedHashMap<>();
 
     /** Holds the records of the current retry, each with the time at which it began to wait. */
     private Map<PendingRecord<JdbcEvent>, Instant> retried = Map.of();
 
-    private final Set<PartitionAssignment> blocked = new HashSet<>();
+    private final Set<PartitionAssignment> blockedPartitions = new HashSet<>();
 
     /**
      * Holds the newest change of each waiting row. If the next change of that row omits a column, it takes the value
      * from here, because the table may not have the value yet.
      */
-    private final Map<List<Object>, PendingRecord<JdbcEvent>> newest = new HashMap<>();
+    private final Map<List<Object>, PendingRecord<JdbcEvent>> newestByRow = new HashMap<>();
 
-    private List<PendingRecord<JdbcEvent>> batch = List.of();
+    /**
+     * Holds the current batch until it is merged into {@link #newestByRow}. That is put off until a row waits, so that
+     * the usual batch costs nothing.
+     */
+    private List<PendingRecord<JdbcEvent>> unmergedBatch = List.of();
 
     WaitingRecords(InstantSource clock) {
         this.clock = clock;
@@ -46,28 +55,34 @@ final class WaitingRecords {
     }
 
     void beginBatch(List<PendingRecord<JdbcEvent>> records) {
-        batch = records;
-        if (!newest.isEmpty()) {
-            passOnValues();
+        unmergedBatch = records;
+        if (!newestByRow.isEmpty()) {
+            fillOmittedColumnsOfBatch();
         }
     }
 
     /** Forgets the batch, whose written records no longer count against the limits of the task. */
     void endBatch() {
-        batch = List.of();
+        unmergedBatch = List.of();
     }
 
-    private void passOnValues() {
-        batch.stream()
-                .filter(WaitingRecords::waitsAlone)
-                .forEach(record -> newest.merge(
-                        row(record).rowId(),
-                        record,
-                        (last, next) ->
-                                last.assignment().isActive() && row(last).handOnTo(row(next)) == row(last)
-                                        ? last
-                                        : next));
-        batch = List.of();
+    /** Merges the batch into {@link #newestByRow}, at most once, and so fills the columns that its changes omit. */
+    private void fillOmittedColumnsOfBatch() {
+        for (PendingRecord<JdbcEvent> record : unmergedBatch) {
+            if (waitsAlone(record)) {
+                newestByRow.merge(row(record).rowId(), record, WaitingRecords::fillOmittedColumnsAndReturnNewer);
+            }
+        }
+        unmergedBatch = List.of();
+    }
+
+    /**
+     * Returns the newer of two records of one row. If that is {@code next}, it first takes the columns that it omits
+     * from {@code last}. The record of a revoked partition doesn't count.
+     */
+    private static PendingRecord<JdbcEvent> fillOmittedColumnsAndReturnNewer(
+            PendingRecord<JdbcEvent> last, PendingRecord<JdbcEvent> next) {
+        return last.assignment().isActive() && row(last).handOnTo(row(next)) == row(last) ? last : next;
     }
 
     /** Returns the row of a record that {@linkplain #waitsAlone waits alone}. */
@@ -78,9 +93,9 @@ final class WaitingRecords {
     void add(PendingRecord<JdbcEvent> record) {
         waiting.put(record, since(record));
         if (waitsAlone(record)) {
-            passOnValues();
+            fillOmittedColumnsOfBatch();
         } else {
-            blocked.add(record.assignment());
+            blockedPartitions.add(record.assignment());
         }
     }
 
@@ -100,12 +115,14 @@ final class WaitingRecords {
 
     /** Sets aside the records of partitions that a waiting record blocks, and returns the remaining records. */
     List<PendingRecord<JdbcEvent>> admit(List<PendingRecord<JdbcEvent>> records) {
-        if (blocked.isEmpty()) {
+        if (blockedPartitions.isEmpty()) {
             return records;
         }
-        records.stream().filter(record -> blocked.contains(record.assignment())).forEach(this::add);
+        records.stream()
+                .filter(record -> blockedPartitions.contains(record.assignment()))
+                .forEach(this::add);
         return records.stream()
-                .filter(record -> !blocked.contains(record.assignment()))
+                .filter(record -> !blockedPartitions.contains(record.assignment()))
                 .toList();
     }
 
@@ -113,7 +130,7 @@ final class WaitingRecords {
     List<PendingRecord<JdbcEvent>> beginRetry() {
         retried = waiting;
         waiting = new LinkedHashMap<>();
-        blocked.clear();
+        blockedPartitions.clear();
         return retried.keySet().stream()
                 .filter(record -> record.assignment().isActive())
                 .sorted(Comparator.comparingLong(PendingRecord::offset))
@@ -124,7 +141,8 @@ final class WaitingRecords {
     boolean endRetry() {
         boolean fewer = waiting.size() < retried.size();
         retried = Map.of();
-        newest.keySet()
+        newestByRow
+                .keySet()
                 .retainAll(waiting.keySet().stream()
                         .filter(WaitingRecords::waitsAlone)
                         .map(record -> row(record).rowId())

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Holds the objects that all writers of a task share.
  *
  * @param offsets the offsets that are stored in the database; empty if the sink stores none there
- * @param limit limits the number of records in all open transactions; each writer has an equal share
+ * @param limit limits the number of records in all running transactions; each writer has an equal share
  * @param hasWritten whether any writer has written an event, which shows that the configuration has worked
  */
 record WriterContext(

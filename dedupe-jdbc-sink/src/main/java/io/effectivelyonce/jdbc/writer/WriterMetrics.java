@@ -108,17 +108,17 @@ public final class WriterMetrics {
 
     /** Records a committed transaction. */
     void committed(TransactionResult.Committed committed, Duration took) {
-        List<WriteResult<JdbcEvent>> outcomes = committed.results();
-        if (outcomes.isEmpty()) {
+        List<WriteResult<JdbcEvent>> results = committed.results();
+        if (results.isEmpty()) {
             // A transaction with only offsets would make batches look smaller and faster than they are.
             return;
         }
-        batches.confirmed(outcomes.size(), took);
+        batches.confirmed(results.size(), took);
         ties.add(committed.versionTies());
         long now = System.currentTimeMillis();
-        for (WriteResult<JdbcEvent> settled : outcomes) {
-            if (TransactionWriter.isApplied(settled)) {
-                time(settled.entry()).ifPresent(at -> eventToCommit.add((double) Math.max(0, now - at)));
+        for (WriteResult<JdbcEvent> result : results) {
+            if (TransactionWriter.isApplied(result)) {
+                time(result.entry()).ifPresent(at -> eventToCommit.add((double) Math.max(0, now - at)));
             }
         }
     }

@@ -24,7 +24,7 @@ class TopicChangeRecoveryTest {
 
     private boolean scansAfterHours(int hours) {
         now = now.plus(Duration.ofHours(hours));
-        return recovery.doubt(PARTITION, StoredCheckpoint.in(Map.of(), PARTITION), 10, false, "a record is newer")
+        return recovery.planScan(PARTITION, StoredCheckpoint.in(Map.of(), PARTITION), 10, false, "a record is newer")
                 .isPresent();
     }
 }

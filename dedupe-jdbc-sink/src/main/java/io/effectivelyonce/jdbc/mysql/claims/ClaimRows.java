@@ -51,8 +51,10 @@ final class ClaimRows {
     private final ClaimsConfig config;
     private final PacketLimit packets;
     private final ClaimsLayout layout;
-    private final String consumer;
+    private final String consumerLiteral;
+    /** Precedes the literal of each text id; see {@link #prefix}. */
     private final String idPrefix;
+
     private final String indexHint;
 
     ClaimRows(Connection connection, ClaimsConfig config, ClaimsLayout layout) throws SQLException {
@@ -60,7 +62,7 @@ final class ClaimRows {
         this.config = config;
         this.layout = layout;
         this.packets = PacketLimit.read(connection);
-        this.consumer = prefix(ClaimsLayout.CONSUMER) + literal(config.consumer());
+        this.consumerLiteral = prefix(ClaimsLayout.CONSUMER) + literal(config.consumer());
         this.idPrefix = prefix(ClaimsLayout.EVENT_ID);
         this.indexHint = indexHint();
     }
@@ -111,7 +113,8 @@ final class ClaimRows {
     }
 
     private String row(EventId id, Optional<LocalDate> day, List<ClaimsColumn> filled) {
-        StringBuilder row = new StringBuilder("(").append(consumer).append(',').append(literal(id));
+        StringBuilder row =
+                new StringBuilder("(").append(consumerLiteral).append(',').append(literal(id));
         day.ifPresent(date -> row.append(",'").append(date).append('\''));
         for (ClaimsColumn column : filled) {
             row.append(',').append(newValue(column));
@@ -164,7 +167,7 @@ final class ClaimRows {
     }
 
     private String from() {
-        return " FROM " + config.table().sql() + indexHint + " WHERE consumer = " + consumer;
+        return " FROM " + config.table().sql() + indexHint + " WHERE consumer = " + consumerLiteral;
     }
 
     private List<String> fromIds(Collection<EventId> ids) {

@@ -17,9 +17,26 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** Defines, reads and writes the offsets table in MySQL. */
+/**
+ * Defines, reads and writes the offsets table in MySQL. Besides a partition's offset, it has rows whose topic ends with
+ * a suffix. The suffix begins with a space, which no topic's name can contain:
+ *
+ * <pre>{@code
+ * consumer  topic                  partition  next_offset
+ * shop      orders                 0          42             the partition's offset
+ * shop      orders (writer 2)      0          1799000000000  a counter row
+ * shop      orders (claims begin)  0          17             a write-once row
+ * shop      orders (read until)    0          42             a part of the checkpoint
+ * }</pre>
+ *
+ * <p>A <em>counter row</em> rises with each transaction, so that a lost commit shows. A <em>write-once row</em> says
+ * where the consumer began. The checkpoint reveals another topic of the same name.
+ */
 public final class MySqlOffsetsTable extends OffsetsTable {
+    /** Reads the binary column as text. */
     private static final String TOPIC = "convert(topic USING utf8mb4)";
+
+    private static final int PARAMETERS_PER_ROW = 4;
 
     public MySqlOffsetsTable(OffsetsConfig config) {
         super(config, new MySqlDatabase());
@@ -42,7 +59,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
             // assignments.
             Sql.execute(
                     connection,
-                    upsert(values.size() / 4)
+                    upsert(values.size() / PARAMETERS_PER_ROW)
                             + "updated_at = if(next_offset < VALUES(next_offset), now(6), updated_at),"
                             + " next_offset = greatest(next_offset, VALUES(next_offset))",
                     values.toArray());
@@ -84,8 +101,9 @@ public final class MySqlOffsetsTable extends OffsetsTable {
                 "updated_at " + EpochMicrosSql.TYPE);
     }
 
+    /** Inserts a write-once row. If the row exists, the statement changes nothing. */
     @Override
-    protected void store(Connection connection, TopicPartition partition, String kind, Start start)
+    protected void store(Connection connection, TopicPartition partition, String suffix, Start start)
             throws SQLException {
         Sql.execute(
                 connection,
@@ -93,12 +111,13 @@ public final class MySqlOffsetsTable extends OffsetsTable {
                         + " (consumer, topic, `partition`, next_offset, updated_at) VALUES (?, ?, ?, ?, "
                         + EpochMicrosSql.PARAMETER + ") ON DUPLICATE KEY UPDATE next_offset = next_offset",
                 config.consumer(),
-                partition.topic() + kind,
+                partition.topic() + suffix,
                 partition.partition(),
                 start.offset(),
                 start.millis() * 1_000);
     }
 
+    /** The query cuts the topic at its first space, and so returns the topic's name without the suffix. */
     @Override
     protected String selectStarts() {
         return "SELECT substring_index(" + TOPIC + ", ' ', 1), `partition`, next_offset, "
@@ -111,6 +130,9 @@ public final class MySqlOffsetsTable extends OffsetsTable {
         return upsert(1) + "updated_at = now(6), next_offset = VALUES(next_offset)";
     }
 
+    /**
+     * The statement removes a counter row's suffix before it compares the topic, and so deletes the counter rows too.
+     */
     @Override
     protected String remove() {
         return "DELETE FROM " + name.sql() + " WHERE consumer = ? AND cast(regexp_replace(" + TOPIC + ", '"

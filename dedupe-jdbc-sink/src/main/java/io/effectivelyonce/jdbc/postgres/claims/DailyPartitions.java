@@ -14,9 +14,13 @@ import java.util.Optional;
 
 /**
  * Manages the partitions of a claims table, one for each UTC day. A new partition is created as a separate table and
- * then attached, because {@code PARTITION OF} would have to wait for open transactions that write claims.
+ * then attached, because {@code PARTITION OF} would have to wait for running transactions that write claims.
  */
 final class DailyPartitions {
+    /**
+     * Returns each partition's name, its first day and the day after its last. A bound that is no date gives null. The
+     * parameter is the table.
+     */
     private static final String PARTITIONS = """
             SELECT inhrelid::regclass::text, substring(bound FROM 'FROM [(]''([^'']+)''[)]'),
                    substring(bound FROM 'TO [(]''([^'']+)''[)]')
@@ -39,6 +43,7 @@ final class DailyPartitions {
 
     private final TableName table;
     private final AdvisoryLock lock;
+    /** The partitions as they were last read. The catalog is read again only if a day is missing here. */
     private List<Partition> known = List.of();
 
     DailyPartitions(TableName table) {

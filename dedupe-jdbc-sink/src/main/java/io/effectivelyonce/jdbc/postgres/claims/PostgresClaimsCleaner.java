@@ -25,7 +25,10 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
 
     private static final int CLAIMS_AT_ONCE = 10_000;
 
-    /** An application's own table may have claims without a time. */
+    /**
+     * Holds for a claim that was made within the last day, which is kept however old its event is. An application's own
+     * table may have claims without a time.
+     */
     private static final String RECENT = "(processed_at > now() - interval '1 day') IS TRUE";
 
     private final TableName claims;
@@ -37,6 +40,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
     private final DailyPartitions days;
     private volatile Optional<LocalDate> cutoff = Optional.empty();
     private volatile Optional<LocalDate> oldestDay = Optional.empty();
+    /** The cutoff of the last cleanup that has finished. Nothing is left to delete until the cutoff moves. */
     private Optional<LocalDate> cleanedBefore = Optional.empty();
 
     PostgresClaimsCleaner(ClaimsConfig config, RetentionConfig retention) {
@@ -71,7 +75,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
         if (!lock.tryRun(connection, () -> cutoffTable.advance(connection))) {
             return false;
         }
-        cutoff = cutoffTable.ownCutoff(connection);
+        cutoff = cutoffTable.cutoffOfThisConnector(connection);
         if (cutoff.isEmpty() || cutoff.equals(cleanedBefore)) {
             return true;
         }
@@ -143,8 +147,11 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
         return true;
     }
 
+    /** Deletes the expired claims, one batch in each call of {@link #delete}. */
     private final class Batch {
+        /** The physical position ({@code ctid}) of the last deleted claim, after which the next batch begins. */
         private String last = "(0,0)";
+
         private boolean more = true;
 
         void delete(Connection connection, String before) throws SQLException {

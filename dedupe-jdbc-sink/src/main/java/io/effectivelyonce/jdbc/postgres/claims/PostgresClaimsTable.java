@@ -77,18 +77,34 @@ public final class PostgresClaimsTable extends ClaimsTable {
                         + database.grantee(connection));
     }
 
-    /** Returns the SQL that claims many events, returns the ids of the new ones and leaves existing claims alone. */
+    /**
+     * Returns the SQL that claims many events, returns the ids of the new ones and leaves existing claims alone. With a
+     * retention and UUIDs, the SQL and its parameters are:
+     *
+     * <pre>{@code
+     * INSERT INTO claims (consumer, event_id, event_day)
+     * SELECT ?::text, id, date '1970-01-01' + day                  -- 1: consumer
+     * FROM unnest(?::uuid[], ?::int[]) AS claimed (id, day)        -- 2: ids, 3: days
+     * ON CONFLICT (event_id, consumer) DO NOTHING RETURNING event_id;
+     * SELECT max(forgotten_before)::text FROM claims_horizon WHERE consumer IN ('', ?)  -- 4: consumer
+     * }</pre>
+     *
+     * <p>Without a retention, it has neither the days nor the second statement.
+     */
     String claim(ClaimsLayout layout) {
-        return claimed(layout) + " ON CONFLICT (" + keyColumns() + ") DO NOTHING RETURNING event_id"
+        return insertFromArrays(layout) + " ON CONFLICT (" + keyColumns() + ") DO NOTHING RETURNING event_id"
                 + thenCutoffQuery();
     }
 
-    /** Returns the SQL that claims many events, and fails if one of them is already claimed. */
+    /**
+     * Returns the SQL that claims many events, and fails if one of them is already claimed. It is that of
+     * {@link #claim} without ON CONFLICT and RETURNING.
+     */
     String claimAll(ClaimsLayout layout) {
-        return claimed(layout) + thenCutoffQuery();
+        return insertFromArrays(layout) + thenCutoffQuery();
     }
 
-    private String claimed(ClaimsLayout layout) {
+    private String insertFromArrays(ClaimsLayout layout) {
         String ids = "?::" + config.type().columnType() + "[]";
         return config.retention().isEmpty()
                 ? insert(layout, "?::text, unnest(" + ids + ")")
@@ -96,7 +112,8 @@ public final class PostgresClaimsTable extends ClaimsTable {
     }
 
     /**
-     * Returns the INSERT of claims, which ends with the list of a SELECT.
+     * Returns {@code INSERT INTO claims (COLUMNS) SELECT VALUES}, to which the caller may append a FROM. It also fills
+     * the further columns that an application's table requires, which take no parameters.
      *
      * @param values the SQL for the consumer, the id and, if claims have a day, the day
      */
@@ -113,6 +130,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
         return "INSERT INTO " + config.table().sql() + " (" + names + ") SELECT " + selected;
     }
 
+    /** Returns the SQL for a random UUID, a random negative number or the time, as the column needs it. */
     private static String newValue(ClaimsColumn column) {
         return switch (column.kind()) {
             case UUID -> "gen_random_uuid()";

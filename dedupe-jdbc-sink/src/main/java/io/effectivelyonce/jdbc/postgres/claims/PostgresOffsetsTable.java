@@ -21,6 +21,10 @@ import org.apache.kafka.common.TopicPartition;
  * The offsets table in PostgreSQL: {@code (consumer text, topic text, partition int, next_offset bigint, updated_at
  * timestamptz, primary key (consumer, topic, partition))}. All records below {@code next_offset} were applied, rejected
  * or filtered.
+ *
+ * <p>Some rows hold other values than a partition's offset. Their topic has a suffix that begins with a space, which no
+ * topic's name can contain. For example, {@code ('shop', 'orders (loop 1)', 0, 8194)} is a <em>loop counter</em>, which
+ * the server's commit loop raises with each event of partition 0 of {@code orders}.
  */
 public final class PostgresOffsetsTable extends OffsetsTable {
     public PostgresOffsetsTable(OffsetsConfig config) {
@@ -35,7 +39,26 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                         + " PRIMARY KEY (consumer, topic, partition))");
     }
 
-    /** Returns the statement that writes offsets and returns the previous ones. */
+    /**
+     * Returns the statement that writes offsets and returns the previous ones. A row whose new offset is null is only
+     * read. {@link #arguments} gives the five parameters:
+     *
+     * <pre>{@code
+     * WITH moved AS (SELECT * FROM unnest(?::text[], ?::int[], ?::bigint[])   -- topics, partitions, offsets
+     *                AS one(topic, partition, next_offset)),
+     * kept AS (INSERT INTO offsets AS held (consumer, topic, partition, next_offset)
+     *     SELECT ?::text, topic, partition, next_offset FROM moved            -- consumer
+     *     WHERE next_offset IS NOT NULL ORDER BY topic, partition
+     *     ON CONFLICT (consumer, topic, partition)
+     *     DO UPDATE SET next_offset = excluded.next_offset, updated_at = excluded.updated_at
+     *     WHERE held.next_offset < excluded.next_offset)
+     * SELECT before.topic, before.partition, before.next_offset, MILLISECONDS(before.updated_at)
+     * FROM moved JOIN offsets AS before
+     *     ON before.topic = moved.topic AND before.partition = moved.partition AND before.consumer = ?  -- consumer
+     * }</pre>
+     *
+     * <p>The last SELECT sees the table as it was before the INSERT, because both use one snapshot.
+     */
     public String update() {
         return "WITH moved AS (SELECT * FROM unnest(?::text[], ?::int[], ?::bigint[]) AS one(topic, partition, next_offset)), kept AS ("
                 + raise("SELECT ?::text, topic, partition, next_offset FROM moved WHERE next_offset IS NOT NULL")
@@ -61,12 +84,11 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     }
 
     /**
-     * Writes a number to bookkeeping rows that hold no partition's offset, and returns the numbers that those rows have
-     * afterwards.
+     * Writes a number to the rows of loop counters, and returns the numbers that those rows have afterwards.
      *
      * @param ifPresent the SQL for the new number of a row that already exists, and which that SQL calls {@code held}
      */
-    public Map<TopicPartition, Long> write(
+    public Map<TopicPartition, Long> writeLoopCounters(
             Connection connection, Set<TopicPartition> rows, long value, String ifPresent) throws SQLException {
         Map<TopicPartition, Long> values = new HashMap<>();
         Sql.forEach(
@@ -95,6 +117,9 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                 "updated_at timestamp with time zone");
     }
 
+    /**
+     * The rows that only serve to notice lost commits, whose suffixes {@link #ANY_COUNTER} matches, are removed too.
+     */
     @Override
     public String remove() {
         return "DELETE FROM " + config.table().sql() + " WHERE consumer = ? AND regexp_replace(topic, '" + ANY_COUNTER
@@ -109,14 +134,14 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     }
 
     @Override
-    protected void store(Connection connection, TopicPartition partition, String kind, Start start)
+    protected void store(Connection connection, TopicPartition partition, String suffix, Start start)
             throws SQLException {
         Sql.execute(
                 connection,
                 "INSERT INTO " + name.sql()
                         + " (consumer, topic, partition, next_offset, updated_at) VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
                 config.consumer(),
-                partition.topic() + kind,
+                partition.topic() + suffix,
                 partition.partition(),
                 start.offset(),
                 Instant.ofEpochMilli(start.millis()).atOffset(ZoneOffset.UTC));

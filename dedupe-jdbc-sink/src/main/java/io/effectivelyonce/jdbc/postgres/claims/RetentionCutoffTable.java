@@ -101,7 +101,7 @@ final class RetentionCutoffTable {
      * Returns the cutoff that this connector's own retention has stored. The connector deletes only claims from before
      * that day.
      */
-    Optional<LocalDate> ownCutoff(Connection connection) throws SQLException {
+    Optional<LocalDate> cutoffOfThisConnector(Connection connection) throws SQLException {
         String query = "SELECT forgotten_before::text FROM " + table.sql() + " WHERE consumer = ?";
         return retention.keep().isEmpty()
                 ? Optional.empty()

@@ -41,7 +41,7 @@ public final class LockTimeout {
         this.givesWay = givesWay;
     }
 
-    /** Notes that a transaction begins, which has the usual timeout. */
+    /** Records that a transaction begins, which has the usual timeout. */
     public void reset() {
         usual = Optional.empty();
     }
