@@ -9,7 +9,7 @@ import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Advice;
 import io.effectivelyonce.source.table.LeftAlone;
 import io.effectivelyonce.source.table.Outbox;
-import io.effectivelyonce.source.table.OutboxRowStatus;
+import io.effectivelyonce.source.table.OutboxRowState;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Row;
 import io.effectivelyonce.source.table.RowSearch;
@@ -43,7 +43,7 @@ public final class OutboxInspector implements AutoCloseable {
      * @param id the text of its event id; bytes as a UUID or as hexadecimal digits
      * @param record the change event that the connector's transforms get
      */
-    public record Entry(String id, OutboxRowStatus state, SourceRecord record) {}
+    public record Entry(String id, OutboxRowState state, SourceRecord record) {}
 
     private final SourceConfig config;
     private final OutboxConnection database;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.source;
 
-import static io.effectivelyonce.source.table.OutboxRowStatus.EXCLUDED;
-import static io.effectivelyonce.source.table.OutboxRowStatus.MARKED;
+import static io.effectivelyonce.source.table.OutboxRowState.EXCLUDED;
+import static io.effectivelyonce.source.table.OutboxRowState.MARKED;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +12,7 @@ import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.source.config.SourceConfig;
-import io.effectivelyonce.source.table.OutboxRowStatus;
+import io.effectivelyonce.source.table.OutboxRowState;
 import io.effectivelyonce.source.table.Retention;
 import io.eventuate.tram.messaging.producer.MessageBuilder;
 import io.eventuate.tram.messaging.producer.MessageProducer;
@@ -101,8 +101,8 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     /** What {@code verify} and {@code trace} take the rows for, in the order of their keys. */
-    private List<OutboxRowStatus> states(List<String> ids, String... options) throws SQLException {
-        List<OutboxRowStatus> states = new ArrayList<>();
+    private List<OutboxRowState> states(List<String> ids, String... options) throws SQLException {
+        List<OutboxRowState> states = new ArrayList<>();
         try (OutboxInspector inspector = OutboxInspector.open(SourceHarness.config(database, options))) {
             inspector.withIds(ids, row -> states.add(row.state()));
         }
@@ -617,7 +617,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         assertThat(status.advice().get(0)).contains(counted);
         assertThat(notes(RAILS_OPTIONS)).anyMatch(note -> note.contains(counted));
         assertThat(states(List.of("1", "2", "3", "4", "5", "6"), RAILS_OPTIONS))
-                .containsExactly(MARKED, MARKED, OutboxRowStatus.WAITING, EXCLUDED, EXCLUDED, EXCLUDED);
+                .containsExactly(MARKED, MARKED, OutboxRowState.WAITING, EXCLUDED, EXCLUDED, EXCLUDED);
         assertThat(database.rows(status.advice().get(0).replaceFirst(".*SELECT \\*", "SELECT type")))
                 .containsExactlyInAnyOrder("set back", "processing", "failed");
         try (LogCapture log = new LogCapture();

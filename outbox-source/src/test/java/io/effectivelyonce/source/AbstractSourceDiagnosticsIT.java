@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.sink.testing.LogCapture;
-import io.effectivelyonce.source.table.OutboxRowStatus;
+import io.effectivelyonce.source.table.OutboxRowState;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,9 +89,7 @@ abstract class AbstractSourceDiagnosticsIT extends SourceFixture {
             inspector.withIds(List.of(id.toUpperCase(Locale.ROOT), "no uuid"), chosen::add);
         }
         assertThat(all).map(OutboxInspector.Entry::id).containsExactlyInAnyOrderElementsOf(ids);
-        assertThat(all)
-                .filteredOn(row -> row.state() == OutboxRowStatus.WAITING)
-                .hasSize(450);
+        assertThat(all).filteredOn(row -> row.state() == OutboxRowState.WAITING).hasSize(450);
         assertThat(chosen).map(row -> row.id() + " " + row.state()).containsExactly(id + " MARKED");
     }
 

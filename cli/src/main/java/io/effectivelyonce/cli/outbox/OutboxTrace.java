@@ -14,7 +14,7 @@ import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.source.OutboxInspector;
 import io.effectivelyonce.source.config.RouterOptions;
-import io.effectivelyonce.source.table.OutboxRowStatus;
+import io.effectivelyonce.source.table.OutboxRowState;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -67,7 +67,7 @@ public final class OutboxTrace {
 
     private void trace(OutboxInspector outbox) throws SQLException {
         // The table is read before Kafka, because a row is marked only after its record has been written.
-        Map<String, OutboxRowStatus> inTable = inTable(outbox);
+        Map<String, OutboxRowState> inTable = inTable(outbox);
         OutboxTopics outboxTopics = new OutboxTopics(connector, cluster);
         Set<String> topics = outboxTopics.names();
         Set<String> withoutRecord = new LinkedHashSet<>(inTable.keySet());
@@ -80,7 +80,7 @@ public final class OutboxTrace {
                 search.matching(topics, cluster.reader(connector, topics, true), chosen)) {
             Optional<String> id = outboxTopics.idOf(record);
             Optional<String> fault = OutboxTopics.faultOf(record);
-            boolean pending = id.isPresent() && inTable.get(id.get()) == OutboxRowStatus.WAITING;
+            boolean pending = id.isPresent() && inTable.get(id.get()) == OutboxRowState.WAITING;
             RowOutcome outcome = fault.isPresent() ? RowOutcome.QUARANTINED : RowOutcome.PUBLISHED;
             String why = fault.orElse(pending ? "its row is not marked yet" : "");
             add(id, outcome, Optional.of(RecordPosition.of(record)), why);
@@ -90,7 +90,7 @@ public final class OutboxTrace {
         found = !rows.isEmpty();
     }
 
-    private void addWithoutRecord(String id, OutboxRowStatus state, Set<String> topics) {
+    private void addWithoutRecord(String id, OutboxRowState state, Set<String> topics) {
         String noRecord = ", and no record of it is in " + String.join(" or ", topics);
         String why = switch (state) {
             case WAITING -> "see: effectively-once status " + connector;
@@ -103,12 +103,12 @@ public final class OutboxTrace {
                         + "; look at the row's status";
         };
         RowOutcome outcome =
-                state == OutboxRowStatus.EXCLUDED ? RowOutcome.NOT_PENDING : RowOutcome.valueOf(state.name());
+                state == OutboxRowState.EXCLUDED ? RowOutcome.NOT_PENDING : RowOutcome.valueOf(state.name());
         add(Optional.of(id), outcome, Optional.empty(), why);
     }
 
-    private Map<String, OutboxRowStatus> inTable(OutboxInspector outbox) throws SQLException {
-        Map<String, OutboxRowStatus> states = new LinkedHashMap<>();
+    private Map<String, OutboxRowState> inTable(OutboxInspector outbox) throws SQLException {
+        Map<String, OutboxRowState> states = new LinkedHashMap<>();
         outbox.withIds(search.ids(), entry -> states.put(EventSearch.canonical(entry.id()), entry.state()));
         String key =
                 outbox.router().map(router -> router.column(RouterOptions.KEY)).orElse("");

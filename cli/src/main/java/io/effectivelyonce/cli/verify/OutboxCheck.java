@@ -19,7 +19,7 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.OutboxInspector;
 import io.effectivelyonce.source.OutboxStatus;
 import io.effectivelyonce.source.config.SourceConfig;
-import io.effectivelyonce.source.table.OutboxRowStatus;
+import io.effectivelyonce.source.table.OutboxRowState;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashSet;
@@ -248,7 +248,7 @@ final class OutboxCheck {
         try (OutboxInspector outbox = OutboxInspector.open(config)) {
             for (List<OutboxEvent> page : SqlTable.inPages(List.copyOf(search.sought.values()))) {
                 outbox.withIds(page.stream().map(OutboxEvent::storedId).toList(), row -> {
-                    if (row.state() == OutboxRowStatus.MARKED) {
+                    if (row.state() == OutboxRowState.MARKED) {
                         marked.add(EventSearch.canonical(row.id()));
                     }
                 });

@@ -17,7 +17,7 @@ public final class RowSearch {
     /** A row may have a megabyte. */
     private static final int PAGE = 200;
 
-    public record Found(List<String> key, OutboxRowStatus state, Struct values) {}
+    public record Found(List<String> key, OutboxRowState state, Struct values) {}
 
     private final String condition;
     private final List<Object> arguments;
@@ -78,7 +78,7 @@ public final class RowSearch {
                         + PAGE,
                 row -> new Found(
                         table.readKey(row),
-                        OutboxRowStatus.valueOf(row.getString(key.size() + 1)),
+                        OutboxRowState.valueOf(row.getString(key.size() + 1)),
                         table.values(rowSchema, row, key.size() + 2)),
                 values.toArray());
         ended = page.size() < PAGE;

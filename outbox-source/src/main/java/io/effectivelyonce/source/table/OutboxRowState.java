@@ -1,7 +1,7 @@
 package io.effectivelyonce.source.table;
 
 /** What a row of the outbox is to the source. */
-public enum OutboxRowStatus {
+public enum OutboxRowState {
     /** It will be published. */
     WAITING,
     /** It will be published when its time has come. */
