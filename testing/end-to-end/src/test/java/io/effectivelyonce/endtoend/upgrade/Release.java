@@ -184,18 +184,10 @@ public enum Release {
      * one name.
      */
     private void export(Checkout checkout, Path folder) throws IOException {
-        Path sources = folder.resolve("sources.zip");
-        List<String> git = new ArrayList<>(List.of("git", "archive", "--format=zip", "--output=" + sources, commit));
-        modules().forEach(module -> git.add(module + "/src/main"));
-        try {
-            ServerProcess.run(git, checkout.root(), folder.resolve("git.log"), LIMIT);
-        } catch (IOException | ServerFailedException e) {
-            Prerequisites.require(
-                    false,
-                    "The upgrade needs git and the commit " + commit
-                            + ", which a source archive and a shallow clone lack."
-                            + " Clone the repository, or run git fetch --unshallow (" + e.getMessage() + ")");
-        }
+        Path sources = gitArchive(
+                checkout,
+                folder,
+                modules().stream().map(module -> module + "/src/main").toList());
         List<String> files = new ArrayList<>();
         try (ZipFile zip = new ZipFile(sources.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
@@ -209,6 +201,36 @@ public enum Release {
             }
         }
         Files.write(folder.resolve("files.txt"), files);
+    }
+
+    /** A checkout that has only the release's connect-configs. */
+    Checkout samples(Checkout checkout) throws IOException {
+        Path folder = Folder.emptied(checkout.target().resolve("releases").resolve(commit + "-samples"));
+        try (ZipFile zip = new ZipFile(
+                gitArchive(checkout, folder, List.of("connect-configs")).toFile())) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                if (!entry.isDirectory()) {
+                    append(zip, entry, folder.resolve(entry.getName()));
+                }
+            }
+        }
+        return new Checkout(folder);
+    }
+
+    private Path gitArchive(Checkout checkout, Path folder, List<String> paths) {
+        Path sources = folder.resolve("sources.zip");
+        List<String> git = new ArrayList<>(List.of("git", "archive", "--format=zip", "--output=" + sources, commit));
+        git.addAll(paths);
+        try {
+            ServerProcess.run(git, checkout.root(), folder.resolve("git.log"), LIMIT);
+        } catch (IOException | ServerFailedException e) {
+            Prerequisites.require(
+                    false,
+                    "The upgrade needs git and the commit " + commit
+                            + ", which a source archive and a shallow clone lack."
+                            + " Clone the repository, or run git fetch --unshallow (" + e.getMessage() + ")");
+        }
+        return sources;
     }
 
     private static void append(ZipFile zip, ZipEntry entry, Path file) throws IOException {

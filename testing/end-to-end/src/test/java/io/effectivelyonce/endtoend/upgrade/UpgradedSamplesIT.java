@@ -1,0 +1,361 @@
+package io.effectivelyonce.endtoend.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.endtoend.Folder;
+import io.effectivelyonce.endtoend.environment.CommandRun;
+import io.effectivelyonce.endtoend.environment.Publisher;
+import io.effectivelyonce.endtoend.environment.SearchApi;
+import io.effectivelyonce.endtoend.support.RawTopic;
+import io.effectivelyonce.endtoend.upgrade.SampleService.Request;
+import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.mail.Mailpit;
+import io.effectivelyonce.localstack.mail.ReceivedMail;
+import io.effectivelyonce.localstack.mail.SmtpProxy;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.server.ManagedServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Upgrades every sample sink of the last release, with that release's files, and rolls it back. Each version leaves
+ * dead letters and requests in doubt to the other one, and each replays what the other one has written.
+ */
+@Tag("slow")
+class UpgradedSamplesIT {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final MySqlVersion MYSQL = MySqlVersion.MYSQL_8_4;
+    private static final String QUEUE = "errors.deadletterqueue.topic.name";
+
+    /** It has no claims, so a replay would double its rows, and a re-drive needs --force. */
+    private static final String NAIVE = "sink-naive";
+
+    /** Only a re-drive sends its rejected requests again. */
+    private static final String STRIPE = "receivers-stripe";
+
+    private static final String SMTP = "sink-smtp";
+
+    /** It has no dead letter queue, and reads what catalog-join has written. */
+    private static final String JOINED = "joined-catalog-index";
+
+    private static final List<String> INDICES = List.of("products", "orders");
+
+    private final Checkout checkout = Checkout.find();
+    private final Map<String, Map<String, String>> sinks = new TreeMap<>();
+    private final SoftAssertions softly = new SoftAssertions();
+
+    private Path folder;
+    private Path release;
+    private Checkout samples;
+    private LocalStack stack;
+    private Database postgres;
+    private Database mysql;
+    private SearchApi search;
+    private Publisher publisher;
+    private SampleService service;
+    private Mailpit mailpit;
+    private SmtpProxy proxy;
+
+    @BeforeEach
+    void startServers() throws Exception {
+        Prerequisites.require(MYSQL.isAvailable(), MYSQL.missing());
+        Prerequisites.require(Mailpit.isAvailable(), Mailpit.MISSING);
+        folder = Folder.emptied(checkout.target().resolve("tests/upgraded-samples"));
+        samples = Release.LAST.samples(checkout);
+        release = Release.LAST.archive(checkout);
+        Path plugins = Files.copy(release, folder.resolve("plugins.zip"));
+        service = new SampleService();
+        mailpit = Mailpit.start(folder);
+        proxy = new SmtpProxy(mailpit.port());
+        stack = LocalStack.in(folder.resolve("stack"))
+                .postgres()
+                .mysql(MYSQL)
+                .kafka()
+                .elasticsearch()
+                .connect(worker -> worker.properties(samples.configs().resolve("worker.properties"))
+                        .set("offset.flush.interval.ms", 500)
+                        .longTimeouts()
+                        .env("SMTP_HOST", mailpit.host())
+                        .env("SMTP_PORT", Integer.toString(proxy.port()))
+                        .env("MAIL_API_KEY", "token")
+                        .env("STRIPE_SECRET_KEY", "token")
+                        .env("WEBHOOK_SECRET", "whsec_" + "A".repeat(32))
+                        .plugin("debezium-postgres")
+                        .plugin(plugins))
+                .start();
+        postgres = stack.postgres().database("business");
+        mysql = stack.mysql().database("business");
+        search = new SearchApi(stack.elasticsearch().url());
+        publisher = new Publisher(stack.kafka().bootstrapServers());
+    }
+
+    @AfterEach
+    void stopServers() throws Exception {
+        if (stack != null) {
+            stack.servers().forEach(ManagedServer::kill);
+        }
+        for (AutoCloseable part : Arrays.asList(publisher, stack, proxy, mailpit, service)) {
+            if (part != null) {
+                part.close();
+            }
+        }
+    }
+
+    @Test
+    void upgradesAndRollsBackEverySampleSink() throws Exception {
+        deploySamples();
+        SampleOrders.publish(publisher, 1);
+        awaitCaughtUp();
+        leaveUnfinished(2, 3);
+
+        restartWith(checkout.bundle(), Release.versionOf(checkout));
+        SampleOrders.publish(publisher, 4);
+        awaitCaughtUp();
+        replay();
+        assertOneEffectOf(List.of(1, 3, 4), List.of(), List.of());
+        removeCauseOfRejections();
+        redrive(2);
+        assertOneEffectOf(List.of(1, 3, 4), List.of(2), List.of());
+        leaveUnfinished(5, 6);
+
+        restartWith(release, Release.LAST.version());
+        SampleOrders.publish(publisher, 7);
+        awaitCaughtUp();
+        assertOneEffectOf(List.of(1, 3, 4, 6, 7), List.of(2), List.of());
+        removeCauseOfRejections();
+        replay();
+        assertOneEffectOf(List.of(1, 3, 4, 6, 7), List.of(2), List.of(5));
+        softly.assertThat(postgres.rows("select consumer from deliveries where status = 'unknown'"))
+                .containsExactly(SMTP, SMTP);
+        softly.assertAll();
+    }
+
+    /** The samples keep their options, except for the service's address and names that would collide. */
+    private void deploySamples() throws IOException, SQLException {
+        postgres.run(samples.sql("business"), samples.text("joined/catalog.sql"));
+        mysql.run(samples.text("mysql/business.sql"));
+        for (String index : INDICES) {
+            search.request("PUT", "/" + index, "{\"mappings\": " + amountField(false) + "}");
+        }
+        for (String sample : sampleSinks()) {
+            String name = sample.replace('/', '-');
+            Map<String, String> config = samples.config(sample);
+            config.replace("http.api.url", service.urlFor(name));
+            config.replace(QUEUE, "dead-letters." + name);
+            sinks.put(name, config);
+        }
+        sinks.values().stream()
+                .flatMap(config ->
+                        Stream.concat(Stream.of(config.get("topics").split(",")), Stream.ofNullable(config.get(QUEUE))))
+                .distinct()
+                .forEach(topic -> stack.kafka().createTopic(topic, 1));
+        sinks.forEach(rest()::put);
+        rest().put("catalog-outbox", samples.config("joined/catalog-outbox"));
+    }
+
+    private List<String> sampleSinks() throws IOException {
+        try (Stream<Path> files = Files.walk(samples.configs())) {
+            return files.map(file -> samples.configs().relativize(file).toString())
+                    .filter(file -> file.endsWith(".json") && !file.startsWith("monitoring"))
+                    .map(file -> file.substring(0, file.lastIndexOf('.')))
+                    .filter(sample -> samples.config(sample)
+                            .get("connector.class")
+                            .matches("io\\.effectivelyonce.*SinkConnector"))
+                    .toList();
+        }
+    }
+
+    /** Makes one order a dead letter of every sink, and leaves the requests and the mail of another one in doubt. */
+    private void leaveUnfinished(int rejected, int inDoubt) throws Exception {
+        String invoices = " add constraint rejection check (order_id <> 'order-" + rejected + "')";
+        String orders = "alter table orders add constraint rejected_row check (id <> " + rejected + ")";
+        postgres.run(
+                "alter table invoices" + invoices,
+                "alter table invoices_naive" + invoices,
+                "alter table catalog add constraint rejection check (sku <> 'order-" + rejected + "')",
+                orders);
+        mysql.run("alter table invoices" + invoices, orders);
+        ignoreLargeAmounts(false);
+        service.fail(rejected, inDoubt);
+        Map<String, Integer> before = new TreeMap<>();
+        sinksWithQueue().forEach(sink -> before.put(sink, deadLetters(sink)));
+
+        SampleOrders.publishUnusual(publisher, rejected);
+        awaitCaughtUp();
+        before.forEach(
+                (sink, count) -> softly.assertThat(deadLetters(sink)).as(sink).isGreaterThan(count));
+
+        proxy.loseReplies(1);
+        SampleOrders.publish(publisher, inDoubt);
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(service.unanswered())
+                        .filteredOn(request -> request.order() == inDoubt)
+                        .map(Request::sink)
+                        .hasSameElementsAs(httpSinks()));
+        awaitReadBy(SMTP);
+    }
+
+    private void removeCauseOfRejections() throws IOException, SQLException {
+        String orders = "alter table orders drop constraint rejected_row";
+        for (String table : List.of("invoices", "invoices_naive", "catalog")) {
+            postgres.run("alter table " + table + " drop constraint rejection");
+        }
+        postgres.run(orders);
+        mysql.run("alter table invoices drop constraint rejection", orders);
+        ignoreLargeAmounts(true);
+        service.acceptAgain();
+    }
+
+    private void ignoreLargeAmounts(boolean ignore) throws IOException {
+        for (String index : INDICES) {
+            search.request("PUT", "/" + index + "/_mapping", amountField(ignore));
+        }
+    }
+
+    private static String amountField(boolean ignoreLarge) {
+        return "{\"properties\": {\"totalCents\": {\"type\": \"short\", \"ignore_malformed\": " + ignoreLarge + "}}}";
+    }
+
+    private void restartWith(Path archive, String version) throws IOException {
+        stack.connect().stop();
+        Files.copy(archive, folder.resolve("plugins.zip"), StandardCopyOption.REPLACE_EXISTING);
+        service.respondAgain();
+        stack.connect().start();
+        for (String sink : sinks.keySet()) {
+            await().atMost(LIMIT)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> assertThat(rest().status(sink).path("tasks"))
+                            .as(sink)
+                            .isNotEmpty()
+                            .allMatch(task -> task.path("state").asText().equals("RUNNING")
+                                    && task.path("version").asText().equals(version)));
+        }
+    }
+
+    private void replay() {
+        List<String> replayed =
+                sinks.keySet().stream().filter(sink -> !sink.equals(NAIVE)).toList();
+        replayed.forEach(rest()::stop);
+        replayed.forEach(rest()::resetOffsets);
+        replayed.forEach(rest()::resume);
+        awaitCaughtUp();
+    }
+
+    private void redrive(int order) throws IOException {
+        Path corrected = Files.writeString(folder.resolve("corrected.json"), SampleOrders.event(order));
+        for (String sink : sinksWithQueue()) {
+            String options = switch (sink) {
+                case SMTP -> "--key order-" + order + " --value-file " + corrected;
+                case NAIVE -> "--all --force";
+                default -> "--all";
+            };
+            CommandRun.on(stack.connect(), "dead-letters redrive " + sink + " " + options + " --execute")
+                    .succeeded();
+        }
+        awaitCaughtUp();
+    }
+
+    private void awaitCaughtUp() {
+        sinks.keySet().stream().filter(sink -> !sink.equals(JOINED)).forEach(this::awaitReadBy);
+        await().atMost(LIMIT)
+                .until(() -> postgres.rows("select id from catalog_outbox where published_at is null")
+                        .isEmpty());
+        awaitReadBy(JOINED);
+    }
+
+    /** Only the first topic of a sink has records. */
+    private void awaitReadBy(String sink) {
+        topic(sinks.get(sink).get("topics").split(",", -1)[0]).awaitReadBy(sink);
+    }
+
+    /**
+     * Checks the effects of the orders that were never rejected, of dead letters that were re-driven, and of dead
+     * letters that were replayed after their cause was gone.
+     */
+    private void assertOneEffectOf(List<Integer> good, List<Integer> redriven, List<Integer> replayed)
+            throws IOException, SQLException {
+        List<Integer> withoutReplay =
+                Stream.concat(good.stream(), redriven.stream()).toList();
+        List<Integer> all =
+                Stream.concat(withoutReplay.stream(), replayed.stream()).toList();
+        for (Database database : List.of(postgres, mysql)) {
+            assertRows(database, "select order_id from invoices", all);
+            assertRows(database, "select order_id from ledger", all);
+            assertRows(database, "select aggregateid from email_outbox", all);
+            assertRows(database, "select sku from inventory where reserved = 1 and movements = 1", all);
+            assertRows(database, "select id from orders", all);
+        }
+        assertRows(postgres, "select aggregateid from catalog_outbox", all);
+        assertRows(postgres, "select order_id from invoices_naive", withoutReplay);
+        for (String index : List.of("products", "orders", "catalog")) {
+            search.request("POST", "/" + index + "/_refresh");
+            assertOrders(index, search.request("GET", "/" + index + "/_search").findValuesAsText("_id"), all);
+        }
+        for (String sink : httpSinks()) {
+            softly.assertThat(service.accepted())
+                    .as(sink)
+                    .filteredOn(request -> request.sink().equals(sink))
+                    .map(Request::order)
+                    .containsExactlyInAnyOrderElementsOf(sink.equals(STRIPE) ? withoutReplay : all);
+        }
+        // A request in doubt must have come again with the same key and the same body.
+        softly.assertThat(service.accepted()).containsAll(service.unanswered());
+        assertOrders(SMTP, mailpit.mails().stream().map(ReceivedMail::subject).toList(), withoutReplay);
+    }
+
+    private void assertRows(Database database, String query, List<Integer> orders) throws SQLException {
+        assertOrders(database.jdbcUrl() + ": " + query, database.rows(query), orders);
+    }
+
+    private void assertOrders(String place, List<String> found, List<Integer> orders) {
+        softly.assertThat(found)
+                .as(place)
+                .map(text -> Integer.valueOf(text.replaceAll("\\D", "")))
+                .containsExactlyInAnyOrderElementsOf(orders);
+    }
+
+    private List<String> httpSinks() {
+        return sinksWith("http.api.url");
+    }
+
+    private List<String> sinksWithQueue() {
+        return sinksWith(QUEUE);
+    }
+
+    private List<String> sinksWith(String option) {
+        return sinks.keySet().stream()
+                .filter(sink -> sinks.get(sink).containsKey(option))
+                .toList();
+    }
+
+    private int deadLetters(String sink) {
+        return topic(sinks.get(sink).get(QUEUE)).records().size();
+    }
+
+    private RawTopic topic(String name) {
+        return new RawTopic(stack.kafka().bootstrapServers(), name);
+    }
+
+    private ConnectRest rest() {
+        return stack.connect().rest();
+    }
+}
