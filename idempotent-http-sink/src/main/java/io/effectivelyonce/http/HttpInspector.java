@@ -3,10 +3,10 @@ package io.effectivelyonce.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.delivery.config.DeliveryOptions;
-import io.effectivelyonce.delivery.table.Claim;
+import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
 import io.effectivelyonce.delivery.table.DeliveryTableInspector;
-import io.effectivelyonce.delivery.table.NoRequestLog;
+import io.effectivelyonce.delivery.table.NoRequestStore;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
 import io.effectivelyonce.http.config.RequestOptions;
@@ -90,13 +90,13 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
 
     private final HttpSinkConfig config;
     private final Optional<DeliveryTableInspector> stored;
-    private final NoRequestLog noTable;
+    private final NoRequestStore noTable;
 
     private HttpInspector(Map<String, String> props, HttpSinkConfig config) {
         super(props, new RequestConverter(config), Optional.of(config.eventId()));
         this.config = config;
         this.stored = config.deliveryTable().map(table -> new DeliveryTableInspector(config));
-        this.noTable = new NoRequestLog(config.ageLimits());
+        this.noTable = new NoRequestStore(config.ageLimits());
     }
 
     @Override
@@ -123,11 +123,11 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
 
     private Evidence withoutRow(
             ConvertedRecord<DeliveryRequest> read, Optional<DeliveryTableInspector.Coverage> table) {
-        Claim claim = Claim.of("", read.event(), read.record());
+        Attempt attempt = Attempt.of("", read.event(), read.record());
         if (table.isPresent()) {
-            return table.get().withoutRow(claim);
+            return table.get().withoutRow(attempt);
         }
-        Optional<ClaimResponse.TooOld> tooOld = noTable.tooOld(claim);
+        Optional<ClaimResponse.TooOld> tooOld = noTable.tooOld(attempt);
         if (tooOld.isPresent()) {
             return Evidence.tooOld(tooOld.get().behavior(), tooOld.get().finding());
         }
@@ -141,7 +141,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
         if (!config.reliesOnKeys()) {
             return new Evidence(Finding.UNPROTECTED, "there is neither a delivery.table nor an idempotency key");
         }
-        Instant forgotten = claim.recordTime()
+        Instant forgotten = attempt.recordTime()
                 .map(time -> time.plus(config.idempotency().window()))
                 .orElse(Instant.EPOCH);
         return new Evidence(

@@ -69,7 +69,7 @@ public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryReque
         DeliveryMetrics measured = new DeliveryMetrics(metrics);
         DeliveryWriter<DeliveryRequest> writer = new DeliveryWriter<>(
                 config,
-                (thread, log) -> new RequestSender(config, http, credentials, thread, measured, scheduler),
+                (thread, store) -> new RequestSender(config, http, credentials, thread, measured, scheduler),
                 database.map(connection -> environment.newTableConnection(config, connection)),
                 scheduler,
                 tolerance,

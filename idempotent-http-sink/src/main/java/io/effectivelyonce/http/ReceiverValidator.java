@@ -48,7 +48,7 @@ final class ReceiverValidator {
     private Map<String, String> checkReceiver() throws InterruptedException, ExecutionException {
         HttpClientConfig client = config.client();
         Optional<Problem> problem = new ConnectionProbe(client, stepTimeout)
-                .problem(config.request().url().target(), RequestOptions.URL);
+                .problem(config.request().url().origin(), RequestOptions.URL);
         if (problem.isPresent()) {
             return Map.of(problem.get().option(), problem.get().message() + ServerCheck.REMEDY);
         }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
-import io.effectivelyonce.delivery.table.Claim;
+import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
-import io.effectivelyonce.delivery.table.RequestLog;
 import io.effectivelyonce.delivery.table.RequestStatus;
+import io.effectivelyonce.delivery.table.RequestStore;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.delivery.HttpStatuses;
 import io.effectivelyonce.http.request.DeliveryRequest;
@@ -69,19 +69,20 @@ class DeliveriesTest {
     private DeliveryResults<DeliveryRequest> passedOn;
     private Runnable fetched;
 
-    private final RequestLog log = new RequestLog() {
+    private final RequestStore store = new RequestStore() {
         @Override
-        public void claim(Claim claim, Consumer<ClaimResponse> then) {
+        public void claim(Attempt attempt, Consumer<ClaimResponse> then) {
             claims.add(then);
         }
 
         @Override
-        public void lookUp(Claim claim, Consumer<ClaimResponse> then) {
+        public void lookUp(Attempt attempt, Consumer<ClaimResponse> then) {
             then.accept(GIVEN);
         }
 
         @Override
-        public void settle(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+        public void storeResult(
+                Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
             results.add(status);
             then.accept(true);
         }
@@ -141,7 +142,7 @@ class DeliveriesTest {
                         Map.of("errors.tolerance", options.getOrDefault("errors.tolerance", "all")), context));
         deliveries = new Deliveries<>(
                 new HttpSinkConfig(config),
-                log,
+                store,
                 sender,
                 passedOn,
                 new DeliveryMetrics(TaskMetrics.of(context)),
@@ -318,7 +319,7 @@ class DeliveriesTest {
         fetchesToken = true;
         add(2);
         inFlight.remove().accept(OK);
-        assertThat(deliveries.hasUnsettled()).isFalse();
+        assertThat(deliveries.hasUnfinished()).isFalse();
         assertThat(claims).isEmpty();
 
         fetchesToken = false;

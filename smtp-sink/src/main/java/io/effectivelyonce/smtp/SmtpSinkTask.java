@@ -40,7 +40,7 @@ public final class SmtpSinkTask extends AbstractSinkTask<Mail> {
         DeliveryMetrics measured = new DeliveryMetrics(metrics);
         DeliveryWriter<Mail> writer = new DeliveryWriter<>(
                 config,
-                (thread, log) -> new MailSender(config, server, thread, log, measured),
+                (thread, store) -> new MailSender(config, server, thread, store, measured),
                 Optional.of(TableConnection.to(config, database)),
                 Scheduler.system(),
                 tolerance,

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("smoke")
 class PostgresDeliveryIT extends AbstractDeliveryIT {
-    private static final UUID EARLIER_CLAIM = new UUID(0, 1);
+    private static final UUID EARLIER_ATTEMPT = new UUID(0, 1);
 
     PostgresDeliveryIT() {
         super(new PostgresExtension());
@@ -156,7 +156,7 @@ class PostgresDeliveryIT extends AbstractDeliveryIT {
         SinkRecord mail = TestConfigs.mail(topic, "ann");
         server.script(command -> {
             if (command.equals("DATA")) {
-                abandonClaim(mail);
+                abandonAttempt(mail);
             }
             return ScriptedServer.USUAL;
         });
@@ -171,9 +171,9 @@ class PostgresDeliveryIT extends AbstractDeliveryIT {
     void takesSkippedMailFromEarlierTask() {
         write(List.of(TestConfigs.mail(topic, "first")));
         SinkRecord mail = TestConfigs.mail(topic, "ann");
-        abandonClaim(mail);
+        abandonAttempt(mail);
         write(List.of(mail));
-        database.run("UPDATE deliveries SET status = 'not_done' WHERE claim = '" + EARLIER_CLAIM + "'");
+        database.run("UPDATE deliveries SET status = 'not_done' WHERE claim = '" + EARLIER_ATTEMPT + "'");
 
         assertThat(unknownMails())
                 .singleElement()
@@ -181,10 +181,10 @@ class PostgresDeliveryIT extends AbstractDeliveryIT {
                 .isEqualTo(1);
     }
 
-    private void abandonClaim(SinkRecord mail) {
+    private void abandonAttempt(SinkRecord mail) {
         database.run(
                 "INSERT INTO deliveries (consumer, event_id, status, attempt, claim, lease_until) VALUES ('mailer', '"
-                        + mail.headers().lastWithName("id").value() + "', 'sending', 1, '" + EARLIER_CLAIM
+                        + mail.headers().lastWithName("id").value() + "', 'sending', 1, '" + EARLIER_ATTEMPT
                         + "', now())");
     }
 

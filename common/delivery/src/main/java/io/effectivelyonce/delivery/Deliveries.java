@@ -1,11 +1,11 @@
 package io.effectivelyonce.delivery;
 
 import io.effectivelyonce.delivery.config.DeliveryConfig;
-import io.effectivelyonce.delivery.table.Claim;
+import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
 import io.effectivelyonce.delivery.table.Request;
-import io.effectivelyonce.delivery.table.RequestLog;
 import io.effectivelyonce.delivery.table.RequestStatus;
+import io.effectivelyonce.delivery.table.RequestStore;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>If the process dies between two steps, the partition's next task reads the record again. If that happens after the
  * second step, the log shows that the request may have been sent; after the fourth step, it shows the result. With a
- * {@link LateClaimLog} the second step only reads, and the sender has it recorded during the third. Used only by the
+ * {@link LateClaimStore} the second step only reads, and the sender has it recorded during the third. Used only by the
  * delivery thread.
  */
 final class Deliveries<R extends Request> {
@@ -59,16 +59,16 @@ final class Deliveries<R extends Request> {
     private final RetryPolicy policy;
     private final FailingRecords<R> failing;
     private final UnknownRequests unknownRequests;
-    private final EventClaims claims;
+    private final EventAttempts attempts;
     private final DuplicateFinder<R> duplicates;
-    private final RequestLog log;
+    private final RequestStore store;
     private final Sender<R> sender;
     private final DeliveryResults<R> results;
     private final LongSupplier nanos;
     private final boolean claimsLate;
 
     /** The records between the second step and the end of the fourth. */
-    private final Map<Delivery<R>, Claim> unsettled = new HashMap<>();
+    private final Map<Delivery<R>, Attempt> unfinished = new HashMap<>();
 
     /** The recorded requests that wait until fewer requests are in flight. */
     private final Deque<Claimed<R>> claimed = new ArrayDeque<>();
@@ -82,7 +82,7 @@ final class Deliveries<R extends Request> {
     /** @param nanos the clock, normally {@link System#nanoTime()} */
     Deliveries(
             DeliveryConfig config,
-            RequestLog log,
+            RequestStore store,
             Sender<R> sender,
             DeliveryResults<R> results,
             DeliveryMetrics metrics,
@@ -101,9 +101,9 @@ final class Deliveries<R extends Request> {
                 config, health, new InFlightLimit(config.maxInFlight(), metrics.ofTask(), nanos), now);
         this.failing = new FailingRecords<>(config.retry(), health, sender.statuses(), metrics);
         this.unknownRequests = new UnknownRequests(config.onUnknown(), sender.statuses(), metrics);
-        this.claims = new EventClaims(config, metrics);
-        this.duplicates = new DuplicateFinder<>(queue, claims, log, this::onDuplicate);
-        this.log = log;
+        this.attempts = new EventAttempts(config, metrics);
+        this.duplicates = new DuplicateFinder<>(queue, attempts, store, this::onDuplicate);
+        this.store = store;
         this.sender = sender;
         this.results = results;
         this.nanos = nanos;
@@ -126,7 +126,7 @@ final class Deliveries<R extends Request> {
             beginNext(now);
         }
         if (claimed.isEmpty() || now - flushDue >= 0) {
-            log.flush();
+            store.flush();
             flushDue = now + RESULT_WAIT;
         }
         long pause = limits.pauseLeft(now);
@@ -186,31 +186,31 @@ final class Deliveries<R extends Request> {
             retry(delivery, now, "the task is stopping");
             return;
         }
-        Claim claim = claims.of(delivery);
-        limits.claimBegan(claim.request().body().length);
-        unsettled.put(delivery, claim);
-        log.claim(claim, answer -> {
-            limits.claimEnded(claim.request().body().length);
+        Attempt attempt = attempts.of(delivery);
+        limits.claimBegan(attempt.request().body().length);
+        unfinished.put(delivery, attempt);
+        store.claim(attempt, answer -> {
+            limits.claimEnded(attempt.request().body().length);
             onClaimed(delivery, answer, now);
         });
     }
 
     private void onClaimed(Delivery<R> delivery, ClaimResponse answer, long asked) {
         if (!(answer instanceof ClaimResponse.Given)) {
-            queue.returnTurn();
+            queue.preferNewRecordNext();
         }
         if (answer instanceof ClaimResponse.Sent sent) {
-            onDuplicate(delivery, unsettled.get(delivery), sent);
+            onDuplicate(delivery, unfinished.get(delivery), sent);
             return;
         }
-        Optional<RecordException> fault = claims.check(delivery, unsettled.get(delivery), answer);
-        if (fault.isPresent()) {
-            reject(delivery, fault.get());
+        Optional<RecordException> rejection = attempts.check(delivery, unfinished.get(delivery), answer);
+        if (rejection.isPresent()) {
+            reject(delivery, rejection.get());
         } else if (answer instanceof ClaimResponse.Given given) {
-            delivery.claimed(unsettled.get(delivery), given, asked, nanos.getAsLong());
+            delivery.claimed(unfinished.get(delivery), given, asked, nanos.getAsLong());
             Optional<RecordException> exhausted = policy.noAttemptLeft(delivery, asked);
             if (exhausted.isPresent()) {
-                settleRejection(delivery, exhausted.get());
+                storeRejection(delivery, exhausted.get());
             } else if (delivery.isActive()) {
                 claimed.add(new Claimed<>(delivery, asked + DeliveryConfig.SEND_WITHIN.toNanos()));
                 sendClaimed();
@@ -226,10 +226,10 @@ final class Deliveries<R extends Request> {
         }
     }
 
-    private void onDuplicate(Delivery<R> delivery, Claim claim, ClaimResponse.Sent sent) {
-        Optional<RecordException> fault = claims.check(delivery, claim, sent);
-        if (fault.isPresent()) {
-            reject(delivery, fault.get());
+    private void onDuplicate(Delivery<R> delivery, Attempt attempt, ClaimResponse.Sent sent) {
+        Optional<RecordException> rejection = attempts.check(delivery, attempt, sent);
+        if (rejection.isPresent()) {
+            reject(delivery, rejection.get());
         } else {
             sender.delivered(delivery);
             finish(delivery, Outcome.DUPLICATE);
@@ -276,9 +276,9 @@ final class Deliveries<R extends Request> {
                 sendRequest(delivery, now);
             }
             case RECONCILE -> sender.reconcile(delivery, beginAttempt(delivery, now));
-            case SKIP -> settleFailure(delivery, RequestStatus.UNKNOWN, () -> finish(delivery, Outcome.FILTERED));
+            case SKIP -> storeFailure(delivery, RequestStatus.UNKNOWN, () -> finish(delivery, Outcome.FILTERED));
             case FAIL ->
-                settleFailure(
+                storeFailure(
                         delivery, RequestStatus.UNKNOWN, () -> reject(delivery, unknownRequests.failure(delivery)));
         }
     }
@@ -310,7 +310,7 @@ final class Deliveries<R extends Request> {
         boolean applied = result.outcome() == AttemptOutcome.DELIVERED;
         health.succeeded(result.pause(), sent, now);
         sender.delivered(delivery);
-        settle(
+        storeResult(
                 delivery,
                 RequestStatus.SENT,
                 applied ? result.excerpt() : Optional.empty(),
@@ -330,10 +330,10 @@ final class Deliveries<R extends Request> {
         if (delivery.wasAttempted()) {
             delivery.failures().countAttempt(result);
         }
-        Optional<RecordException> fault = policy.fault(delivery, result, failing.oldestAtTimeout(now))
+        Optional<RecordException> rejection = policy.rejectionAfter(delivery, result, failing.oldestAtTimeout(now))
                 .or(() -> policy.noAttemptLeft(delivery, now));
-        if (fault.isPresent()) {
-            settleRejection(delivery, fault.get());
+        if (rejection.isPresent()) {
+            storeRejection(delivery, rejection.get());
         } else if (!isStopped() && unknownRequests.endsAttempts() && !policy.isHarmlessToSend(delivery, now)) {
             decideUnknown(delivery, now);
         } else {
@@ -352,29 +352,29 @@ final class Deliveries<R extends Request> {
                 + Math.max(delivery.lengthenPause(!policy.limitsAttempts()).toNanos(), policy.requestedPause(result));
     }
 
-    private void settleRejection(Delivery<R> delivery, RecordException fault) {
-        settleFailure(delivery, RequestStatus.REJECTED, () -> reject(delivery, fault));
+    private void storeRejection(Delivery<R> delivery, RecordException rejection) {
+        storeFailure(delivery, RequestStatus.REJECTED, () -> reject(delivery, rejection));
     }
 
     /** Gives up the claim until the next attempt. */
     private void release(Delivery<R> delivery, long due, String reason) {
-        settleFailure(delivery, RequestStatus.NOT_DONE, () -> retry(delivery, due, reason));
+        storeFailure(delivery, RequestStatus.NOT_DONE, () -> retry(delivery, due, reason));
     }
 
     /** What may have been processed is recorded as unknown, whatever else has happened to it. */
-    private void settleFailure(Delivery<R> delivery, RequestStatus status, Runnable then) {
+    private void storeFailure(Delivery<R> delivery, RequestStatus status, Runnable then) {
         if (delivery.takeBackAttempt()) {
-            unsettled.put(delivery, unsettled.get(delivery).unused());
+            unfinished.put(delivery, unfinished.get(delivery).notSent());
         }
-        settle(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), then);
+        storeResult(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), then);
     }
 
     /**
      * Records the result and runs {@code then}. If another task has claimed the request in the meantime, it is looked
      * up again instead.
      */
-    private void settle(Delivery<R> delivery, RequestStatus status, Optional<String> response, Runnable then) {
-        log.settle(unsettled.get(delivery), status, response, recorded -> {
+    private void storeResult(Delivery<R> delivery, RequestStatus status, Optional<String> response, Runnable then) {
+        store.storeResult(unfinished.get(delivery), status, response, recorded -> {
             if (recorded) {
                 then.run();
             } else {
@@ -388,20 +388,20 @@ final class Deliveries<R extends Request> {
         remove(delivery);
     }
 
-    private void reject(Delivery<R> delivery, RecordException fault) {
-        results.rejected(delivery.pending(), fault);
+    private void reject(Delivery<R> delivery, RecordException rejection) {
+        results.rejected(delivery.pending(), rejection);
         remove(delivery);
     }
 
     private void remove(Delivery<R> delivery) {
-        unsettled.remove(delivery);
+        unfinished.remove(delivery);
         failing.remove(delivery);
         queue.finished(delivery);
     }
 
     private void retry(Delivery<R> delivery, long due, String reason) {
         if (delivery.isActive()) {
-            unsettled.remove(delivery);
+            unfinished.remove(delivery);
             if (LOG.isDebugEnabled()) {
                 long millis =
                         Duration.ofNanos(Math.max(0, due - nanos.getAsLong())).toMillis();
@@ -429,18 +429,18 @@ final class Deliveries<R extends Request> {
         stopping = true;
     }
 
-    boolean hasUnsettled(Set<PartitionAssignment> assignments) {
-        return unsettled.keySet().stream()
+    boolean hasUnfinished(Set<PartitionAssignment> assignments) {
+        return unfinished.keySet().stream()
                 .anyMatch(delivery -> assignments.contains(delivery.pending().assignment()));
     }
 
-    boolean hasUnsettled() {
-        return !unsettled.isEmpty();
+    boolean hasUnfinished() {
+        return !unfinished.isEmpty();
     }
 
     /** Whether a granted claim has no recorded result yet. */
     boolean awaitsResults() {
-        return unsettled.size() > limits.beingClaimed();
+        return unfinished.size() > limits.beingClaimed();
     }
 
     boolean hasFailing() {

@@ -1,7 +1,7 @@
 package io.effectivelyonce.delivery;
 
 import io.effectivelyonce.core.Backoff;
-import io.effectivelyonce.delivery.table.Claim;
+import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
 import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.sink.Coordinates;
@@ -50,14 +50,14 @@ public final class Delivery<R extends Request> {
     private final Backoff backoff;
     private final Failures failures = new Failures();
     private Optional<byte[]> earlierBody = Optional.empty();
-    private Claim claim;
-    private int attempt;
-    private int reportedAttempt = -1;
+    private Attempt attempt;
+    private int attemptNumber;
+    private int reportedAttemptNumber = -1;
     private boolean attempted;
     private boolean waitsAlone;
 
     /** Whether an attempt of this task has ended in doubt since the last report. */
-    private boolean isOwnDoubt;
+    private boolean hasNewDoubtOfThisTask;
 
     private long due;
     private Optional<Doubt> doubt = Optional.empty();
@@ -94,11 +94,11 @@ public final class Delivery<R extends Request> {
      * Takes over what the table knows. If the attempt's number hasn't risen, there is no table or it has lost commits,
      * and a doubt stays.
      */
-    void claimed(Claim granted, ClaimResponse.Given given, long asked, long now) {
-        claim = granted;
+    void claimed(Attempt granted, ClaimResponse.Given given, long asked, long now) {
+        attempt = granted;
         if (given.doubt().isPresent()) {
             ClaimResponse.Doubt stored = given.doubt().get();
-            Doubt known = doubt.filter(own -> given.attempt() <= attempt + 1)
+            Doubt known = doubt.filter(ofThisTask -> given.attemptNumber() <= attemptNumber + 1)
                     .orElse(new Doubt(
                             asked - stored.age().toNanos(),
                             now,
@@ -106,7 +106,7 @@ public final class Delivery<R extends Request> {
                             Optional.empty()));
             doubt = Optional.of(new Doubt(known.first(), known.latest(), known.reason(), stored.sentEvent()));
             earlierBody = stored.body().or(() -> earlierBody);
-        } else if (given.attempt() > attempt) {
+        } else if (given.attemptNumber() > attemptNumber) {
             clearDoubt();
             earlierBody = Optional.empty();
         }
@@ -114,23 +114,23 @@ public final class Delivery<R extends Request> {
             // A replay sends nothing but such records, and their failures would look like an outage.
             happened.add(Once.FAILURE);
         }
-        attempt = given.attempt();
+        attemptNumber = given.attemptNumber();
         attempted = false;
     }
 
     /** The claim under which the current attempt is made. */
-    public Claim claim() {
-        return claim;
+    public Attempt attempt() {
+        return attempt;
     }
 
     /**
      * Notes that a doubt is reported, and returns whether it is a new one. A sink that claims late finds the same doubt
      * again after each attempt that has ended before its claim.
      */
-    boolean markDoubtReported() {
-        boolean isNew = markHappened(Once.UNKNOWN) && (isOwnDoubt || attempt != reportedAttempt);
-        reportedAttempt = attempt;
-        isOwnDoubt = false;
+    boolean reportDoubtIfNew() {
+        boolean isNew = isFirstTime(Once.UNKNOWN) && (hasNewDoubtOfThisTask || attemptNumber != reportedAttemptNumber);
+        reportedAttemptNumber = attemptNumber;
+        hasNewDoubtOfThisTask = false;
         return isNew;
     }
 
@@ -143,8 +143,8 @@ public final class Delivery<R extends Request> {
      * was such.
      */
     boolean takeBackAttempt() {
-        boolean unused = !attempted && doubt.isPresent() && attempt > 1;
-        attempt -= unused ? 1 : 0;
+        boolean unused = !attempted && doubt.isPresent() && attemptNumber > 1;
+        attemptNumber -= unused ? 1 : 0;
         return unused;
     }
 
@@ -181,7 +181,7 @@ public final class Delivery<R extends Request> {
     }
 
     void addDoubt(long sent, long now, String reason) {
-        isOwnDoubt = true;
+        hasNewDoubtOfThisTask = true;
         doubt = Optional.of(new Doubt(doubt.map(Doubt::first).orElse(sent), now, reason, Optional.empty()));
     }
 
@@ -195,7 +195,7 @@ public final class Delivery<R extends Request> {
     }
 
     /** Notes that this has happened to the record. Returns whether it is the first time. */
-    public boolean markHappened(Once event) {
+    public boolean isFirstTime(Once event) {
         return happened.add(event);
     }
 

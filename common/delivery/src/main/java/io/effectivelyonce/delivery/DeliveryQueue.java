@@ -33,7 +33,7 @@ final class DeliveryQueue<R extends Request> {
             .thenComparingLong(delivery -> delivery.pending().offset());
 
     /** The value for keys without waiting records, which most keys are. */
-    private final Deque<Delivery<R>> none = new ArrayDeque<>(1);
+    private final Deque<Delivery<R>> noneWaiting = new ArrayDeque<>(1);
 
     /** The waiting records by key, for all keys with a record that is being sent. */
     private final Map<Object, Deque<Delivery<R>>> waitingByKey = new HashMap<>();
@@ -42,11 +42,11 @@ final class DeliveryQueue<R extends Request> {
     private final Deque<Delivery<R>> lookedUp = new ArrayDeque<>();
 
     private final Deque<Delivery<R>> ready = new ArrayDeque<>();
-    private final PriorityQueue<Delivery<R>> later =
+    private final PriorityQueue<Delivery<R>> retries =
             new PriorityQueue<>(INITIAL_CAPACITY, Comparator.comparingLong(Delivery::due));
 
-    private boolean retriedBefore;
-    private boolean tookLikeliestBefore;
+    private boolean lastWasRetry;
+    private boolean lastWasLikeliest;
 
     void add(Delivery<R> delivery) {
         Optional<Object> key = delivery.request().recordKey();
@@ -54,10 +54,10 @@ final class DeliveryQueue<R extends Request> {
             ready.add(delivery);
             return;
         }
-        Deque<Delivery<R>> waiting = waitingByKey.putIfAbsent(key.get(), none);
+        Deque<Delivery<R>> waiting = waitingByKey.putIfAbsent(key.get(), noneWaiting);
         if (waiting == null) {
             ready.add(delivery);
-        } else if (waiting == none) {
+        } else if (waiting == noneWaiting) {
             waitingByKey.put(key.get(), new ArrayDeque<>(List.of(delivery)));
         } else {
             waiting.add(delivery);
@@ -69,11 +69,11 @@ final class DeliveryQueue<R extends Request> {
      * others.
      */
     Optional<Delivery<R>> next(long now) {
-        Delivery<R> again = later.peek();
+        Delivery<R> again = retries.peek();
         boolean due = again != null && again.due() - now <= 0;
         Deque<Delivery<R>> untried = lookedUp.isEmpty() ? ready : lookedUp;
-        retriedBefore = due && (!retriedBefore || untried.isEmpty());
-        return retriedBefore ? Optional.of(later.remove()) : Optional.ofNullable(untried.poll());
+        lastWasRetry = due && (!lastWasRetry || untried.isEmpty());
+        return lastWasRetry ? Optional.of(retries.remove()) : Optional.ofNullable(untried.poll());
     }
 
     /**
@@ -82,21 +82,21 @@ final class DeliveryQueue<R extends Request> {
      * order, so that each record gets its turn.
      */
     Optional<Delivery<R>> nextProbe(long now) {
-        tookLikeliestBefore = !tookLikeliestBefore;
-        if (!tookLikeliestBefore) {
+        lastWasLikeliest = !lastWasLikeliest;
+        if (!lastWasLikeliest) {
             return next(now);
         }
-        Stream<Delivery<R>> due = later.stream().filter(again -> again.due() - now <= 0);
+        Stream<Delivery<R>> due = retries.stream().filter(again -> again.due() - now <= 0);
         Optional<Delivery<R>> likeliest = Stream.concat(due, Stream.concat(lookedUp.stream(), ready.stream()))
                 .max(BY_CHANCE_OF_SUCCESS);
-        likeliest.ifPresent(taken -> List.of(later, lookedUp, ready).forEach(records -> records.remove(taken)));
+        likeliest.ifPresent(taken -> List.of(retries, lookedUp, ready).forEach(records -> records.remove(taken)));
         return likeliest;
     }
 
     /** The last record has needed no request, as a duplicate doesn't, so the next one is not a retry either. */
-    void returnTurn() {
-        retriedBefore = true;
-        tookLikeliestBefore = false;
+    void preferNewRecordNext() {
+        lastWasRetry = true;
+        lastWasLikeliest = false;
     }
 
     /** Returns new records that this method has not returned yet. They keep their place in the queue. */
@@ -121,13 +121,13 @@ final class DeliveryQueue<R extends Request> {
      * thread.
      */
     long untilDue(long now) {
-        long left = later.isEmpty() ? 0 : later.element().due() - now;
+        long left = retries.isEmpty() ? 0 : retries.element().due() - now;
         return left > 0 ? left : Long.MAX_VALUE;
     }
 
     /** The record is sent again when it is due. */
     void again(Delivery<R> delivery) {
-        later.add(delivery);
+        retries.add(delivery);
     }
 
     /** The record has its outcome, or needs none: the next one with its key may be sent. */
@@ -150,7 +150,7 @@ final class DeliveryQueue<R extends Request> {
         List<Delivery<R>> revoked = new ArrayList<>();
         lookedUp.removeIf(delivery -> !delivery.isActive() && revoked.add(delivery));
         ready.removeIf(delivery -> !delivery.isActive() && revoked.add(delivery));
-        later.removeIf(delivery -> !delivery.isActive() && revoked.add(delivery));
+        retries.removeIf(delivery -> !delivery.isActive() && revoked.add(delivery));
         revoked.forEach(this::finished);
     }
 
@@ -160,7 +160,7 @@ final class DeliveryQueue<R extends Request> {
      * @param failing the records that have failed, which also hold up their keys during their next attempts
      */
     List<PendingRecord<R>> heldUp(Collection<Delivery<R>> failing) {
-        Set<Delivery<R>> repeated = new LinkedHashSet<>(later);
+        Set<Delivery<R>> repeated = new LinkedHashSet<>(retries);
         repeated.addAll(failing);
         List<PendingRecord<R>> held = new ArrayList<>();
         for (Delivery<R> again : repeated) {

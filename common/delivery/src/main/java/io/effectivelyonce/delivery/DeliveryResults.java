@@ -19,11 +19,11 @@ final class DeliveryResults<R extends Request> {
 
     private final ResultQueue<R> queue;
     private final ErrorTolerance tolerance;
-    private List<WriteResult<R>> settled = new ArrayList<>();
+    private List<WriteResult<R>> outcomes = new ArrayList<>();
     private boolean failed;
 
     /** Where the task stops at a record. It ignores such a result once the assignment has ended. */
-    private final Set<PartitionAssignment> stopping = new HashSet<>();
+    private final Set<PartitionAssignment> stoppingAssignments = new HashSet<>();
 
     DeliveryResults(ResultQueue<R> queue, ErrorTolerance tolerance) {
         this.queue = queue;
@@ -31,14 +31,14 @@ final class DeliveryResults<R extends Request> {
     }
 
     void done(PendingRecord<R> record, Outcome outcome) {
-        settled.add(new WriteResult.Done<>(record, outcome));
+        outcomes.add(new WriteResult.Done<>(record, outcome));
     }
 
     /** The record is invalid. If the task stops at it, nothing more may be sent. */
     void rejected(PendingRecord<R> record, RecordException fault) {
-        settled.add(new WriteResult.Rejected<>(record, fault));
+        outcomes.add(new WriteResult.Rejected<>(record, fault));
         if (tolerance.stopsAt(fault)) {
-            stopping.add(record.assignment());
+            stoppingAssignments.add(record.assignment());
         }
     }
 
@@ -51,19 +51,19 @@ final class DeliveryResults<R extends Request> {
 
     /** Whether the task stops, so that nothing more may be sent. */
     boolean stopped() {
-        stopping.removeIf(assignment -> !assignment.isActive());
-        return failed || !stopping.isEmpty();
+        stoppingAssignments.removeIf(assignment -> !assignment.isActive());
+        return failed || !stoppingAssignments.isEmpty();
     }
 
     boolean isEmpty() {
-        return settled.isEmpty();
+        return outcomes.isEmpty();
     }
 
     /** Passes on all outcomes since the last call. */
     void flush() {
-        if (!settled.isEmpty()) {
-            queue.put(settled);
-            settled = new ArrayList<>();
+        if (!outcomes.isEmpty()) {
+            queue.put(outcomes);
+            outcomes = new ArrayList<>();
         }
     }
 }

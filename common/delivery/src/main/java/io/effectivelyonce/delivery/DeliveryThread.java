@@ -30,7 +30,7 @@ final class DeliveryThread<R extends Request> implements Executor {
 
     private final Scheduler scheduler;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
-    private final List<Waiting> waiting = new ArrayList<>();
+    private final List<Waiter> waiters = new ArrayList<>();
 
     /** Gets an element when the JVM may exit. */
     private final BlockingQueue<Boolean> mayExit = new LinkedBlockingQueue<>();
@@ -38,18 +38,18 @@ final class DeliveryThread<R extends Request> implements Executor {
     private Deliveries<R> deliveries;
     private DeliveryResults<R> results;
     private volatile List<PendingRecord<R>> heldUp = List.of();
-    private long passedOnAt;
+    private long handedOnAt;
     private long reportedAt;
     private boolean reportedFailing;
     private boolean ended;
 
     /** @param signal gets an element when the condition holds */
-    private record Waiting(BooleanSupplier condition, BlockingQueue<Boolean> signal) {}
+    private record Waiter(BooleanSupplier condition, BlockingQueue<Boolean> signal) {}
 
     DeliveryThread(Scheduler scheduler) {
         this.scheduler = scheduler;
-        this.passedOnAt = scheduler.nanoTime();
-        this.reportedAt = passedOnAt;
+        this.handedOnAt = scheduler.nanoTime();
+        this.reportedAt = handedOnAt;
     }
 
     void start(String name, Deliveries<R> ofTask, DeliveryResults<R> toTask) {
@@ -76,9 +76,9 @@ final class DeliveryThread<R extends Request> implements Executor {
 
     private void runOnce() throws InterruptedException {
         long pause = deliveries.proceed();
-        pause = Math.min(pause, passOnOutcomes(scheduler.nanoTime()));
+        pause = Math.min(pause, handOnOutcomes(scheduler.nanoTime()));
         pause = Math.min(pause, reportHeldUp(scheduler.nanoTime()));
-        waiting.removeIf(each -> {
+        waiters.removeIf(each -> {
             boolean over = each.condition().getAsBoolean();
             if (over) {
                 each.signal().add(true);
@@ -95,16 +95,16 @@ final class DeliveryThread<R extends Request> implements Executor {
     }
 
     /** Returns after how many nanoseconds outcomes have to be passed on. */
-    private long passOnOutcomes(long now) {
+    private long handOnOutcomes(long now) {
         if (results.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        long left = OUTCOME_WAIT - (now - passedOnAt);
-        if (left > 0 && waiting.isEmpty() && deliveries.hasUnsettled()) {
+        long left = OUTCOME_WAIT - (now - handedOnAt);
+        if (left > 0 && waiters.isEmpty() && deliveries.hasUnfinished()) {
             return left;
         }
         results.flush();
-        passedOnAt = now;
+        handedOnAt = now;
         return Long.MAX_VALUE;
     }
 
@@ -131,12 +131,12 @@ final class DeliveryThread<R extends Request> implements Executor {
 
     /** Drops unsent records of these assignments, and waits until the others are settled. */
     void revoke(Set<PartitionAssignment> assignments, Duration atMost) throws InterruptedException {
-        await(deliveries::dropRevoked, () -> !deliveries.hasUnsettled(assignments), atMost);
+        await(deliveries::dropRevoked, () -> !deliveries.hasUnfinished(assignments), atMost);
     }
 
     /** Stops sending, and waits until all requests that were sent are settled. Returns false if that took too long. */
     boolean stopSending(Duration atMost) throws InterruptedException {
-        return await(deliveries::stop, () -> !deliveries.hasUnsettled(), atMost);
+        return await(deliveries::stop, () -> !deliveries.hasUnfinished(), atMost);
     }
 
     /**
@@ -144,17 +144,17 @@ final class DeliveryThread<R extends Request> implements Executor {
      * doesn't wait for new claims, so an unavailable database doesn't delay the exit of an idle task.
      */
     void prepareExit(Duration atMost) throws InterruptedException {
-        await(deliveries::stop, new Waiting(() -> !deliveries.awaitsResults(), mayExit), atMost);
+        await(deliveries::stop, new Waiter(() -> !deliveries.awaitsResults(), mayExit), atMost);
     }
 
     private boolean await(Runnable first, BooleanSupplier condition, Duration atMost) throws InterruptedException {
-        return await(first, new Waiting(condition, new LinkedBlockingQueue<>()), atMost);
+        return await(first, new Waiter(condition, new LinkedBlockingQueue<>()), atMost);
     }
 
-    private boolean await(Runnable first, Waiting caller, Duration atMost) throws InterruptedException {
+    private boolean await(Runnable first, Waiter caller, Duration atMost) throws InterruptedException {
         execute(() -> {
             first.run();
-            waiting.add(caller);
+            waiters.add(caller);
         });
         return scheduler.poll(caller.signal(), atMost).isPresent();
     }

@@ -3,10 +3,10 @@ package io.effectivelyonce.delivery;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.table.DeliveryTableThread;
-import io.effectivelyonce.delivery.table.LateClaimLog;
-import io.effectivelyonce.delivery.table.NoRequestLog;
+import io.effectivelyonce.delivery.table.LateClaimStore;
+import io.effectivelyonce.delivery.table.NoRequestStore;
 import io.effectivelyonce.delivery.table.Request;
-import io.effectivelyonce.delivery.table.RequestLog;
+import io.effectivelyonce.delivery.table.RequestStore;
 import io.effectivelyonce.delivery.table.TableConnection;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.PartitionAssignment;
@@ -31,11 +31,11 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
     private final Duration longestAttempt;
 
     /** Whether there is a delivery table. */
-    private final boolean recorded;
+    private final boolean hasTable;
 
     private final DeliveryThread<R> thread;
     private final Deliveries<R> deliveries;
-    private final RequestLog log;
+    private final RequestStore store;
     private final Sender<R> sender;
     private final Runnable removeShutdownHook;
 
@@ -48,7 +48,7 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
      */
     public DeliveryWriter(
             DeliveryConfig config,
-            BiFunction<Executor, RequestLog, Sender<R>> senders,
+            BiFunction<Executor, RequestStore, Sender<R>> senders,
             Optional<TableConnection> database,
             Scheduler scheduler,
             ErrorTolerance tolerance,
@@ -56,23 +56,23 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
         super(scheduler);
         this.name = config.name();
         this.longestAttempt = config.longestAttempt();
-        this.recorded = database.isPresent();
+        this.hasTable = database.isPresent();
         this.thread = new DeliveryThread<>(scheduler);
 
         DeliveryResults<R> outcomes = new DeliveryResults<>(results, tolerance);
-        if (recorded) {
+        if (hasTable) {
             DeliveryTableThread table = new DeliveryTableThread(
                     config, database.get(), scheduler, metrics.ofTask().waiting(), thread, outcomes::fail);
-            this.log = config.claimsLate() ? new LateClaimLog(table) : table;
+            this.store = config.claimsLate() ? new LateClaimStore(table) : table;
         } else {
-            this.log = new NoRequestLog(config.ageLimits(), scheduler);
+            this.store = new NoRequestStore(config.ageLimits(), scheduler);
         }
-        this.sender = senders.apply(thread, log);
+        this.sender = senders.apply(thread, store);
         this.deliveries =
-                new Deliveries<>(config, log, sender, outcomes, metrics, scheduler::nanoTime, scheduler.random());
+                new Deliveries<>(config, store, sender, outcomes, metrics, scheduler::nanoTime, scheduler.random());
         thread.start(name + "-delivery", deliveries, outcomes);
         // Connect stops its tasks in a shutdown hook, and by then no further hook can be added.
-        this.removeShutdownHook = recorded ? scheduler.beforeExit(name + "-exit", this::prepareExit) : () -> {};
+        this.removeShutdownHook = hasTable ? scheduler.beforeExit(name + "-exit", this::prepareExit) : () -> {};
     }
 
     private void prepareExit() {
@@ -113,8 +113,8 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
      */
     @Override
     public void close(Duration atMost) {
-        boolean settled = stopSending(atMost.multipliedBy(3).dividedBy(4));
-        if (settled || !recorded) {
+        boolean allFinished = stopSending(atMost.multipliedBy(3).dividedBy(4));
+        if (allFinished || !hasTable) {
             end(atMost.dividedBy(4));
             return;
         }
@@ -141,7 +141,7 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
     private void end(Duration atMost) {
         sender.close();
         stopSending(atMost.dividedBy(2));
-        log.close(atMost.dividedBy(2));
+        store.close(atMost.dividedBy(2));
         thread.end();
         removeShutdownHook.run();
     }

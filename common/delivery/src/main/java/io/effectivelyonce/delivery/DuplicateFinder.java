@@ -1,9 +1,9 @@
 package io.effectivelyonce.delivery;
 
-import io.effectivelyonce.delivery.table.Claim;
+import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
 import io.effectivelyonce.delivery.table.Request;
-import io.effectivelyonce.delivery.table.RequestLog;
+import io.effectivelyonce.delivery.table.RequestStore;
 
 /**
  * Looks up waiting records in the request log while no request may be sent. A failing record holds the committed offset
@@ -15,19 +15,19 @@ final class DuplicateFinder<R extends Request> {
 
     /** Gives a duplicate its outcome. The queue no longer offers the record. */
     interface Listener<R extends Request> {
-        void found(Delivery<R> duplicate, Claim claim, ClaimResponse.Sent sent);
+        void found(Delivery<R> duplicate, Attempt attempt, ClaimResponse.Sent sent);
     }
 
     private final DeliveryQueue<R> queue;
-    private final EventClaims claims;
-    private final RequestLog log;
+    private final EventAttempts attempts;
+    private final RequestStore store;
     private final Listener<R> listener;
     private int unanswered;
 
-    DuplicateFinder(DeliveryQueue<R> queue, EventClaims claims, RequestLog log, Listener<R> listener) {
+    DuplicateFinder(DeliveryQueue<R> queue, EventAttempts attempts, RequestStore store, Listener<R> listener) {
         this.queue = queue;
-        this.claims = claims;
-        this.log = log;
+        this.attempts = attempts;
+        this.store = store;
         this.listener = listener;
     }
 
@@ -37,12 +37,12 @@ final class DuplicateFinder<R extends Request> {
             return;
         }
         for (Delivery<R> delivery : queue.nextToLookUp(BATCH_SIZE)) {
-            Claim claim = claims.of(delivery);
+            Attempt attempt = attempts.of(delivery);
             unanswered++;
-            log.lookUp(claim, answer -> {
+            store.lookUp(attempt, answer -> {
                 unanswered--;
                 if (answer instanceof ClaimResponse.Sent sent && queue.takeLookedUp(delivery)) {
-                    listener.found(delivery, claim, sent);
+                    listener.found(delivery, attempt, sent);
                 }
             });
         }

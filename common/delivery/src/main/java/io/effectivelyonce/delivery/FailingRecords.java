@@ -29,7 +29,7 @@ final class FailingRecords<R extends Request> {
     /** When each record first failed, in milliseconds since 1970; the oldest first. */
     private final Map<Delivery<R>, Long> since = new LinkedHashMap<>();
 
-    private OptionalLong withoutProgressSince = OptionalLong.empty();
+    private OptionalLong withoutOutcomeSince = OptionalLong.empty();
 
     FailingRecords(RetryConfig retry, ReceiverHealth health, Statuses statuses, DeliveryMetrics metrics) {
         this.statuses = statuses;
@@ -61,21 +61,21 @@ final class FailingRecords<R extends Request> {
                     advice);
         }
         if (result.outcome() != AttemptOutcome.DELAYED) {
-            withoutProgressSince = OptionalLong.of(withoutProgressSince.orElse(now));
-            retry.checkTimeout("Sending requests", withoutProgress(now), delivery + ": " + result.message());
+            withoutOutcomeSince = OptionalLong.of(withoutOutcomeSince.orElse(now));
+            retry.checkTimeout("Sending requests", timeWithoutOutcome(now), delivery + ": " + result.message());
         }
     }
 
     /** Returns the failures of the record that has failed longest, if the time for retries is over. */
     Optional<Failures> oldestAtTimeout(long now) {
-        return retry.isOver(withoutProgress(now))
+        return retry.isOver(timeWithoutOutcome(now))
                 ? since.keySet().stream().findFirst().map(Delivery::failures)
                 : Optional.empty();
     }
 
     /** How long requests have been failing without any record getting its outcome. */
-    private Duration withoutProgress(long now) {
-        return Duration.ofNanos(now - withoutProgressSince.orElse(now));
+    private Duration timeWithoutOutcome(long now) {
+        return Duration.ofNanos(now - withoutOutcomeSince.orElse(now));
     }
 
     private String whoWaits(AttemptResult result, long now) {
@@ -89,7 +89,7 @@ final class FailingRecords<R extends Request> {
 
     /** A record has its outcome, or needs none. That is progress, whether it had failed or not. */
     void remove(Delivery<R> delivery) {
-        withoutProgressSince = OptionalLong.empty();
+        withoutOutcomeSince = OptionalLong.empty();
         if (since.remove(delivery) != null) {
             publishWaitingSince();
         }

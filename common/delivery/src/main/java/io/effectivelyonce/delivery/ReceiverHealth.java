@@ -19,7 +19,7 @@ final class ReceiverHealth {
     private static final Logger LOG = LoggerFactory.getLogger(ReceiverHealth.class);
 
     /** How many different records in a row have to fail before all others wait too, and none is rejected. */
-    private static final int OUTAGE = 5;
+    private static final int FAILED_RECORDS_FOR_OUTAGE = 5;
 
     private final Backoff pauses;
     private final Statuses statuses;
@@ -78,7 +78,7 @@ final class ReceiverHealth {
      * instead of them.
      */
     boolean allFail() {
-        return failedInRow >= OUTAGE;
+        return failedInRow >= FAILED_RECORDS_FOR_OUTAGE;
     }
 
     /** Whether a record has failed for its first time since the last success. */
@@ -123,7 +123,7 @@ final class ReceiverHealth {
             return; // they concern only one record
         }
         // Retries don't count, or a few invalid records that are left on a quiet topic would look like an outage.
-        if (delivery.markHappened(Delivery.Once.FAILURE) && sent - lastSuccess >= 0) {
+        if (delivery.isFirstTime(Delivery.Once.FAILURE) && sent - lastSuccess >= 0) {
             failedInRow++;
         }
         boolean isRequested =
@@ -162,7 +162,7 @@ final class ReceiverHealth {
         if (delivery.waitsAlone()) {
             return;
         }
-        boolean isFirst = delivery.markHappened(Delivery.Once.THROTTLING);
+        boolean isFirst = delivery.isFirstTime(Delivery.Once.THROTTLING);
         if (!isFirst && hasJustSucceeded) {
             LOG.debug("Throttling of {} pauses only its key from now on: other requests succeed", delivery);
             delivery.letWaitAlone();

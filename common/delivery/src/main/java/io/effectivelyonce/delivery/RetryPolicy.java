@@ -44,7 +44,7 @@ final class RetryPolicy {
      * Whether there is a delivery table, which is also for receivers where even a second PUT or DELETE has a second
      * effect.
      */
-    private final boolean recorded;
+    private final boolean hasTable;
 
     RetryPolicy(DeliveryConfig config, Statuses statuses, RandomGenerator random) {
         this.statuses = statuses;
@@ -56,7 +56,7 @@ final class RetryPolicy {
         this.keyed = config.reliesOnKeys();
         this.maxAttempts = config.maxAttempts();
         this.resendsUnknown = config.onUnknown() == OnUnknown.RESEND;
-        this.recorded = config.deliveryTable().isPresent();
+        this.hasTable = config.deliveryTable().isPresent();
         this.refusalsOfRoute = config.expectsOrder() ? REFUSALS_OF_ROUTE : REFUSALS_OF_ADDRESS;
     }
 
@@ -75,7 +75,7 @@ final class RetryPolicy {
      */
     boolean isHarmlessToSend(Delivery<?> delivery, long now) {
         return delivery.doubt().isEmpty()
-                || (!recorded && delivery.request().isIdempotent())
+                || (!hasTable && delivery.request().isIdempotent())
                 || (keyed
                         && !delivery.wasSentWithoutKey()
                         && now - delivery.doubt().get().first() < keyWindow.toNanos() / 100 * 99);
@@ -83,7 +83,7 @@ final class RetryPolicy {
 
     /** Advice for the log about a record that waits: the committed offset can't pass it. */
     String advice(AttemptResult result) {
-        return !recorded
+        return !hasTable
                         && !limitsAttempts()
                         && recordTimeout.isEmpty()
                         && (result.outcome() == AttemptOutcome.FAILED
@@ -99,7 +99,8 @@ final class RetryPolicy {
      *
      * @param oldestAtTimeout the failures of the record that has failed longest, if the time for retries is over
      */
-    Optional<RecordException> fault(Delivery<?> delivery, AttemptResult result, Optional<Failures> oldestAtTimeout) {
+    Optional<RecordException> rejectionAfter(
+            Delivery<?> delivery, AttemptResult result, Optional<Failures> oldestAtTimeout) {
         return whyInvalid(delivery.failures(), result, oldestAtTimeout).map(why -> rejection(why, delivery, result));
     }
 

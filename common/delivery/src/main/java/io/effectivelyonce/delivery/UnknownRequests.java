@@ -35,7 +35,7 @@ final class UnknownRequests {
 
     /** Counts and logs the request, once for each doubt, and returns what to do with it. */
     OnUnknown report(Delivery<?> delivery) {
-        if (!delivery.markDoubtReported()) {
+        if (!delivery.reportDoubtIfNew()) {
             return choice;
         }
         metrics.unknown(choice);

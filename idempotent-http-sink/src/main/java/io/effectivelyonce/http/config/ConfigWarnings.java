@@ -45,12 +45,12 @@ final class ConfigWarnings {
                             + " to the header; otherwise set "
                             + DeliveryOptions.TABLE);
         }
-        if (config.answers().retry().contains(BAD_REQUEST)) {
+        if (config.responseRules().retry().contains(BAD_REQUEST)) {
             warnings.add(
                     RetryOptions.RETRY + " contains 400, so requests that can never succeed are sent again and again;"
                             + " remove 400 from it");
         }
-        if (deletes(config.request()) && config.answers().retry().contains(NOT_FOUND)) {
+        if (deletes(config.request()) && config.responseRules().retry().contains(NOT_FOUND)) {
             warnings.add(RetryOptions.RETRY
                     + " has status 404, so deleting something that no longer exists is retried forever;"
                     + " leave it out for the default");

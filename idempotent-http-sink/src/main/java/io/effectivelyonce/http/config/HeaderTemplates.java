@@ -51,11 +51,11 @@ final class HeaderTemplates {
     private HeaderTemplates(Map<String, String> props) {
         this.props = props;
         String separator = text(RequestOptions.HEADER_SEPARATOR, RequestOptions.DEFAULT_SEPARATOR);
-        list(RequestOptions.HEADERS, separator);
-        list(SENSITIVE, text(SENSITIVE_SEPARATOR, separator));
-        list(ADDITIONAL, ",");
-        single(CONTENT_TYPE, "Content-Type");
-        single(AUTHORIZATION, "Authorization");
+        addList(RequestOptions.HEADERS, separator);
+        addList(SENSITIVE, text(SENSITIVE_SEPARATOR, separator));
+        addList(ADDITIONAL, ",");
+        addSingle(CONTENT_TYPE, "Content-Type");
+        addSingle(AUTHORIZATION, "Authorization");
     }
 
     static HeaderTemplates of(Map<String, String> props) {
@@ -81,7 +81,7 @@ final class HeaderTemplates {
         return value.isEmpty() ? defaultValue : value;
     }
 
-    private void list(String key, String separator) {
+    private void addList(String key, String separator) {
         for (String header : text(key, "").split(Pattern.quote(separator), -1)) {
             int colon = header.indexOf(':');
             if (colon > 0) {
@@ -97,7 +97,7 @@ final class HeaderTemplates {
         }
     }
 
-    private void single(String key, String name) {
+    private void addSingle(String key, String name) {
         if (!text(key, "").isBlank()) {
             add(key, name, text(key, ""));
         }

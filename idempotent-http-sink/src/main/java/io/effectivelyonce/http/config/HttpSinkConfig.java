@@ -188,7 +188,7 @@ public final class HttpSinkConfig extends DeliveryConfig {
         return values.getDuration(RetryOptions.RETRY_AFTER_MAX);
     }
 
-    public ResponseRules answers() {
+    public ResponseRules responseRules() {
         return new ResponseRules(
                 ResponseRules.parse(values.text(DeliveryOptions.RULES)),
                 StatusCodes.parse(values.text(RetryOptions.SUCCESS)),

@@ -41,7 +41,7 @@ final class LensesKeys {
 
     private LensesKeys() {}
 
-    static Optional<String> refusal(String key, Map<String, String> props) {
+    static Optional<String> problem(String key, Map<String, String> props) {
         String name = key.substring(PREFIX.length());
         String instead = name.startsWith("ssl.")
                 ? "use https." + name

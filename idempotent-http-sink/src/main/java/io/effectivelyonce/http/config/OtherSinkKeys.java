@@ -104,7 +104,7 @@ final class OtherSinkKeys {
             .refused("http.api.base.url", ONE_RECEIVER + RequestOptions.URL)
             .refused("apis.num", ONE_RECEIVER + RequestOptions.URL)
             .checked("http.timeout", OtherSinkKeys::seconds)
-            .checked(LensesKeys.PREFIX + "*", LensesKeys::refusal);
+            .checked(LensesKeys.PREFIX + "*", LensesKeys::problem);
 
     /**
      * The second version of Confluent's sink supports several receivers in one connector: {@code api1.http.api.path}.

@@ -111,7 +111,7 @@ final class ReceiverClient {
             Consumer<AttemptResult> notSent) {
         DeliveryRequest about = delivery.request();
         long start = System.nanoTime();
-        Consumer<Exchange> log = exchange -> {
+        Consumer<Exchange> logResult = exchange -> {
             if (LOG.isDebugEnabled()) {
                 LOG.debug(
                         "{} as a check for {} ended in {} ms: {}",
@@ -130,7 +130,7 @@ final class ReceiverClient {
             return builder;
         };
         if (isReady()) {
-            exchange(about.asQuestion(), true, question, log.andThen(answered), notSent);
+            exchange(about.forSigningQuery(), true, question, logResult.andThen(answered), notSent);
         } else {
             notSent.accept(AttemptResult.of(AttemptOutcome.DELAYED, NO_CREDENTIALS, "a new token is needed"));
         }

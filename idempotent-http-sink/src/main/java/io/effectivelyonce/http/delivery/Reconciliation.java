@@ -51,11 +51,11 @@ final class Reconciliation {
 
     void ask(Delivery<DeliveryRequest> delivery, Consumer<AttemptResult> then) {
         OutcomeQuery query = delivery.request().outcomeQuery().orElseThrow();
-        boolean settled = clock.nanoTime() - delivery.doubt().orElseThrow().latest() >= settlingTime.toNanos();
+        boolean hasSettled = clock.nanoTime() - delivery.doubt().orElseThrow().latest() >= settlingTime.toNanos();
         ask(delivery, query, then, done -> {
             if (done) {
                 then.accept(AttemptResult.delivered(CAUSE));
-            } else if (settled) {
+            } else if (hasSettled) {
                 confirmNo(delivery, query, then);
             } else {
                 then.accept(AttemptResult.of(
@@ -114,7 +114,7 @@ final class Reconciliation {
                         } else {
                             boolean hasNewCredentials =
                                     exchange.renewCredentials().getAsBoolean()
-                                            && delivery.markHappened(Delivery.Once.NEW_CREDENTIALS);
+                                            && delivery.isFirstTime(Delivery.Once.NEW_CREDENTIALS);
                             failed.accept(withoutOutcome(response, query).atOnceIf(hasNewCredentials));
                         }
                     } else {
@@ -147,7 +147,7 @@ final class Reconciliation {
         if (!query.text().isEmpty() || !query.wasDone(status, body).orElse(false)) {
             return false;
         }
-        if (ReceiverClient.hasBrokenOff(response) && textRules.passesOverText(status, body)) {
+        if (ReceiverClient.hasBrokenOff(response) && textRules.lacksTextOfFirstRule(status, body)) {
             return true;
         }
         ResponseMeaning meaning = textRules.meaning(status, body).orElse(ResponseMeaning.SUCCESS);

@@ -66,7 +66,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
             Scheduler clock) {
         this.clock = clock;
         this.client = new ReceiverClient(http, credentials, thread, EventIdUses.inHeaders(config));
-        this.rules = config.answers();
+        this.rules = config.responseRules();
         this.classifier = new ResponseClassifier(rules, config.urlDependsOnRecord());
         this.excerpts = new ResponseExcerpts(config);
         this.deletions = new Deletions(client, clock);
@@ -126,19 +126,19 @@ public final class RequestSender implements Sender<DeliveryRequest> {
 
     /** The receiver may hold the earlier body under the idempotency key, and would then refuse another one. */
     private static DeliveryRequest withEarlierBody(Delivery<DeliveryRequest> delivery) {
-        DeliveryRequest own = delivery.request();
-        byte[] earlier = delivery.earlierBody().orElse(own.body());
-        if (Arrays.equals(earlier, own.body())) {
-            return own;
+        DeliveryRequest current = delivery.request();
+        byte[] earlier = delivery.earlierBody().orElse(current.body());
+        if (Arrays.equals(earlier, current.body())) {
+            return current;
         }
-        if (delivery.markHappened(Delivery.Once.OTHER_BODY)) {
+        if (delivery.isFirstTime(Delivery.Once.OTHER_BODY)) {
             LOG.warn(
                     "{}: the sink sends the stored body of an earlier attempt, which the receiver may have processed,"
                             + " although the record now gives another body. If the record or the template was corrected,"
                             + " this request lacks the correction; see docs/reference/http-rules.md#correct-a-request-that-is-in-doubt",
                     delivery);
         }
-        return own.withBody(earlier);
+        return current.withBody(earlier);
     }
 
     /** The address is left out, because it may contain values of the record or a secret. */
@@ -164,15 +164,16 @@ public final class RequestSender implements Sender<DeliveryRequest> {
             }
             return result.atOnceIf(!result.outcome().isSuccess()
                     && exchange.renewCredentials().getAsBoolean()
-                    && delivery.markHappened(Delivery.Once.NEW_CREDENTIALS));
+                    && delivery.isFirstTime(Delivery.Once.NEW_CREDENTIALS));
         }
         HttpResult.NoResponse none = (HttpResult.NoResponse) exchange.result();
 
         boolean sent = none.failure() == Failure.TOO_LATE || none.failure() == Failure.CUT;
-        boolean idle = none.failure() == Failure.CUT && keyed && delivery.markHappened(Delivery.Once.LOST_CONNECTION);
+        boolean retryAtOnce =
+                none.failure() == Failure.CUT && keyed && delivery.isFirstTime(Delivery.Once.LOST_CONNECTION);
         return sent
                 ? AttemptResult.inDoubt(AttemptOutcome.UNAVAILABLE, "none", none.message())
-                        .atOnceIf(idle)
+                        .atOnceIf(retryAtOnce)
                 : AttemptResult.of(AttemptOutcome.UNAVAILABLE, "none", none.message());
     }
 
@@ -181,7 +182,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         Function<String, Optional<String>> header = response.headers()::firstValue;
         Supplier<String> body = () -> new String(response.body(), StandardCharsets.UTF_8);
         String cause = Integer.toString(status);
-        if (ReceiverClient.hasBrokenOff(response) && rules.passesOverText(status, body.get())) {
+        if (ReceiverClient.hasBrokenOff(response) && rules.lacksTextOfFirstRule(status, body.get())) {
             String message = "status " + status + ", with a body that broke off or stalled before "
                     + DeliveryOptions.RULES + " could judge it";
             return AttemptResult.inDoubt(ResponseClassifier.whenRetried(status), cause, message)

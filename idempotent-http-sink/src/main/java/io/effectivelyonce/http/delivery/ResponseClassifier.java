@@ -65,7 +65,7 @@ final class ResponseClassifier {
      * @param body called only if a rule needs it
      */
     Meaning classify(String method, int status, Function<String, Optional<String>> header, Supplier<String> body) {
-        Optional<ResponseMeaning> rule = rules.meaning(status, rules.readBody() ? body.get() : "");
+        Optional<ResponseMeaning> rule = rules.meaning(status, rules.dependOnBody() ? body.get() : "");
         if (rule.isPresent()) {
             return new Meaning(byRule(rule.get(), status), rule.get() == ResponseMeaning.UNKNOWN);
         }

@@ -119,7 +119,7 @@ public final class DeliveryRequest implements Request {
      * What is signed for a look-up or a probe: no body, and a new id, because the receiver might remember the event's
      * as delivered.
      */
-    public DeliveryRequest asQuestion() {
+    public DeliveryRequest forSigningQuery() {
         Optional<String> id = idempotencyKey.map(key -> UUID.randomUUID().toString());
         return new DeliveryRequest(method, uri, headers, new byte[0], eventId, id, recordKey, outcomeQuery);
     }

@@ -27,17 +27,17 @@ public record OutcomeQuery(URI uri, StatusCodes done, String text) {
     }
 
     /** The same query for another event; empty unless the address contains the event id. */
-    public Optional<OutcomeQuery> about(String otherId, String ownId) {
+    public Optional<OutcomeQuery> about(String otherId, String thisId) {
         // only whole values are replaced, and never a part of the host or port
         String address = uri.toString();
         int path =
                 address.indexOf(uri.getRawAuthority()) + uri.getRawAuthority().length();
-        String own = "(?<=[/=])" + Pattern.quote(PercentEncoding.ofUrl(ownId)) + "(?=[/?&]|$)";
+        String wholeId = "(?<=[/=])" + Pattern.quote(PercentEncoding.ofUrl(thisId)) + "(?=[/?&]|$)";
         String other = address.substring(0, path)
-                + address.substring(path).replaceAll(own, Matcher.quoteReplacement(PercentEncoding.ofUrl(otherId)));
+                + address.substring(path).replaceAll(wholeId, Matcher.quoteReplacement(PercentEncoding.ofUrl(otherId)));
         return other.equals(address)
                 ? Optional.empty()
-                : Optional.of(new OutcomeQuery(URI.create(other), done, text.replace(ownId, otherId)));
+                : Optional.of(new OutcomeQuery(URI.create(other), done, text.replace(thisId, otherId)));
     }
 
     /** Doesn't show the address, which has values of the record. */

@@ -34,15 +34,15 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
     private final RequestConfig config;
     private final ValueWriter values;
     private final RequestBodyRenderer body;
-    private final RequestIdentity identity;
+    private final RequestIds ids;
     private final RequestHeaders headers;
     private boolean hasLoggedTombstone;
 
     public RequestConverter(HttpSinkConfig config) {
         this.config = config.request();
-        this.identity = new RequestIdentity(config);
+        this.ids = new RequestIds(config);
         this.values = new ValueWriter(
-                this.config.values(), this.config.templates(), identity::requiredEventId, config.templateTexts());
+                this.config.values(), this.config.templates(), ids::requiredEventId, config.templateTexts());
         this.body = new RequestBodyRenderer(this.config, config.idempotency().bodyField(), values);
         this.headers = new RequestHeaders(this.config, config.idempotency(), config.credentials(), values);
     }
@@ -64,8 +64,8 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
             deletes = true;
         }
         String method = deletes ? DELETE : config.method();
-        Optional<String> eventId = identity.eventId(record);
-        Optional<String> key = identity.key(eventId);
+        Optional<String> eventId = ids.eventId(record);
+        Optional<String> key = ids.key(eventId);
         boolean empty = deletes || (method.equals(DELETE) && config.template().isEmpty());
         byte[] content = empty ? NO_BODY : render(RequestOptions.BODY, () -> body.of(record, key));
         String type = empty ? "" : body.type(record);

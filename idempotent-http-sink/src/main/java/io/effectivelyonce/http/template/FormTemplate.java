@@ -40,12 +40,13 @@ public final class FormTemplate implements BodyTemplate {
                         "has a field without a name or without '='; write it as in to=${value.to}&amount=${value.amount}");
             }
             fields.add(new Field(
-                    decoded(field.substring(0, equals)), RecordTemplate.parse(decoded(field.substring(equals + 1)))));
+                    urlDecoded(field.substring(0, equals)),
+                    RecordTemplate.parse(urlDecoded(field.substring(equals + 1)))));
         }
         return new FormTemplate(fields);
     }
 
-    private static String decoded(String text) {
+    private static String urlDecoded(String text) {
         if (!text.contains("%") && !text.contains("+")) {
             return text;
         }

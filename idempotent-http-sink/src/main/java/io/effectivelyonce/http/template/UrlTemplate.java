@@ -26,12 +26,12 @@ public final class UrlTemplate {
     private static final Pattern PLACEHOLDER_OR_QUERY = Pattern.compile("\\$\\{[^}]*}|\\?");
     private static final List<String> DOT_SEGMENTS = List.of(".", "..");
 
-    private final URI target;
+    private final URI origin;
     private final RecordTemplate path;
     private final RecordTemplate query;
 
-    private UrlTemplate(URI target, RecordTemplate path, RecordTemplate query) {
-        this.target = target;
+    private UrlTemplate(URI origin, RecordTemplate path, RecordTemplate query) {
+        this.origin = origin;
         this.path = path;
         this.query = query;
     }
@@ -47,11 +47,11 @@ public final class UrlTemplate {
             throw new IllegalArgumentException(
                     "must start with http:// or https:// and a host, as in https://api.example.com/mails");
         }
-        URI target = target(parts.group(1), parts.group(2));
+        URI origin = origin(parts.group(1), parts.group(2));
         String rest = parts.group(3);
         int query = startOfQuery(rest);
         UrlTemplate template = new UrlTemplate(
-                target, RecordTemplate.parse(rest.substring(0, query)), RecordTemplate.parse(rest.substring(query)));
+                origin, RecordTemplate.parse(rest.substring(0, query)), RecordTemplate.parse(rest.substring(query)));
         template.requireValid();
         return template;
     }
@@ -67,7 +67,7 @@ public final class UrlTemplate {
                 .orElse(pathAndQuery.length());
     }
 
-    private static URI target(String scheme, String authority) {
+    private static URI origin(String scheme, String authority) {
         if (authority.indexOf('@') >= 0) {
             throw new IllegalArgumentException("contains credentials; use auth.type with connection.user and"
                     + " connection.password, or another kind of credentials");
@@ -76,23 +76,23 @@ public final class UrlTemplate {
             throw new IllegalArgumentException("has a selector in its host or port; these are fixed, so that records"
                     + " can't choose the server. Use a separate connector for each receiver");
         }
-        URI target;
+        URI origin;
         try {
-            target = new URI(scheme.toLowerCase(Locale.ROOT) + "://" + authority);
+            origin = new URI(scheme.toLowerCase(Locale.ROOT) + "://" + authority);
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException("has an invalid host or port");
         }
-        if (target.getHost() == null) {
+        if (origin.getHost() == null) {
             throw new IllegalArgumentException(
                     authority.indexOf('_') >= 0
                             ? "names a host with '_', which Java refuses to connect to, because host names must not contain it;"
                                     + " give the host another name (in Docker: a network alias), or use its address"
                             : "has an invalid host or port");
         }
-        if (target.getPort() == 0 || target.getPort() > 65_535) {
+        if (origin.getPort() == 0 || origin.getPort() > 65_535) {
             throw new IllegalArgumentException("has an invalid port; ports go from 1 to 65535");
         }
-        return target;
+        return origin;
     }
 
     /** Checks the literal text as if each selector were a single letter. */
@@ -103,7 +103,7 @@ public final class UrlTemplate {
             throw new IllegalArgumentException("must not have a fragment (#), which is never sent");
         }
         try {
-            new URI(target + samplePath + sampleQuery);
+            new URI(origin + samplePath + sampleQuery);
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException(
                     "has a character in its path or query that must be percent-encoded, such as a space (%20);"
@@ -123,8 +123,8 @@ public final class UrlTemplate {
     }
 
     /** Scheme, host and port: the only parts of the URL that may be logged. */
-    public URI target() {
-        return target;
+    public URI origin() {
+        return origin;
     }
 
     public RecordTemplate path() {
@@ -157,7 +157,7 @@ public final class UrlTemplate {
         if (hasDotSegments(rendered)) {
             throw new RecordException("a part of the path would be '.' or '..', which leads to a different path");
         }
-        return URI.create(target + rendered + values.render(query, record, PercentEncoding::ofUrl));
+        return URI.create(origin + rendered + values.render(query, record, PercentEncoding::ofUrl));
     }
 
     /** Different keys must not give the same URL. The text of a header in the query is content, as it is in a body. */

@@ -37,15 +37,15 @@ final class MemoryTable {
     /** Copies the rows that this work claims. */
     MemoryTable copyFor(TableWork work) {
         MemoryTable copy = new MemoryTable();
-        work.requests()
-                .forEach(request -> copy.rows.computeIfAbsent(request.claim().eventId(), rows::get));
+        work.claimRequests()
+                .forEach(request -> copy.rows.computeIfAbsent(request.attempt().eventId(), rows::get));
         return copy;
     }
 
     /** Sets the status of a row, as an operator does. */
     void decide(String event, RequestStatus status, Instant time) {
         Stored stored = rows.getOrDefault(event, new Stored(DeliveryRow.absent(time), Optional.empty()));
-        rows.put(event, new Stored(stored.row().settled(status, time), stored.request()));
+        rows.put(event, new Stored(stored.row().withResult(status, time), stored.request()));
     }
 
     private final class Transaction extends LockedRows {

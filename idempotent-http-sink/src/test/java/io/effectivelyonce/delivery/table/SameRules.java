@@ -39,7 +39,7 @@ public final class SameRules {
     private final SplittableRandom random;
     private final DeliveryTableConfig options;
     private final TableConnection real;
-    private final Map<String, List<Claim>> claimsByEvent = new HashMap<>();
+    private final Map<String, List<Attempt>> attemptsByEvent = new HashMap<>();
 
     public SameRules(HttpSinkConfig config, long seed) {
         this.random = new SplittableRandom(seed);
@@ -54,7 +54,7 @@ public final class SameRules {
                 TableWork work = randomWork(number / SAME_EVENTS);
                 // A negative lease has ended already, so no time has to pass.
                 Duration lease = Duration.ofDays(random.nextBoolean() ? 1 : -1);
-                TableWork lookUp = new TableWork(List.of(), work.requests(), true);
+                TableWork lookUp = new TableWork(List.of(), work.claimRequests(), true);
                 if (work.results().isEmpty()) {
                     assertThat(kinds(real.write(lookUp, lease)))
                             .as("look-up %d", number)
@@ -75,34 +75,34 @@ public final class SameRules {
     private TableWork randomWork(int group) {
         TableWork work = TableWork.nothing();
         for (String event : List.of(group + "a", group + "b", group + "c")) {
-            List<Claim> earlier = claimsByEvent.computeIfAbsent(event, absent -> new ArrayList<>());
+            List<Attempt> earlier = attemptsByEvent.computeIfAbsent(event, absent -> new ArrayList<>());
             if (random.nextInt(3) > 0) {
                 RequestStatus status = random.nextInt(12) == 0 ? RequestStatus.SENT : RESULTS[random.nextInt(3)];
                 work.results()
                         .add(new TableWork.Result(
-                                claimToSettle(event, earlier, status), status, Optional.empty(), any -> {}));
+                                attemptToFinish(event, earlier, status), status, Optional.empty(), any -> {}));
             }
             if (work.size() == 0 || random.nextInt(3) > 0) {
                 boolean repeated = !earlier.isEmpty() && random.nextInt(5) == 0;
-                earlier.add(repeated ? earlier.get(earlier.size() - 1) : newClaim(event));
-                work.requests().add(new TableWork.Request(earlier.get(earlier.size() - 1), any -> {}));
+                earlier.add(repeated ? earlier.get(earlier.size() - 1) : newAttempt(event));
+                work.claimRequests().add(new TableWork.ClaimRequest(earlier.get(earlier.size() - 1), any -> {}));
             }
         }
         return work;
     }
 
     /** Mostly the latest claim, sometimes an older one, and at first one that the table has lost. */
-    private Claim claimToSettle(String event, List<Claim> earlier, RequestStatus status) {
+    private Attempt attemptToFinish(String event, List<Attempt> earlier, RequestStatus status) {
         if (earlier.isEmpty()) {
-            return newClaim(event);
+            return newAttempt(event);
         }
-        Claim claim = earlier.get(random.nextInt(4) > 0 ? earlier.size() - 1 : random.nextInt(earlier.size()));
+        Attempt attempt = earlier.get(random.nextInt(4) > 0 ? earlier.size() - 1 : random.nextInt(earlier.size()));
         return (status == RequestStatus.UNKNOWN || status == RequestStatus.REJECTED) && random.nextBoolean()
-                ? claim.unused()
-                : claim;
+                ? attempt.notSent()
+                : attempt;
     }
 
-    private Claim newClaim(String event) {
+    private Attempt newAttempt(String event) {
         UUID id = new UUID(0, random.nextLong());
         DeliveryRequest request = new DeliveryRequest(
                 "POST",
@@ -113,7 +113,7 @@ public final class SameRules {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        return new Claim(options.consumer(), request, id, true, false);
+        return new Attempt(options.consumer(), request, id, true, false);
     }
 
     /** What the sink uses of each response to a claim, apart from times. */
@@ -125,14 +125,14 @@ public final class SameRules {
 
     private String describe(String event, ClaimResponse answer) {
         if (answer instanceof ClaimResponse.Given given) {
-            List<Claim> claims = claimsByEvent.get(event);
-            byte[] own = claims.get(claims.size() - 1).request().body();
+            List<Attempt> attempts = attemptsByEvent.get(event);
+            byte[] own = attempts.get(attempts.size() - 1).request().body();
             Optional<String> doubt = given.doubt()
                     .map(found -> "in doubt with " + new String(found.body().orElse(own), UTF_8));
             // PostgreSQL doesn't look for a rejection at the first attempt, which can follow one only after lost
             // commits.
-            boolean wasRejected = given.attempt() > 1 && given.wasRejected();
-            return "attempt " + given.attempt() + ", " + doubt + ", rejected before: " + wasRejected;
+            boolean wasRejected = given.attemptNumber() > 1 && given.wasRejected();
+            return "attempt " + given.attemptNumber() + ", " + doubt + ", rejected before: " + wasRejected;
         }
         return answer.getClass().getSimpleName();
     }
@@ -144,7 +144,7 @@ public final class SameRules {
                 .forEach((event, answer) -> kinds.put(
                         event,
                         answer instanceof ClaimResponse.Given given
-                                ? given.attempt() + " " + given.doubt().isPresent()
+                                ? given.attemptNumber() + " " + given.doubt().isPresent()
                                 : answer.getClass().getSimpleName()));
         return kinds;
     }

@@ -167,19 +167,19 @@ public final class SimulatedDatabase {
             beforeCommits.addFirst(new TreeMap<>(table.rows));
             DeliveryTable.Written written = table.write(work, lease, resendsRejected, time());
             for (TableWork.Result result : work.results()) {
-                String event = result.claim().eventId();
+                String event = result.attempt().eventId();
                 boolean counts = written.results().containsKey(event);
                 history.note(task, counts ? "records" : "can't record", List.of(event, result.status()));
                 if (counts) {
                     observer.recorded(event, result.status());
                 }
             }
-            for (TableWork.Request request : work.requests()) {
-                String event = request.claim().eventId();
+            for (TableWork.ClaimRequest request : work.claimRequests()) {
+                String event = request.attempt().eventId();
                 ClaimResponse answer = written.answers().get(event);
                 if (answer instanceof ClaimResponse.Given given) {
                     String what = given.doubt().isPresent() ? "claims a request in doubt" : "claims";
-                    history.note(task, what, List.of(event, given.attempt()));
+                    history.note(task, what, List.of(event, given.attemptNumber()));
                     observer.claimed(task, event, scheduler.now() + lease.toNanos());
                 } else {
                     history.note(

@@ -28,7 +28,7 @@ class ResponseClassifierTest {
         Map<String, String> config = new HashMap<>(Map.of("http.api.url", "http://127.0.0.1/mails"));
         config.putAll(options);
         HttpSinkConfig typed = new HttpSinkConfig(config);
-        return new ResponseClassifier(typed.answers(), typed.urlDependsOnRecord())
+        return new ResponseClassifier(typed.responseRules(), typed.urlDependsOnRecord())
                 .classify(method, status, name -> Optional.ofNullable(headers.get(name)), () -> body);
     }
 

@@ -118,7 +118,7 @@ class SamplesTest {
             })
     void repeatsMailAfterHtmlPage(String sample) throws IOException {
         Map<String, String> config = Samples.config(sample);
-        ResponseRules rules = new HttpSinkConfig(config).answers();
+        ResponseRules rules = new HttpSinkConfig(config).responseRules();
 
         assertThat(List.of("<html lang=en>Back soon", "<HTML>Back soon", "<!doctype html><title>Back soon</title>"))
                 .allSatisfy(page -> assertThat(rules.meaning(200, page)).contains(ResponseMeaning.RETRY));

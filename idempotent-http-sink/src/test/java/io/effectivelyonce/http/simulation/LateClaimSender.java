@@ -8,7 +8,7 @@ import io.effectivelyonce.delivery.AttemptResult;
 import io.effectivelyonce.delivery.Delivery;
 import io.effectivelyonce.delivery.Sender;
 import io.effectivelyonce.delivery.Statuses;
-import io.effectivelyonce.delivery.table.RequestLog;
+import io.effectivelyonce.delivery.table.RequestStore;
 import io.effectivelyonce.http.delivery.HttpStatuses;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.httpcommon.HttpResult;
@@ -33,7 +33,7 @@ final class LateClaimSender implements Sender<DeliveryRequest> {
     private final Scheduler clock;
     private final BiConsumer<SimulatedSender.Request, Consumer<HttpResult>> receiver;
     private final Executor thread;
-    private final RequestLog log;
+    private final RequestStore store;
     private boolean closed;
 
     LateClaimSender(
@@ -41,12 +41,12 @@ final class LateClaimSender implements Sender<DeliveryRequest> {
             Scheduler clock,
             BiConsumer<SimulatedSender.Request, Consumer<HttpResult>> receiver,
             Executor thread,
-            RequestLog log) {
+            RequestStore store) {
         this.task = task;
         this.clock = clock;
         this.receiver = receiver;
         this.thread = thread;
-        this.log = log;
+        this.store = store;
     }
 
     @Override
@@ -74,8 +74,8 @@ final class LateClaimSender implements Sender<DeliveryRequest> {
 
     private void complete(Delivery<DeliveryRequest> delivery, Consumer<AttemptResult> then) {
         long asked = clock.nanoTime();
-        log.confirm(
-                delivery.claim(),
+        store.confirm(
+                delivery.attempt(),
                 granted -> thread.execute(() -> {
                     if (granted && !closed && clock.nanoTime() - asked < CLAIM_TIME) {
                         exchange(delivery.request().method(), delivery, then);

@@ -37,18 +37,18 @@ class PlantedFaultsTest {
             a key window from the last attempt     # 4   # Delivery         # doubt.map(Doubt::first).orElse(sent)                 # sent
             a key window from the takeover         # 87  # Delivery         # asked - stored.age().toNanos()                       # asked
             a lease that ends during the request   # 0   # HttpSinkConfig   # .plus(requestTimeout()).plus(RECORD_WITHIN)          # .dividedBy(10)
-            an expired claim that leaves no doubt  # 104 # DeliveryRow      # status == RequestStatus.SENDING || status == RequestStatus.UNKNOWN # status == RequestStatus.UNKNOWN
-            a claim that ignores a lease           # 140 # DeliveryRow      # isLeased(now) && !claim.equals(id)                   # false
+            an expired lease that leaves no doubt  # 104 # DeliveryRow      # status == RequestStatus.SENDING || status == RequestStatus.UNKNOWN # status == RequestStatus.UNKNOWN
+            a claim that ignores a lease           # 140 # DeliveryRow      # isLeased(now) && !attemptId.equals(id)                   # false
             a lost response that leaves no doubt   # 4   # RequestSender    # || none.failure() == Failure.CUT;                    # ;
-            a "no" before the settling time        # 14  # Reconciliation   # else if (settled)                                    # else if (true)
+            a "no" before the settling time        # 14  # Reconciliation   # else if (hasSettled)                                    # else if (true)
             a maintenance page as an answer        # 9   # Reconciliation   # rules.onlyWithText()                                 # new ResponseRules(java.util.List.of(), null, null)
             a status that counts without its body  # 19  # RequestSender    # ReceiverClient.hasBrokenOff(response)                # false
             a new body under an old key            # 16  # Delivery         # stored.body().or(() -> earlierBody)                  # Optional.empty()
-            a doubt that a failover erases         # 138 # Delivery         # else if (given.attempt() > attempt)                  # else
+            a doubt that a failover erases         # 138 # Delivery         # else if (given.attemptNumber() > attemptNumber)                  # else
             a question that counts as an attempt   # 145 # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.attempted();
-            a PUT in doubt that is sent again      # 13  # RetryPolicy      # !recorded && delivery.request().isIdempotent()       # delivery.request().isIdempotent()
-            records of one key side by side        # 0   # DeliveryQueue    # if (waiting == null) {                               # if (waiting == null || waiting == none) {
-            a late claim that ignores its answer   # 119 # LateClaimLog     # state.isConfirmed() && answer instanceof ClaimResponse.Given) # true)
+            a PUT in doubt that is sent again      # 13  # RetryPolicy      # !hasTable && delivery.request().isIdempotent()       # delivery.request().isIdempotent()
+            records of one key side by side        # 0   # DeliveryQueue    # if (waiting == null) {                               # if (waiting == null || waiting == noneWaiting) {
+            a late claim that ignores its answer   # 119 # LateClaimStore     # state.isConfirmed() && answer instanceof ClaimResponse.Given) # true)
             """)
     void theRunsFind(String fault, int likelyRun, String type, String right, String wrong) throws Exception {
         AssertionError broken = new PlantedFault(type, right, wrong).foundBy(FirstFailure.class, changed, likelyRun);

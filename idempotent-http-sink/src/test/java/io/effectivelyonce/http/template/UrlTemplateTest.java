@@ -82,7 +82,7 @@ class UrlTemplateTest {
                 .isFalse();
         assertThat(UrlTemplate.parse("https://api.example.com/a?b=${key}").hasSelectors())
                 .isTrue();
-        assertThat(UrlTemplate.parse("HTTPS://api.example.com/a").target()).hasToString("https://api.example.com");
+        assertThat(UrlTemplate.parse("HTTPS://api.example.com/a").origin()).hasToString("https://api.example.com");
     }
 
     private static String render(String url, Object id) {

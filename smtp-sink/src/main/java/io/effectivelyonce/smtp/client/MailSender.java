@@ -7,8 +7,8 @@ import io.effectivelyonce.delivery.Delivery;
 import io.effectivelyonce.delivery.DeliveryMetrics;
 import io.effectivelyonce.delivery.Sender;
 import io.effectivelyonce.delivery.Statuses;
-import io.effectivelyonce.delivery.table.Claim;
-import io.effectivelyonce.delivery.table.RequestLog;
+import io.effectivelyonce.delivery.table.Attempt;
+import io.effectivelyonce.delivery.table.RequestStore;
 import io.effectivelyonce.sink.json.JsonObjects;
 import io.effectivelyonce.smtp.config.SmtpSinkConfig;
 import io.effectivelyonce.smtp.mail.Mail;
@@ -62,7 +62,7 @@ public final class MailSender implements Sender<Mail> {
 
     private final MailServer server;
     private final Executor thread;
-    private final RequestLog log;
+    private final RequestStore store;
     private final DeliveryMetrics metrics;
     private final ReplyClassifier classifier;
     private final Duration uploadTimeout;
@@ -74,10 +74,10 @@ public final class MailSender implements Sender<Mail> {
      * @param thread the delivery thread, which alone may use the log
      */
     public MailSender(
-            SmtpSinkConfig config, MailServer server, Executor thread, RequestLog log, DeliveryMetrics metrics) {
+            SmtpSinkConfig config, MailServer server, Executor thread, RequestStore store, DeliveryMetrics metrics) {
         this.server = server;
         this.thread = thread;
-        this.log = log;
+        this.store = store;
         this.metrics = metrics;
         this.classifier = new ReplyClassifier(config.rules(), config.maxErrorLength());
         this.uploadTimeout = config.requestTimeout();
@@ -106,13 +106,13 @@ public final class MailSender implements Sender<Mail> {
         long start = System.nanoTime();
         Login login = server.logins().current();
         SmtpConnection connection = server.take();
-        Claim claim = delivery.claim();
+        Attempt attempt = delivery.attempt();
         metrics.sending(delivery.request().size());
-        CompletableFuture<AttemptResult> attempt =
-                CompletableFuture.supplyAsync(() -> attempt(connection, delivery, claim, login), attempts);
-        CompletableFuture<AttemptResult> unused = attempt.whenComplete((ignored, failure) -> thread.execute(() -> {
+        CompletableFuture<AttemptResult> running =
+                CompletableFuture.supplyAsync(() -> attempt(connection, delivery, attempt, login), attempts);
+        CompletableFuture<AttemptResult> unused = running.whenComplete((ignored, failure) -> thread.execute(() -> {
             AttemptResult result =
-                    attempt.join(); // an unexpected exception ends the delivery thread, and so fails the task
+                    running.join(); // an unexpected exception ends the delivery thread, and so fails the task
             server.giveBack(connection);
             Duration took = Duration.ofNanos(System.nanoTime() - start);
             metrics.ended(took);
@@ -126,22 +126,22 @@ public final class MailSender implements Sender<Mail> {
             }
             boolean hasNewLogin = result.cause().equals(ReplyClassifier.CREDENTIALS)
                     && server.logins().refused(login)
-                    && delivery.markHappened(Delivery.Once.NEW_CREDENTIALS);
+                    && delivery.isFirstTime(Delivery.Once.NEW_CREDENTIALS);
             then.accept(hasNewLogin ? result.atOnceIf(true) : result);
         }));
     }
 
-    private AttemptResult attempt(SmtpConnection connection, Delivery<Mail> delivery, Claim claim, Login login) {
+    private AttemptResult attempt(SmtpConnection connection, Delivery<Mail> delivery, Attempt attempt, Login login) {
         try {
-            Optional<Reply> refusal = connection.upload(delivery.request(), login, uploadTimeout);
-            if (refusal.isPresent()) {
-                return classifier.ofFailure(refusal.get());
+            Optional<Reply> failure = connection.upload(delivery.request(), login, uploadTimeout);
+            if (failure.isPresent()) {
+                return classifier.ofFailure(failure.get());
             }
         } catch (ConnectionException e) {
             return ReplyClassifier.of(e);
         }
         long asked = System.nanoTime();
-        boolean claimed = awaitClaim(connection, delivery, claim);
+        boolean claimed = awaitClaim(connection, delivery, attempt);
         boolean late = System.nanoTime() - asked >= CLAIM_TIME.toNanos();
         if (!claimed || late || !connection.isOpen()) {
             connection.disconnect();
@@ -149,7 +149,7 @@ public final class MailSender implements Sender<Mail> {
         }
         Future<?> renewal = server.timer()
                 .scheduleWithFixedDelay(
-                        () -> thread.execute(() -> log.confirm(claim, renewed -> {})),
+                        () -> thread.execute(() -> store.confirm(attempt, renewed -> {})),
                         CLAIM_TIME.toMillis(),
                         CLAIM_TIME.toMillis(),
                         TimeUnit.MILLISECONDS);
@@ -159,11 +159,11 @@ public final class MailSender implements Sender<Mail> {
     }
 
     /** Has the claim committed, and returns whether it was granted. */
-    private boolean awaitClaim(SmtpConnection connection, Delivery<Mail> delivery, Claim claim) {
+    private boolean awaitClaim(SmtpConnection connection, Delivery<Mail> delivery, Attempt attempt) {
         CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
         thread.execute(() -> {
             if (delivery.isActive()) {
-                log.confirm(claim, confirmed::complete);
+                store.confirm(attempt, confirmed::complete);
             } else {
                 confirmed.complete(false);
             }

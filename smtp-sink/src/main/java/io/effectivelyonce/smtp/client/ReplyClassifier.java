@@ -181,7 +181,7 @@ final class ReplyClassifier implements Statuses {
         if (!isFull && (isBusy || namesQuota(reply))) {
             if (!isBusy && LIMIT_OF_MAIL_TEXT.matcher(words).find()) {
                 if (reply.status().equals(SERVER_FULL)) {
-                    return ofTemporaryRefusal(reply, words);
+                    return ofTemporaryFailure(reply, words);
                 }
                 // Throttling is waited out for ever, but the user's own limits must be able to end such a mail.
                 return result(AttemptOutcome.FAILED, reply, "the limit is for this mail or its recipient" + TIME_LIMIT);
@@ -226,7 +226,7 @@ final class ReplyClassifier implements Statuses {
                             + ", " + MailOptions.BOUNCE + " and " + ServerOptions.USER);
         }
         if (reply.code() < 500) {
-            return ofTemporaryRefusal(reply, words);
+            return ofTemporaryFailure(reply, words);
         }
         if (deniesRecipient(reply, words)) {
             return result(AttemptOutcome.FAILED, reply, "the refusal is for this recipient" + TIME_LIMIT);
@@ -239,7 +239,7 @@ final class ReplyClassifier implements Statuses {
                         + ", with a text that only those replies contain");
     }
 
-    private AttemptResult ofTemporaryRefusal(Reply reply, String words) {
+    private AttemptResult ofTemporaryFailure(Reply reply, String words) {
         // Any number of these replies come from a server that works, so they must not look like an outage.
         boolean concernsRecipient = MAILBOX_FULL.matcher(reply.status()).matches()
                 || GREYLISTING_TEXT.matcher(words).find();

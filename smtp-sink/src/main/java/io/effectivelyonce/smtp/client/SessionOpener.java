@@ -210,17 +210,17 @@ final class SessionOpener {
                         : "the mail server refuses the login (" + last + "); " + loginAdvice(last, login));
     }
 
-    private static String loginAdvice(Reply refusal, Login login) {
+    private static String loginAdvice(Reply reply, Login login) {
         if (login.isToken()) {
             return "check " + ServerOptions.USER + " and " + OAuthOptions.SCOPE
                     + ", and that the provider allows SMTP AUTH for this client and mailbox";
         }
-        if (ReplyClassifier.refusesPasswords(refusal)) {
+        if (ReplyClassifier.refusesPasswords(reply)) {
             return ReplyClassifier.USE_OAUTH;
         }
         String check = "check " + ServerOptions.USER + " and " + ServerOptions.PASSWORD;
         // Exchange Online has this status both for a wrong password and for policies that forbid the login.
-        return refusal.status().equals("5.7.139")
+        return reply.status().equals("5.7.139")
                 ? check + "; if they are right, allow SMTP AUTH for the mailbox, and use OAuth 2"
                 : check;
     }

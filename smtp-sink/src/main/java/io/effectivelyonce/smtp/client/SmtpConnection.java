@@ -78,10 +78,10 @@ final class SmtpConnection {
         if (transport != null) {
             Future<?> deadline = closeAfter(timeout);
             try {
-                Optional<Reply> refusal = upload(mail);
+                Optional<Reply> failure = upload(mail);
                 // Servers end a session that is idle, has sent many mails or has an expired token. A new one may work.
-                if (refusal.isEmpty() || refusal.get().step() != Step.SENDER || deadline.isDone()) {
-                    return refusal;
+                if (failure.isEmpty() || failure.get().step() != Step.SENDER || deadline.isDone()) {
+                    return failure;
                 }
             } finally {
                 deadline.cancel(false);
@@ -100,13 +100,13 @@ final class SmtpConnection {
     }
 
     private Optional<Reply> upload(Mail mail) {
-        Optional<Reply> refusal = transport.upload(mail);
-        if (refusal.isPresent()
-                && (refusal.get().code() < 400
+        Optional<Reply> failure = transport.upload(mail);
+        if (failure.isPresent()
+                && (failure.get().code() < 400
                         || !transport.command(Step.SENDER, "RSET").isPositive())) {
             disconnect();
         }
-        return refusal;
+        return failure;
     }
 
     private void quitIfOld() {

@@ -186,13 +186,13 @@ public abstract class DeliveryConfig {
      * replay, and would send the request again.
      */
     public Function<SinkRecord, String> consumers() {
-        String own = deliveryTable().map(DeliveryTableConfig::consumer).orElse("");
+        String configured = deliveryTable().map(DeliveryTableConfig::consumer).orElse("");
         if (!redrives() || namesConsumer()) {
-            return record -> own;
+            return record -> configured;
         }
         return record -> {
             Iterator<Header> names = record.headers().allWithName("__connect.errors.connector.name");
-            return names.hasNext() ? String.valueOf(names.next().value()) : own;
+            return names.hasNext() ? String.valueOf(names.next().value()) : configured;
         };
     }
 }

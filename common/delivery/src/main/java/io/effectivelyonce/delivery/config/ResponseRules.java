@@ -44,7 +44,7 @@ public record ResponseRules(List<Rule> rules, StatusCodes success, StatusCodes r
      * Whether the body lacks the text of a rule for this status, and matches no rule before that one. If the body has
      * broken off, the missing part could then have given the response another meaning.
      */
-    public boolean passesOverText(int status, String body) {
+    public boolean lacksTextOfFirstRule(int status, String body) {
         Optional<Rule> first =
                 rules.stream().filter(rule -> rule.statuses().contains(status)).findFirst();
         return first.isPresent() && !body.contains(first.get().text());
@@ -57,7 +57,7 @@ public record ResponseRules(List<Rule> rules, StatusCodes success, StatusCodes r
     }
 
     /** Whether any rule depends on the body of the response. */
-    public boolean readBody() {
+    public boolean dependOnBody() {
         return rules.stream().anyMatch(rule -> !rule.text().isEmpty());
     }
 

@@ -24,14 +24,15 @@ record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource c
     /** The events of these claims that are too old unless they have a row. */
     Map<String, ClaimResponse.TooOld> tooOld(TableWork work) {
         Map<String, ClaimResponse.TooOld> tooOld = new HashMap<>();
-        for (TableWork.Request request : work.requests()) {
-            check(request.claim()).ifPresent(found -> tooOld.put(request.claim().eventId(), found));
+        for (TableWork.ClaimRequest request : work.claimRequests()) {
+            check(request.attempt())
+                    .ifPresent(found -> tooOld.put(request.attempt().eventId(), found));
         }
         return tooOld;
     }
 
-    Optional<ClaimResponse.TooOld> check(Claim claim) {
-        return claim.restamped() ? ofUnknownAge() : claim.recordTime().flatMap(this::check);
+    Optional<ClaimResponse.TooOld> check(Attempt attempt) {
+        return attempt.restamped() ? ofUnknownAge() : attempt.recordTime().flatMap(this::check);
     }
 
     /** The record may be of any age. It isn't skipped or rejected for that, because it may be young as well. */

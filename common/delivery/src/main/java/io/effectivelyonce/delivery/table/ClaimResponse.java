@@ -11,10 +11,10 @@ public sealed interface ClaimResponse {
     /**
      * The claim is granted.
      *
-     * @param attempt its number in the table; 0 without a table
+     * @param attemptNumber its number in the table; 0 without a table
      * @param tooOld present if the record is sent although it is too old
      */
-    record Given(int attempt, Optional<Doubt> doubt, Optional<TooOld> tooOld, boolean wasRejected)
+    record Given(int attemptNumber, Optional<Doubt> doubt, Optional<TooOld> tooOld, boolean wasRejected)
             implements ClaimResponse {}
 
     /**

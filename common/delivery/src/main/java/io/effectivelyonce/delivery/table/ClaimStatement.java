@@ -73,21 +73,23 @@ final class ClaimStatement {
             throws SQLException {
         statement.setLong(before + 1, lease.toMillis());
         statement.setString(before + 2, work.consumer());
-        statement.setObject(before + 3, claims(work).map(Claim::eventId).toArray(String[]::new));
+        statement.setObject(before + 3, attempts(work).map(Attempt::eventId).toArray(String[]::new));
         statement.setObject(
-                before + 4, claims(work).map(claim -> claim.id().toString()).toArray(String[]::new));
+                before + 4,
+                attempts(work).map(attempt -> attempt.id().toString()).toArray(String[]::new));
         statement.setObject(
-                before + 5, claims(work).map(claim -> claim.request().body()).toArray(byte[][]::new));
+                before + 5,
+                attempts(work).map(attempt -> attempt.request().body()).toArray(byte[][]::new));
         statement.setObject(
                 before + 6,
-                claims(work)
-                        .map(claim -> tooOld.get(claim.eventId()))
+                attempts(work)
+                        .map(attempt -> tooOld.get(attempt.eventId()))
                         .map(found -> found != null && found.preventsSending())
                         .toArray(Boolean[]::new));
     }
 
-    private static Stream<Claim> claims(TableWork work) {
-        return work.requests().stream().map(TableWork.Request::claim);
+    private static Stream<Attempt> attempts(TableWork work) {
+        return work.claimRequests().stream().map(TableWork.ClaimRequest::attempt);
     }
 
     /** The answers by event id. */
@@ -97,18 +99,18 @@ final class ClaimStatement {
         ResultSet rows = statement.getResultSet();
         while (rows.next()) {
             String event = rows.getString(1);
-            int attempt = rows.getInt(2);
-            boolean hadNoRow = attempt == 1;
+            int attemptNumber = rows.getInt(2);
+            boolean hadNoRow = attemptNumber == 1;
             answers.put(
                     event,
                     new ClaimResponse.Given(
-                            attempt,
+                            attemptNumber,
                             doubt(rows),
                             Optional.ofNullable(tooOld.get(event))
                                     .filter(found -> hadNoRow && !found.preventsSending()),
                             rows.getBoolean(6)));
         }
-        if (answers.size() < work.requests().size()) {
+        if (answers.size() < work.claimRequests().size()) {
             find(statement.getConnection(), work).forEach(answers::putIfAbsent);
             tooOld.forEach((event, found) ->
                     answers.putIfAbsent(event, found.preventsSending() ? found : new ClaimResponse.Taken()));
@@ -130,7 +132,7 @@ final class ClaimStatement {
         try (PreparedStatement statement = connection.prepareStatement(find)) {
             statement.setFetchSize(ConnectionFactory.ALL_ROWS);
             statement.setString(1, work.consumer());
-            statement.setObject(2, claims(work).map(Claim::eventId).toArray(String[]::new));
+            statement.setObject(2, attempts(work).map(Attempt::eventId).toArray(String[]::new));
             statement.execute();
             Map<String, ClaimResponse> answers = new HashMap<>();
             ResultSet rows = statement.getResultSet();
@@ -144,7 +146,8 @@ final class ClaimStatement {
     private ClaimResponse whyNotGiven(ResultSet row) throws SQLException {
         return switch (row.getString(2)) {
             case "sent" ->
-                new ClaimResponse.Sent(row.getTimestamp(3).toInstant(), Claim.recordTime(row.getObject(4, UUID.class)));
+                new ClaimResponse.Sent(
+                        row.getTimestamp(3).toInstant(), Attempt.recordTime(row.getObject(4, UUID.class)));
             case "rejected" -> resendsRejected ? new ClaimResponse.Taken() : new ClaimResponse.Rejected();
             default -> new ClaimResponse.Taken();
         };

@@ -9,13 +9,13 @@ import java.util.UUID;
  * The state of a request, and the rules by which claims and results change it. {@link ClaimStatement} and
  * {@link ResultStatement} have the same rules in PostgreSQL's SQL.
  *
- * @param attempt 0 in a row that no claim has written
+ * @param attemptNumber 0 in a row that no claim has written
  * @param inDoubtSince since when an earlier attempt may have been processed
  */
 record DeliveryRow(
         RequestStatus status,
-        int attempt,
-        UUID claim,
+        int attemptNumber,
+        UUID attemptId,
         Instant leaseUntil,
         Optional<Instant> inDoubtSince,
         Instant updatedAt) {
@@ -30,22 +30,22 @@ record DeliveryRow(
     }
 
     /** Why a claim is not granted; empty if it is. */
-    Optional<ClaimResponse> refusal(UUID id, boolean resendsRejected, Instant now) {
+    Optional<ClaimResponse> whyNotGranted(UUID id, boolean resendsRejected, Instant now) {
         if (status == RequestStatus.SENT) {
-            return Optional.of(new ClaimResponse.Sent(updatedAt, Claim.recordTime(claim)));
+            return Optional.of(new ClaimResponse.Sent(updatedAt, Attempt.recordTime(attemptId)));
         }
         if (status == RequestStatus.REJECTED && !resendsRejected) {
             return Optional.of(new ClaimResponse.Rejected());
         }
-        return isLeased(now) && !claim.equals(id) ? Optional.of(new ClaimResponse.Taken()) : Optional.empty();
+        return isLeased(now) && !attemptId.equals(id) ? Optional.of(new ClaimResponse.Taken()) : Optional.empty();
     }
 
     DeliveryRow claimed(UUID id, Duration lease, Instant now) {
-        boolean repeated = claim.equals(id);
+        boolean repeated = attemptId.equals(id);
         boolean inDoubt = status == RequestStatus.SENDING || status == RequestStatus.UNKNOWN;
         return new DeliveryRow(
                 RequestStatus.SENDING,
-                repeated ? attempt : attempt + 1,
+                repeated ? attemptNumber : attemptNumber + 1,
                 id,
                 now.plus(lease),
                 repeated ? inDoubtSince : doubt(inDoubt),
@@ -56,29 +56,30 @@ record DeliveryRow(
      * What was or may have been processed is recorded even if its claim is no longer in the row. So is the rejection of
      * a request that waits, if no claim was needed for that.
      */
-    boolean accepts(Claim own, RequestStatus result) {
-        UUID id = own.id();
-        return (result == RequestStatus.REJECTED && status == RequestStatus.NOT_DONE && !own.counts())
-                || (claim.equals(id) && (status == RequestStatus.SENDING || status == result))
+    boolean accepts(Attempt attempt, RequestStatus result) {
+        UUID id = attempt.id();
+        return (result == RequestStatus.REJECTED && status == RequestStatus.NOT_DONE && !attempt.counts())
+                || (attemptId.equals(id) && (status == RequestStatus.SENDING || status == result))
                 || (result == RequestStatus.SENT && status != RequestStatus.SENT)
                 || (result == RequestStatus.UNKNOWN
                         && (status == RequestStatus.NOT_DONE || status == RequestStatus.REJECTED));
     }
 
     /** The state of a request whose claim the database has lost. */
-    static DeliveryRow lost(UUID claim, Instant now) {
-        return new DeliveryRow(RequestStatus.SENDING, 0, claim, now, Optional.empty(), now);
+    static DeliveryRow lost(UUID attemptId, Instant now) {
+        return new DeliveryRow(RequestStatus.SENDING, 0, attemptId, now, Optional.empty(), now);
     }
 
     /** The state before a result, if its claim doesn't count as an attempt. */
     DeliveryRow withoutAttempt(UUID id) {
-        return status == RequestStatus.SENDING && claim.equals(id) && attempt > 1
-                ? new DeliveryRow(status, attempt - 1, claim, leaseUntil, inDoubtSince, updatedAt)
+        return status == RequestStatus.SENDING && attemptId.equals(id) && attemptNumber > 1
+                ? new DeliveryRow(status, attemptNumber - 1, attemptId, leaseUntil, inDoubtSince, updatedAt)
                 : this;
     }
 
-    DeliveryRow settled(RequestStatus result, Instant now) {
-        return new DeliveryRow(result, attempt, claim, leaseUntil, doubt(result == RequestStatus.UNKNOWN), now);
+    DeliveryRow withResult(RequestStatus result, Instant now) {
+        return new DeliveryRow(
+                result, attemptNumber, attemptId, leaseUntil, doubt(result == RequestStatus.UNKNOWN), now);
     }
 
     private Optional<Instant> doubt(boolean inDoubt) {

@@ -31,14 +31,14 @@ public abstract class DeliveryTable extends OwnTable {
      * An unknown request is dated before the longest key window, because the earlier consumer has sent it with another
      * key or with none.
      */
-    private static final String COPY =
+    private static final String MIGRATE_IDS =
             "INSERT INTO %1$s (consumer, event_id, status, attempt, claim, lease_until, updated_at, in_doubt_since)"
                     + " SELECT '%2$s', %3$s, %4$s, 1, '%5$s', current_timestamp(6), current_timestamp(6),"
                     + " CASE %4$s WHEN 'unknown' THEN timestamp '1900-01-01 00:00:00' END"
                     + " FROM %6$s WHERE event_id IS NOT NULL GROUP BY event_id";
 
     /** An event whose row has another status may have been sent all the same. */
-    private static final String STATUS =
+    private static final String MIGRATED_STATUS =
             "CASE max(CASE lower(concat(status)) WHEN 'sent' THEN 1 END) WHEN 1 THEN 'sent' ELSE 'unknown' END";
 
     /** Writes a UUID that MySQL stores as 16 bytes in its usual form. */
@@ -93,20 +93,20 @@ public abstract class DeliveryTable extends OwnTable {
             return Optional.empty();
         }
         boolean hasStatus = present.containsKey("status");
-        TableName copy = name.with("_deliveries");
+        TableName newTable = name.with("_deliveries");
         String id = present.getOrDefault("event_id", "").startsWith("binary(16)") ? UUID_TEXT : "event_id";
-        String sql = definitionOf(copy) + "; "
-                + COPY.formatted(
-                        copy.sql(),
+        String sql = definitionOf(newTable) + "; "
+                + MIGRATE_IDS.formatted(
+                        newTable.sql(),
                         config.consumer().replace("'", "''"),
                         id,
-                        hasStatus ? STATUS : "'sent'",
+                        hasStatus ? MIGRATED_STATUS : "'sent'",
                         new UUID(0, 0),
                         name.sql())
-                + " " + keepingRowsOf(copy) + ";";
+                + " " + keepingRowsOf(newTable) + ";";
         return Optional.of(this + " has no column " + String.join(", ", missing)
                 + ". Stop whatever writes to it, copy its ids to a new table as the connector's user, and set "
-                + DeliveryOptions.TABLE + "=" + copy
+                + DeliveryOptions.TABLE + "=" + newTable
                 + (hasStatus
                         ? ". An event whose status isn't 'sent' becomes unknown, so change that word if yours differs"
                         : ". Every row counts as sent, so add a condition if that isn't true")

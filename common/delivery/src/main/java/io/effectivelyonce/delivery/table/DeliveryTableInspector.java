@@ -27,14 +27,14 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
     private static final String IN_DOUBT =
             "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6) - interval '%2$s' second))";
     private static final String FIND = "SELECT event_id, status, updated_at FROM %s WHERE ";
-    private static final String ANY = "SELECT 1 FROM %s WHERE consumer = ? LIMIT 1";
-    private static final String LIST =
+    private static final String ANY_ROW = "SELECT 1 FROM %s WHERE consumer = ? LIMIT 1";
+    private static final String LIST_IN_DOUBT =
             "SELECT event_id, attempt, coalesce(in_doubt_since, updated_at), coalesce(request, '') FROM %s WHERE consumer = ? AND "
                     + IN_DOUBT + " ORDER BY 3, 1";
     private static final String OF_ATTEMPT =
             ", updated_at = current_timestamp(6) WHERE consumer = ? AND event_id = ? AND attempt = ? AND " + IN_DOUBT;
-    private static final String SENT = "UPDATE %s SET status = 'sent', request = NULL" + OF_ATTEMPT;
-    private static final String NOT_DONE = "UPDATE %s SET status = 'not_done', in_doubt_since = NULL" + OF_ATTEMPT;
+    private static final String SET_SENT = "UPDATE %s SET status = 'sent', request = NULL" + OF_ATTEMPT;
+    private static final String SET_NOT_DONE = "UPDATE %s SET status = 'not_done', in_doubt_since = NULL" + OF_ATTEMPT;
 
     private final DeliveryTableConfig config;
     private final OnDemandConnection database;
@@ -66,12 +66,12 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
         }
 
         /** Says what the table shows of a claim that has no row. */
-        public Evidence withoutRow(Claim claim) {
-            Optional<ClaimResponse.TooOld> tooOld = ages.check(claim);
+        public Evidence withoutRow(Attempt attempt) {
+            Optional<ClaimResponse.TooOld> tooOld = ages.check(attempt);
             if (tooOld.isPresent()) {
                 return Evidence.tooOld(tooOld.get().behavior(), tooOld.get().finding());
             }
-            if (hasRows && claim.recordTime().filter(ages.began()::isBefore).isPresent()) {
+            if (hasRows && attempt.recordTime().filter(ages.began()::isBefore).isPresent()) {
                 return new Evidence(Finding.NOT_APPLIED, "it has no row in the delivery table");
             }
             return new Evidence(
@@ -119,7 +119,7 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
         }
         return new Coverage(
                 database.run("reading " + config, connection -> retention.ageCheck(connection, config.consumer())),
-                !query(ANY, List.of(config.consumer()), row -> true).isEmpty());
+                !query(ANY_ROW, List.of(config.consumer()), row -> true).isEmpty());
     }
 
     private boolean exists() {
@@ -146,7 +146,7 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
     @Override
     public List<Request> list() {
         return query(
-                LIST,
+                LIST_IN_DOUBT,
                 List.of(config.consumer()),
                 row -> new Request(
                         DeliveryTableSql.text(row, 1),
@@ -157,7 +157,7 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
 
     @Override
     public boolean decide(Request request, boolean done) {
-        String sql = withTable(done ? SENT : NOT_DONE);
+        String sql = withTable(done ? SET_SENT : SET_NOT_DONE);
         List<Object> key = List.of(config.consumer(), request.eventId(), request.attempt());
         return database.run("using " + config, connection -> Sql.execute(connection, sql, key.toArray())) > 0;
     }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Writes the delivery table. Claims and results that arrive during a transaction go into the next one together. While
  * the database is unavailable, no claim is granted, so no request is sent without being recorded.
  */
-public final class DeliveryTableThread implements RequestLog {
+public final class DeliveryTableThread implements RequestStore {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryTableThread.class);
 
     private final TableConnection connection;
@@ -37,7 +37,7 @@ public final class DeliveryTableThread implements RequestLog {
     private final Executor caller;
     private final TableQueue queue;
     private final Scheduler.Started thread;
-    private boolean worked;
+    private boolean hasWritten;
 
     /**
      * When the present transaction began, in milliseconds since 1970; 0 if there is none. This time is only reported,
@@ -72,18 +72,18 @@ public final class DeliveryTableThread implements RequestLog {
     }
 
     @Override
-    public void claim(Claim claim, Consumer<ClaimResponse> then) {
-        queue.add(new TableWork.Request(claim, then));
+    public void claim(Attempt attempt, Consumer<ClaimResponse> then) {
+        queue.add(new TableWork.ClaimRequest(attempt, then));
     }
 
     @Override
-    public void lookUp(Claim claim, Consumer<ClaimResponse> then) {
-        queue.addLookUp(new TableWork.Request(claim, then));
+    public void lookUp(Attempt attempt, Consumer<ClaimResponse> then) {
+        queue.addLookUp(new TableWork.ClaimRequest(attempt, then));
     }
 
     @Override
-    public void settle(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
-        queue.add(new TableWork.Result(claim, status, response, then));
+    public void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+        queue.add(new TableWork.Result(attempt, status, response, then));
     }
 
     @Override
@@ -140,17 +140,18 @@ public final class DeliveryTableThread implements RequestLog {
                 }
                 caller.execute(callbacks);
                 parts.remove();
-                worked = true;
+                hasWritten = true;
                 outage.end();
             } catch (DatabaseException e) {
                 if (e.kind() == Kind.RECORD && part.canBeReduced()) {
                     LOG.debug("Splitting {}: {}", part, e.getMessage());
                     parts.addAll(parts.remove().oneByOne());
                 } else if (e.kind() == Kind.RECORD && part.results().isEmpty()) {
-                    TableWork.Request request = parts.remove().requests().get(0);
+                    TableWork.ClaimRequest request =
+                            parts.remove().claimRequests().get(0);
                     caller.execute(() -> request.then().accept(new ClaimResponse.Unwritable(e.getMessage())));
                 } else if (e.kind() != Kind.CONFLICT) {
-                    waitOut(e, worked || staleCredentials.getAsBoolean());
+                    waitOut(e, hasWritten || staleCredentials.getAsBoolean());
                 } else {
                     LOG.debug("Repeating {}: {}", part, e.getMessage());
                 }

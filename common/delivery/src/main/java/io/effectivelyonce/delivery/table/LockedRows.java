@@ -39,27 +39,29 @@ abstract class LockedRows {
     final DeliveryTable.Written apply(
             TableWork work, Duration lease, Map<String, ClaimResponse.TooOld> tooOld, boolean resendsRejected)
             throws SQLException {
-        Map<String, Optional<UUID>> results = settle(work.results());
+        Map<String, Optional<UUID>> results = storeResult(work.results());
         Map<String, ClaimResponse> answers = new HashMap<>();
-        for (TableWork.Request request : work.requests()) {
-            String event = request.claim().eventId();
-            answers.put(event, claim(request.claim(), lease, Optional.ofNullable(tooOld.get(event)), resendsRejected));
+        for (TableWork.ClaimRequest request : work.claimRequests()) {
+            String event = request.attempt().eventId();
+            answers.put(
+                    event, claim(request.attempt(), lease, Optional.ofNullable(tooOld.get(event)), resendsRejected));
         }
         return new DeliveryTable.Written(results, answers);
     }
 
-    private Map<String, Optional<UUID>> settle(List<TableWork.Result> results) {
+    private Map<String, Optional<UUID>> storeResult(List<TableWork.Result> results) {
         Map<String, Optional<UUID>> recorded = new HashMap<>();
         for (TableWork.Result result : results) {
-            Claim claim = result.claim();
-            DeliveryRow row = get(claim.eventId()).orElseGet(() -> DeliveryRow.lost(claim.id(), now()));
-            if (row.accepts(claim, result.status())) {
+            Attempt attempt = result.attempt();
+            DeliveryRow row = get(attempt.eventId()).orElseGet(() -> DeliveryRow.lost(attempt.id(), now()));
+            if (row.accepts(attempt, result.status())) {
                 put(new Change(
-                        claim.eventId(),
-                        (claim.counts() ? row : row.withoutAttempt(claim.id())).settled(result.status(), now()),
+                        attempt.eventId(),
+                        (attempt.counts() ? row : row.withoutAttempt(attempt.id())).withResult(result.status(), now()),
                         Optional.empty(),
                         result.response()));
-                recorded.put(claim.eventId(), row.attempt() > 0 ? Optional.of(row.claim()) : Optional.empty());
+                recorded.put(
+                        attempt.eventId(), row.attemptNumber() > 0 ? Optional.of(row.attemptId()) : Optional.empty());
             }
         }
         return recorded;
@@ -67,33 +69,34 @@ abstract class LockedRows {
 
     /** A record that is too old gets no new row, by which it would pass as known the next time. */
     private ClaimResponse claim(
-            Claim claim, Duration lease, Optional<ClaimResponse.TooOld> tooOld, boolean resendsRejected)
+            Attempt attempt, Duration lease, Optional<ClaimResponse.TooOld> tooOld, boolean resendsRejected)
             throws SQLException {
-        Optional<DeliveryRow> known = get(claim.eventId());
+        Optional<DeliveryRow> known = get(attempt.eventId());
         if (known.isEmpty()
                 && tooOld.filter(ClaimResponse.TooOld::preventsSending).isPresent()) {
             return tooOld.get();
         }
         DeliveryRow before = known.orElseGet(() -> DeliveryRow.absent(now()));
-        Optional<ClaimResponse> refusal = before.refusal(claim.id(), resendsRejected, now());
-        if (refusal.isPresent()) {
-            return refusal.get();
+        Optional<ClaimResponse> notGranted = before.whyNotGranted(attempt.id(), resendsRejected, now());
+        if (notGranted.isPresent()) {
+            return notGranted.get();
         }
-        DeliveryRow row = before.claimed(claim.id(), lease, now());
-        put(new Change(claim.eventId(), row, Optional.ofNullable(claim.request().body()), Optional.empty()));
+        DeliveryRow row = before.claimed(attempt.id(), lease, now());
+        put(new Change(
+                attempt.eventId(), row, Optional.ofNullable(attempt.request().body()), Optional.empty()));
         return new ClaimResponse.Given(
-                row.attempt(),
-                doubt(claim, row),
-                tooOld.filter(found -> row.attempt() == 1 && !found.preventsSending()),
+                row.attemptNumber(),
+                doubt(attempt, row),
+                tooOld.filter(found -> row.attemptNumber() == 1 && !found.preventsSending()),
                 before.status() == RequestStatus.REJECTED);
     }
 
-    private Optional<ClaimResponse.Doubt> doubt(Claim claim, DeliveryRow row) throws SQLException {
+    private Optional<ClaimResponse.Doubt> doubt(Attempt attempt, DeliveryRow row) throws SQLException {
         return row.inDoubtSince().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClaimResponse.Doubt(
                         Duration.between(row.inDoubtSince().get(), now()),
-                        storedRequest(claim.eventId()),
+                        storedRequest(attempt.eventId()),
                         sentEvent()));
     }
 }

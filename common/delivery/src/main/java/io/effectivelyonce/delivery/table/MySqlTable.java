@@ -74,10 +74,10 @@ final class MySqlTable extends DeliveryTable {
     @Override
     Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimResponse.TooOld> tooOld)
             throws SQLException, DatabaseException {
-        Stream<Claim> claims = Stream.concat(
-                work.results().stream().map(TableWork.Result::claim),
-                work.requests().stream().map(TableWork.Request::claim));
-        MySqlRows rows = new MySqlRows(connection, name, work.consumer(), claims.map(Claim::eventId));
+        Stream<Attempt> attempts = Stream.concat(
+                work.results().stream().map(TableWork.Result::attempt),
+                work.claimRequests().stream().map(TableWork.ClaimRequest::attempt));
+        MySqlRows rows = new MySqlRows(connection, name, work.consumer(), attempts.map(Attempt::eventId));
         Written written = rows.apply(work, lease, tooOld, config.resendsRejected());
         rows.commit();
         return written;
@@ -115,7 +115,7 @@ final class MySqlTable extends DeliveryTable {
         boolean free = !row.isLeased(rows.now());
         if (free) {
             rows.put(new LockedRows.Change(
-                    eventId, row.settled(RequestStatus.SENT, rows.now()), Optional.empty(), Optional.empty()));
+                    eventId, row.withResult(RequestStatus.SENT, rows.now()), Optional.empty(), Optional.empty()));
         }
         rows.commit();
         return free;

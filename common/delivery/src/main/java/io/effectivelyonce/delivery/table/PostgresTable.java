@@ -117,9 +117,9 @@ final class PostgresTable extends DeliveryTable {
             claims.bind(statement, results.bind(statement, work), work, lease, tooOld);
             statement.execute();
             statement.getMoreResults();
-            Map<String, Optional<UUID>> settled = results.read(statement.getResultSet());
+            Map<String, Optional<UUID>> storedResults = results.read(statement.getResultSet());
             statement.getMoreResults();
-            return new Written(settled, claims.read(statement, work, tooOld));
+            return new Written(storedResults, claims.read(statement, work, tooOld));
         }
     }
 

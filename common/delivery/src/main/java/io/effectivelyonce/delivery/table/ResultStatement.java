@@ -46,17 +46,17 @@ final class ResultStatement {
     /** Returns how many parameters are bound. */
     int bind(PreparedStatement statement, TableWork work) throws SQLException {
         statement.setString(1, work.consumer());
-        statement.setObject(2, texts(work, result -> result.claim().eventId()));
-        statement.setObject(3, texts(work, result -> result.claim().id().toString()));
+        statement.setObject(2, texts(work, result -> result.attempt().eventId()));
+        statement.setObject(3, texts(work, result -> result.attempt().id().toString()));
         statement.setObject(4, texts(work, result -> result.status().word()));
         statement.setObject(5, texts(work, result -> result.response().orElse(null)));
-        String[] unused = work.results().stream()
-                .map(TableWork.Result::claim)
-                .filter(claim -> !claim.counts())
-                .map(claim -> claim.id().toString())
+        String[] notSent = work.results().stream()
+                .map(TableWork.Result::attempt)
+                .filter(attempt -> !attempt.counts())
+                .map(attempt -> attempt.id().toString())
                 .toArray(String[]::new);
-        statement.setObject(6, unused);
-        statement.setObject(7, unused);
+        statement.setObject(6, notSent);
+        statement.setObject(7, notSent);
         return 7;
     }
 
@@ -66,10 +66,10 @@ final class ResultStatement {
 
     /** Returns the events whose results were recorded, with the claims of their rows. */
     Map<String, Optional<UUID>> read(ResultSet rows) throws SQLException {
-        Map<String, Optional<UUID>> claims = new HashMap<>();
+        Map<String, Optional<UUID>> attemptIds = new HashMap<>();
         while (rows.next()) {
-            claims.put(rows.getString(1), Optional.ofNullable(rows.getObject(2, UUID.class)));
+            attemptIds.put(rows.getString(1), Optional.ofNullable(rows.getObject(2, UUID.class)));
         }
-        return claims;
+        return attemptIds;
     }
 }

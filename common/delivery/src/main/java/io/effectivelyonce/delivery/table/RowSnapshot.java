@@ -26,7 +26,7 @@ final class RowSnapshot extends LockedRows {
     /** Reads the rows, and ends the transaction. */
     RowSnapshot(Connection connection, TableName table, TableWork work) throws SQLException {
         Stream<String> events =
-                work.requests().stream().map(request -> request.claim().eventId());
+                work.claimRequests().stream().map(request -> request.attempt().eventId());
         for (DeliveryTableSql.Keys keys : DeliveryTableSql.keys(work.consumer(), events)) {
             String sql = "SELECT " + DeliveryTableSql.COLUMNS + ", current_timestamp(6) FROM " + table.sql() + " WHERE "
                     + keys.condition();

@@ -12,7 +12,7 @@ import java.util.function.Function;
 final class TableQueue {
     private final Scheduler scheduler;
     private final TableWork collected = TableWork.nothing();
-    private final List<TableWork.Request> lookUps = new ArrayList<>();
+    private final List<TableWork.ClaimRequest> lookUps = new ArrayList<>();
     private boolean flushed;
     private boolean closed;
 
@@ -20,8 +20,8 @@ final class TableQueue {
         this.scheduler = scheduler;
     }
 
-    synchronized void add(TableWork.Request request) {
-        collected.requests().add(request);
+    synchronized void add(TableWork.ClaimRequest request) {
+        collected.claimRequests().add(request);
     }
 
     synchronized void add(TableWork.Result result) {
@@ -29,7 +29,7 @@ final class TableQueue {
     }
 
     /** Adds a claim that is only to be answered. It needs no {@link #flush}, and comes after what has been flushed. */
-    synchronized void addLookUp(TableWork.Request request) {
+    synchronized void addLookUp(TableWork.ClaimRequest request) {
         lookUps.add(request);
         notifyAll();
     }
@@ -53,26 +53,26 @@ final class TableQueue {
 
     private synchronized TableWork takeCollected() {
         if (!flushed && !closed && !lookUps.isEmpty()) {
-            String consumer = lookUps.get(0).claim().consumer();
-            return new TableWork(List.of(), take(lookUps, TableWork.Request::claim, consumer), true);
+            String consumer = lookUps.get(0).attempt().consumer();
+            return new TableWork(List.of(), take(lookUps, TableWork.ClaimRequest::attempt, consumer), true);
         }
         if (collected.size() == 0) {
             return TableWork.nothing();
         }
         String consumer = collected.consumer();
         TableWork taken = new TableWork(
-                take(collected.results(), TableWork.Result::claim, consumer),
-                take(collected.requests(), TableWork.Request::claim, consumer),
+                take(collected.results(), TableWork.Result::attempt, consumer),
+                take(collected.claimRequests(), TableWork.ClaimRequest::attempt, consumer),
                 false);
         flushed = collected.size() > 0;
         return taken;
     }
 
-    private static <T> List<T> take(List<T> waiting, Function<T, Claim> claimOf, String consumer) {
+    private static <T> List<T> take(List<T> waiting, Function<T, Attempt> attemptOf, String consumer) {
         Map<String, T> byEvent = new LinkedHashMap<>();
         waiting.removeIf(each -> {
-            Claim claim = claimOf.apply(each);
-            return claim.consumer().equals(consumer) && byEvent.putIfAbsent(claim.eventId(), each) == null;
+            Attempt attempt = attemptOf.apply(each);
+            return attempt.consumer().equals(consumer) && byEvent.putIfAbsent(attempt.eventId(), each) == null;
         });
         return List.copyOf(byEvent.values());
     }

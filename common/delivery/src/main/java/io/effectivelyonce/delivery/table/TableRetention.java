@@ -26,7 +26,7 @@ final class TableRetention {
 
     private final String name;
     private final DeliveryTable table;
-    private final String ownConsumer;
+    private final String configuredConsumer;
     private final AgeLimits limits;
     private final Map<String, AgeCheck> byConsumer = new HashMap<>();
     private long readAt = System.nanoTime();
@@ -34,7 +34,7 @@ final class TableRetention {
     TableRetention(DeliveryTableConfig config, AgeLimits limits) {
         this.name = config.tableName().sql();
         this.table = DeliveryTable.of(config);
-        this.ownConsumer = config.consumer();
+        this.configuredConsumer = config.consumer();
         this.limits = limits;
     }
 
@@ -47,7 +47,7 @@ final class TableRetention {
      * more.
      */
     boolean forget(Connection connection) throws SQLException {
-        return table.forget(connection, limits.retention().orElseThrow(), ownConsumer + CUTOFF);
+        return table.forget(connection, limits.retention().orElseThrow(), configuredConsumer + CUTOFF);
     }
 
     AgeCheck ageCheck(Connection connection, String consumer) throws SQLException {

@@ -21,7 +21,7 @@ final class TableSession extends TableConnection {
     private static final Logger LOG = LoggerFactory.getLogger(TableSession.class);
 
     private static final Duration BETWEEN_CLEANUPS = Duration.ofHours(1);
-    private static final Duration CHECK_AFTER = Duration.ofSeconds(1);
+    private static final Duration CHECK_AFTER_IDLE = Duration.ofSeconds(1);
 
     private static final int CHECK_SECONDS = 10;
 
@@ -96,7 +96,7 @@ final class TableSession extends TableConnection {
         long idleNanos = System.nanoTime() - usedAt;
         usedAt += idleNanos;
         try {
-            return idleNanos < CHECK_AFTER.toNanos() || connection.isValid(CHECK_SECONDS);
+            return idleNanos < CHECK_AFTER_IDLE.toNanos() || connection.isValid(CHECK_SECONDS);
         } catch (SQLException e) {
             return false;
         }

@@ -26,29 +26,30 @@ final class TableTransaction {
     /** Commits the work, and returns what calls its callbacks. After a failure the same work can be written again. */
     Runnable write(TableWork work) throws DatabaseException {
         DeliveryTable.Written written = connection.write(work, lease);
-        work.results().forEach(result -> warnIfClaimWasLost(result, written));
+        work.results().forEach(result -> warnIfAttemptWasLost(result, written));
         return () -> {
             work.results()
                     .forEach(each -> each.then()
-                            .accept(written.results().containsKey(each.claim().eventId())));
-            work.requests()
+                            .accept(written.results().containsKey(each.attempt().eventId())));
+            work.claimRequests()
                     .forEach(each -> each.then()
-                            .accept(written.answers().getOrDefault(each.claim().eventId(), new ClaimResponse.Taken())));
+                            .accept(written.answers()
+                                    .getOrDefault(each.attempt().eventId(), new ClaimResponse.Taken())));
         };
     }
 
-    private void warnIfClaimWasLost(TableWork.Result result, DeliveryTable.Written written) {
-        Claim claim = result.claim();
-        if (!claim.counts() && result.status() == RequestStatus.REJECTED) {
+    private void warnIfAttemptWasLost(TableWork.Result result, DeliveryTable.Written written) {
+        Attempt attempt = result.attempt();
+        if (!attempt.counts() && result.status() == RequestStatus.REJECTED) {
             return; // the request was rejected before its claim was written
         }
-        Optional<UUID> own = Optional.of(claim.id());
-        if (!own.equals(written.results().getOrDefault(claim.eventId(), own)) && warning.isDue("")) {
+        Optional<UUID> expected = Optional.of(attempt.id());
+        if (!expected.equals(written.results().getOrDefault(attempt.eventId(), expected)) && warning.isDue("")) {
             LOG.warn(
                     "The delivery table no longer had the claim of event {}; its request is now recorded as {}. Either"
                             + " another task has taken the request over, or the database has lost commits. In that case a replay may"
                             + " send other requests from the same period again; to prevent that, use synchronous replication.",
-                    claim.eventId(),
+                    attempt.eventId(),
                     result.status().word());
         }
     }

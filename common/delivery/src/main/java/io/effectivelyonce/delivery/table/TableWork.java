@@ -10,30 +10,33 @@ import java.util.function.Consumer;
  *
  * @param readOnly whether the claims are only answered, and not written
  */
-record TableWork(List<Result> results, List<Request> requests, boolean readOnly) {
+record TableWork(List<Result> results, List<ClaimRequest> claimRequests, boolean readOnly) {
 
-    record Result(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
+    record Result(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
 
-    record Request(Claim claim, Consumer<ClaimResponse> then) {}
+    record ClaimRequest(Attempt attempt, Consumer<ClaimResponse> then) {}
 
     static TableWork nothing() {
         return new TableWork(new ArrayList<>(), new ArrayList<>(), false);
     }
 
     int size() {
-        return results.size() + requests.size();
+        return results.size() + claimRequests.size();
     }
 
     /** Returns only the numbers, because claims and results contain bodies. */
     @Override
     public String toString() {
         return readOnly
-                ? requests.size() + " look-ups"
-                : requests.size() + " claims and " + results.size() + " results";
+                ? claimRequests.size() + " look-ups"
+                : claimRequests.size() + " claims and " + results.size() + " results";
     }
 
     String consumer() {
-        return (results.isEmpty() ? requests.get(0).claim() : results.get(0).claim()).consumer();
+        return (results.isEmpty()
+                        ? claimRequests.get(0).attempt()
+                        : results.get(0).attempt())
+                .consumer();
     }
 
     /**
@@ -44,11 +47,11 @@ record TableWork(List<Result> results, List<Request> requests, boolean readOnly)
         List<TableWork> parts = new ArrayList<>();
         for (Result result : results) {
             parts.add(new TableWork(
-                    List.of(new Result(result.claim(), result.status(), Optional.empty(), result.then())),
+                    List.of(new Result(result.attempt(), result.status(), Optional.empty(), result.then())),
                     List.of(),
                     readOnly));
         }
-        requests.forEach(request -> parts.add(new TableWork(List.of(), List.of(request), readOnly)));
+        claimRequests.forEach(request -> parts.add(new TableWork(List.of(), List.of(request), readOnly)));
         return parts;
     }
 

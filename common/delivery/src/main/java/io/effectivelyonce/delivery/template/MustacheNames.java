@@ -30,17 +30,17 @@ final class MustacheNames implements Mustache.Collector {
     Mustache.VariableFetcher fetcher(String name) {
         Optional<Format> format = Format.ofTag(name);
         Placeholder placeholder = Placeholder.parse(name);
-        Selector inItem = Selector.parse("item." + placeholder.name());
+        Selector itemField = Selector.parse("item." + placeholder.name());
         return (context, same) -> {
             if (!(context instanceof MustacheValue outer)) {
                 throw new RecordException(
                         "{{" + placeholder.name()
                                 + "}} is within {{#-index}}, which is a number and has no fields; move the tag out of that section");
             }
-            if (format.isPresent() && (format.get() == Format.CENTS || !outer.has(placeholder, inItem))) {
+            if (format.isPresent() && (format.get() == Format.CENTS || !outer.has(placeholder, itemField))) {
                 return new FormatSection(format.get(), markup, outer);
             }
-            return outer.select(placeholder, inItem);
+            return outer.select(placeholder, itemField);
         };
     }
 

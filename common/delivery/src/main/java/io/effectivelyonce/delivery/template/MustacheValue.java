@@ -41,49 +41,54 @@ record MustacheValue(
     }
 
     /** Returns whether the record has the field that a tag within this one names. */
-    boolean has(Placeholder inner, Selector inItem) {
+    boolean has(Placeholder innerTag, Selector itemField) {
         try {
-            return find(inner, inItem).present();
+            return find(innerTag, itemField).present();
         } catch (RecordException e) { // the value has no fields at all
             return false;
         }
     }
 
     /** The value of a tag within this one. */
-    MustacheValue select(Placeholder inner, Selector inItem) {
+    MustacheValue select(Placeholder innerTag, Selector itemField) {
         SinkRecord record = formatter.record();
-        SelectedValue selected = inner.orDefault(JsonNulls.unwrap(find(inner, inItem)));
-        if (!selected.present() && inner.isRequired()) {
-            inItem.nearMiss(record, item)
-                    .or(() -> inner.selector().nearMiss(record, item))
+        SelectedValue selected = innerTag.orDefault(JsonNulls.unwrap(find(innerTag, itemField)));
+        if (!selected.present() && innerTag.isRequired()) {
+            itemField
+                    .nearMiss(record, item)
+                    .or(() -> innerTag.selector().nearMiss(record, item))
                     .ifPresent(hint -> {
-                        throw new RecordException("{{" + inner.name() + "}} is missing; " + hint);
+                        throw new RecordException("{{" + innerTag.name() + "}} is missing; " + hint);
                     });
-            if (inner.name().startsWith(Format.PREFIX)) {
-                throw Format.missingField(inner.name());
+            if (innerTag.name().startsWith(Format.PREFIX)) {
+                throw Format.missingField(innerTag.name());
             }
             String inText = item.present() ? "" : tag.selector().jsonHint(found.value());
             if (!inText.isEmpty()) {
-                throw new RecordException("{{" + inner.name() + "}} is missing in its section" + inText);
+                throw new RecordException("{{" + innerTag.name() + "}} is missing in its section" + inText);
             }
-            throw new RecordException("{{" + inner.name() + "}} is missing; let the producer write the field, or add a"
-                    + " question mark to its name if it may be missing"
-                    + (item.present() && inner.isShort()
-                            ? ". For a field outside of this section write " + inner.selector()
-                            : ""));
+            throw new RecordException(
+                    "{{" + innerTag.name() + "}} is missing; let the producer write the field, or add a"
+                            + " question mark to its name if it may be missing"
+                            + (item.present() && innerTag.isShort()
+                                    ? ". For a field outside of this section write " + innerTag.selector()
+                                    : ""));
         }
         boolean isObject = selected.value() instanceof Map || selected.value() instanceof Struct;
-        return new MustacheValue(formatter, inner, selected, isObject ? selected : item, section);
+        return new MustacheValue(formatter, innerTag, selected, isObject ? selected : item, section);
     }
 
     /**
      * Mustache would take a field that an item lacks from the enclosing object, and so print an order's price on its
      * line.
      */
-    private SelectedValue find(Placeholder inner, Selector inItem) {
-        SelectedValue ofItem = inItem.select(formatter.record(), item);
-        boolean meansItem = item.present() && inner.isShort() && !inner.name().equals(ValueWriter.EVENT_ID);
-        return ofItem.present() || meansItem ? ofItem : formatter.values().selectForMustache(inner, formatter.record());
+    private SelectedValue find(Placeholder innerTag, Selector itemField) {
+        SelectedValue ofItem = itemField.select(formatter.record(), item);
+        boolean meansItem =
+                item.present() && innerTag.isShort() && !innerTag.name().equals(ValueWriter.EVENT_ID);
+        return ofItem.present() || meansItem
+                ? ofItem
+                : formatter.values().selectForMustache(innerTag, formatter.record());
     }
 
     /**

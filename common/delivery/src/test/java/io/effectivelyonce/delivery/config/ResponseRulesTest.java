@@ -18,7 +18,7 @@ class ResponseRulesTest {
         assertThat(rules.meaning(409, "")).contains(ResponseMeaning.RETRY);
         assertThat(rules.meaning(200, "{\"ok\":true}")).contains(ResponseMeaning.SUCCESS);
         assertThat(rules.meaning(200, "")).isEmpty();
-        assertThat(rules.readBody()).isTrue();
+        assertThat(rules.dependOnBody()).isTrue();
         assertThatThrownBy(() -> ResponseRules.parse("ignore:409")).hasMessageContaining("must begin with");
         assertThatThrownBy(() -> ResponseRules.parse("retry")).hasMessageContaining("missing its status");
     }

@@ -32,14 +32,14 @@ class TableQueueTest {
 
     private final TableQueue queue = new TableQueue(Scheduler.system());
 
-    private static TableWork.Request request(String consumer, String event) {
+    private static TableWork.ClaimRequest request(String consumer, String event) {
         Request request = new EmptyRequest(event);
-        return new TableWork.Request(new Claim(consumer, request, UUID.randomUUID(), true, false), answer -> {});
+        return new TableWork.ClaimRequest(new Attempt(consumer, request, UUID.randomUUID(), true, false), answer -> {});
     }
 
     private static TableWork.Result sent(String event) {
         return new TableWork.Result(
-                request("mailer", event).claim(), RequestStatus.SENT, Optional.empty(), recorded -> {});
+                request("mailer", event).attempt(), RequestStatus.SENT, Optional.empty(), recorded -> {});
     }
 
     @Test
@@ -47,21 +47,21 @@ class TableQueueTest {
         queue.add(sent("a"));
         queue.add(request("other", "b"));
 
-        assertThat(queue.take(Duration.ZERO).requests()).isEmpty();
+        assertThat(queue.take(Duration.ZERO).claimRequests()).isEmpty();
         assertThat(queue.take(Duration.ZERO).consumer()).isEqualTo("other");
     }
 
     @Test
     void aSecondClaimOfAnEventWaitsForTheResultOfTheFirst() throws InterruptedException {
-        TableWork.Request first = request("mailer", "a");
-        TableWork.Request second = request("mailer", "a");
-        TableWork.Request other = request("mailer", "b");
+        TableWork.ClaimRequest first = request("mailer", "a");
+        TableWork.ClaimRequest second = request("mailer", "a");
+        TableWork.ClaimRequest other = request("mailer", "b");
         queue.add(first);
         queue.add(second);
         queue.add(other);
 
-        assertThat(queue.take(Duration.ZERO).requests()).containsExactly(first, other);
-        assertThat(queue.take(Duration.ZERO).requests()).containsExactly(second);
+        assertThat(queue.take(Duration.ZERO).claimRequests()).containsExactly(first, other);
+        assertThat(queue.take(Duration.ZERO).claimRequests()).containsExactly(second);
         assertThat(queue.take(Duration.ZERO).size()).isZero();
     }
 

@@ -2,7 +2,7 @@ package io.effectivelyonce.delivery;
 
 import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
-import io.effectivelyonce.delivery.table.Claim;
+import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
@@ -25,7 +25,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * Makes the claims for records, and reports the answers that the operator has to know of. Used only by the delivery
  * thread.
  */
-final class EventClaims {
+final class EventAttempts {
 
     private final Function<SinkRecord, String> consumers;
     private final boolean redrive;
@@ -33,16 +33,16 @@ final class EventClaims {
     private final Map<TooOldBehavior, TooOldRecordHandler> tooOld = new EnumMap<>(TooOldBehavior.class);
     private final DeliveryMetrics metrics;
 
-    EventClaims(DeliveryConfig config, DeliveryMetrics metrics) {
+    EventAttempts(DeliveryConfig config, DeliveryMetrics metrics) {
         this.consumers = config.consumers();
         this.redrive = config.redrives();
         this.detectsReusedOffsets = config.eventId().isOfCoordinates() && config.expectsOrder();
         this.metrics = metrics;
     }
 
-    Claim of(Delivery<?> delivery) {
+    Attempt of(Delivery<?> delivery) {
         SinkRecord record = recordOf(delivery);
-        return Claim.of(consumers.apply(record), delivery.pending().event(), record);
+        return Attempt.of(consumers.apply(record), delivery.pending().event(), record);
     }
 
     private SinkRecord recordOf(Delivery<?> delivery) {
@@ -51,7 +51,7 @@ final class EventClaims {
     }
 
     /** The error with which the record is rejected or stops the task, if the answer calls for one. */
-    Optional<RecordException> check(Delivery<?> delivery, Claim claim, ClaimResponse answer) {
+    Optional<RecordException> check(Delivery<?> delivery, Attempt attempt, ClaimResponse answer) {
         if (answer instanceof ClaimResponse.Given given) {
             return given.tooOld().flatMap(found -> tooOld(delivery, found));
         }
@@ -59,7 +59,7 @@ final class EventClaims {
             return tooOld(delivery, found);
         }
         if (answer instanceof ClaimResponse.Sent sent && detectsReusedOffsets) {
-            return claim.recordTime().flatMap(time -> reusedOffset(delivery.pending(), time, sent));
+            return attempt.recordTime().flatMap(time -> reusedOffset(delivery.pending(), time, sent));
         }
         if (answer instanceof ClaimResponse.Rejected) {
             return Optional.of(
@@ -78,7 +78,7 @@ final class EventClaims {
             return Optional.of(restamped.refusal(TooOldBehavior.OPTION));
         }
         TooOldRecordHandler records = tooOld.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
-        if (delivery.markHappened(Delivery.Once.TOO_OLD)) {
+        if (delivery.isFirstTime(Delivery.Once.TOO_OLD)) {
             records.report(delivery.pending().record(), found.finding());
         }
         return records.error(found.finding());

@@ -16,20 +16,20 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *     attempt back
  * @param restamped whether the record's age is unknown, because it is a {@link RestampedRecord}
  */
-public record Claim(String consumer, Request request, UUID id, boolean counts, boolean restamped) {
+public record Attempt(String consumer, Request request, UUID id, boolean counts, boolean restamped) {
     private static final int TIME_SHIFT = 16;
     private static final long VERSION_7 = 0x7000;
 
-    public static Claim of(String consumer, Request request, SinkRecord record) {
+    public static Attempt of(String consumer, Request request, SinkRecord record) {
         boolean restamped = record instanceof RestampedRecord;
         long millis = record.timestamp() == null || restamped ? 0 : record.timestamp();
         long time = Long.numberOfLeadingZeros(millis) < TIME_SHIFT ? 0 : millis << TIME_SHIFT;
         long variantAndRandom = Long.MIN_VALUE | (ThreadLocalRandom.current().nextLong() >>> 2);
-        return new Claim(consumer, request, new UUID(time | VERSION_7, variantAndRandom), true, restamped);
+        return new Attempt(consumer, request, new UUID(time | VERSION_7, variantAndRandom), true, restamped);
     }
 
-    public Claim unused() {
-        return new Claim(consumer, request, id, false, restamped);
+    public Attempt notSent() {
+        return new Attempt(consumer, request, id, false, restamped);
     }
 
     String eventId() {

@@ -13,9 +13,9 @@ import java.util.function.Consumer;
  * dot. {@link #claim} only reads the table, and {@link #confirm} writes the claim just before that step. So a crash
  * leaves in doubt only the attempts that have got that far. Used only by the delivery thread.
  */
-public final class LateClaimLog implements RequestLog {
+public final class LateClaimStore implements RequestStore {
     /** A claim that was granted by reading the table, and has no result yet. */
-    private static final class Open {
+    private static final class Unfinished {
         final ClaimResponse.Given read;
 
         /** The table's answer to the first write of the claim; null before that. */
@@ -29,7 +29,7 @@ public final class LateClaimLog implements RequestLog {
 
         Runnable afterWrite = () -> {};
 
-        Open(ClaimResponse.Given read) {
+        Unfinished(ClaimResponse.Given read) {
             this.read = read;
         }
 
@@ -39,47 +39,47 @@ public final class LateClaimLog implements RequestLog {
          */
         boolean isConfirmed() {
             return written instanceof ClaimResponse.Given given
-                    && given.attempt() == read.attempt()
+                    && given.attemptNumber() == read.attemptNumber()
                     && given.doubt().isPresent() == read.doubt().isPresent();
         }
     }
 
     private final DeliveryTableThread table;
-    private final Map<UUID, Open> open = new HashMap<>();
+    private final Map<UUID, Unfinished> unfinished = new HashMap<>();
 
     /** Reading can't show that the table refuses a claim, so the request's next claim gets that answer from here. */
     private final Map<Request, ClaimResponse> unwritable = new WeakHashMap<>();
 
-    public LateClaimLog(DeliveryTableThread table) {
+    public LateClaimStore(DeliveryTableThread table) {
         this.table = table;
     }
 
     @Override
-    public void claim(Claim claim, Consumer<ClaimResponse> then) {
-        table.lookUp(claim, read -> {
-            ClaimResponse answer = unwritable.getOrDefault(claim.request(), read);
+    public void claim(Attempt attempt, Consumer<ClaimResponse> then) {
+        table.lookUp(attempt, read -> {
+            ClaimResponse answer = unwritable.getOrDefault(attempt.request(), read);
             if (answer instanceof ClaimResponse.Given given) {
-                open.put(claim.id(), new Open(given));
+                unfinished.put(attempt.id(), new Unfinished(given));
             }
             then.accept(answer);
         });
     }
 
     @Override
-    public void confirm(Claim claim, Consumer<Boolean> then) {
-        Open state = open.get(claim.id());
+    public void confirm(Attempt attempt, Consumer<Boolean> then) {
+        Unfinished state = unfinished.get(attempt.id());
         if (state == null || state.writing) {
             then.accept(false);
             return;
         }
         state.writing = true;
-        table.claim(claim, answer -> {
+        table.claim(attempt, answer -> {
             state.writing = false;
             if (state.written == null) {
                 state.written = answer;
             }
             if (answer instanceof ClaimResponse.Unwritable) {
-                unwritable.put(claim.request(), answer);
+                unwritable.put(attempt.request(), answer);
             }
             then.accept(state.isConfirmed() && answer instanceof ClaimResponse.Given);
             state.afterWrite.run();
@@ -88,20 +88,20 @@ public final class LateClaimLog implements RequestLog {
     }
 
     @Override
-    public void lookUp(Claim claim, Consumer<ClaimResponse> then) {
-        table.lookUp(claim, then);
+    public void lookUp(Attempt attempt, Consumer<ClaimResponse> then) {
+        table.lookUp(attempt, then);
     }
 
     @Override
-    public void settle(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
-        Open state = open.remove(claim.id());
+    public void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+        Unfinished state = unfinished.remove(attempt.id());
         Runnable write = () -> {
             if (state.written == null) {
-                settleUnclaimed(claim, state, status, then);
+                storeUnclaimed(attempt, state, status, then);
             } else if (state.isConfirmed()) {
-                table.settle(claim, status, response, then);
+                table.storeResult(attempt, status, response, then);
             } else {
-                withdraw(claim, state.written, then);
+                withdraw(attempt, state.written, then);
             }
         };
         if (state.writing && status != RequestStatus.SENT) {
@@ -112,14 +112,14 @@ public final class LateClaimLog implements RequestLog {
     }
 
     /** The attempt has ended before its last step, so the row is still true unless it lacks a rejection or a doubt. */
-    private void settleUnclaimed(Claim claim, Open state, RequestStatus status, Consumer<Boolean> then) {
+    private void storeUnclaimed(Attempt attempt, Unfinished state, RequestStatus status, Consumer<Boolean> then) {
         boolean wasInDoubt = state.read.doubt().isPresent();
         if (wasInDoubt && status == RequestStatus.UNKNOWN) {
-            takeOverDoubt(claim, state, then);
+            takeOverDoubt(attempt, state, then);
         } else if (wasInDoubt || status == RequestStatus.NOT_DONE) {
             then.accept(true);
         } else {
-            table.settle(claim.unused(), status, Optional.empty(), recorded -> then.accept(true));
+            table.storeResult(attempt.notSent(), status, Optional.empty(), recorded -> then.accept(true));
         }
     }
 
@@ -127,25 +127,26 @@ public final class LateClaimLog implements RequestLog {
      * Replaces the earlier claim. Its task may be alive, and could otherwise record a skipped request as not done,
      * which would take it off the list of unknown ones.
      */
-    private void takeOverDoubt(Claim claim, Open state, Consumer<Boolean> then) {
-        table.claim(claim, answer -> {
+    private void takeOverDoubt(Attempt attempt, Unfinished state, Consumer<Boolean> then) {
+        table.claim(attempt, answer -> {
             state.written = answer;
             if (state.isConfirmed()) {
-                table.settle(claim.unused(), RequestStatus.UNKNOWN, Optional.empty(), then);
+                table.storeResult(attempt.notSent(), RequestStatus.UNKNOWN, Optional.empty(), then);
             } else {
-                withdraw(claim, answer, then);
+                withdraw(attempt, answer, then);
             }
         });
     }
 
     /** Gives up a claim that has found another row than was read, and keeps the doubt that the row had. */
-    private void withdraw(Claim claim, ClaimResponse written, Consumer<Boolean> then) {
+    private void withdraw(Attempt attempt, ClaimResponse written, Consumer<Boolean> then) {
         if (!(written instanceof ClaimResponse.Given given)) {
             then.accept(false);
         } else if (given.doubt().isPresent()) {
-            table.settle(claim.unused(), RequestStatus.UNKNOWN, Optional.empty(), recorded -> then.accept(false));
+            table.storeResult(
+                    attempt.notSent(), RequestStatus.UNKNOWN, Optional.empty(), recorded -> then.accept(false));
         } else {
-            table.settle(claim, RequestStatus.NOT_DONE, Optional.empty(), recorded -> then.accept(false));
+            table.storeResult(attempt, RequestStatus.NOT_DONE, Optional.empty(), recorded -> then.accept(false));
         }
     }
 

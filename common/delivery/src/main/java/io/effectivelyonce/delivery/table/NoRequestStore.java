@@ -7,20 +7,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The log of sinks without a delivery table: requests of other tasks and earlier runs aren't known. */
-public final class NoRequestLog implements RequestLog {
+public final class NoRequestStore implements RequestStore {
     private final AgeCheck ages;
 
-    public NoRequestLog(AgeLimits limits) {
+    public NoRequestStore(AgeLimits limits) {
         this(limits, InstantSource.system());
     }
 
-    public NoRequestLog(AgeLimits limits, InstantSource clock) {
+    public NoRequestStore(AgeLimits limits, InstantSource clock) {
         this.ages = new AgeCheck(limits, Instant.MAX, Instant.MIN, clock);
     }
 
     @Override
-    public void claim(Claim claim, Consumer<ClaimResponse> then) {
-        Optional<ClaimResponse.TooOld> tooOld = ages.check(claim);
+    public void claim(Attempt attempt, Consumer<ClaimResponse> then) {
+        Optional<ClaimResponse.TooOld> tooOld = ages.check(attempt);
         then.accept(
                 tooOld.filter(ClaimResponse.TooOld::preventsSending).isPresent()
                         ? tooOld.get()
@@ -28,16 +28,16 @@ public final class NoRequestLog implements RequestLog {
     }
 
     @Override
-    public void lookUp(Claim claim, Consumer<ClaimResponse> then) {
-        claim(claim, then);
+    public void lookUp(Attempt attempt, Consumer<ClaimResponse> then) {
+        claim(attempt, then);
     }
 
     @Override
-    public void settle(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+    public void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
         then.accept(true);
     }
 
-    public Optional<ClaimResponse.TooOld> tooOld(Claim claim) {
-        return ages.check(claim);
+    public Optional<ClaimResponse.TooOld> tooOld(Attempt attempt) {
+        return ages.check(attempt);
     }
 }

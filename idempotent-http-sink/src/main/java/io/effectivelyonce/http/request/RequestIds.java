@@ -10,13 +10,13 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The event id and the idempotency key of a record. */
-final class RequestIdentity {
+final class RequestIds {
     private final HttpSinkConfig config;
     private final IdempotencyConfig idempotency;
     private final boolean signed;
     private final EventIdExtractor ids;
 
-    RequestIdentity(HttpSinkConfig config) {
+    RequestIds(HttpSinkConfig config) {
         this.config = config;
         this.ids = config.eventId();
         this.idempotency = config.idempotency();

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Records requests before they are sent, and their results afterwards. All callbacks run on the caller's thread. */
-public interface RequestLog {
+public interface RequestStore {
 
     /** Records that a request is about to be sent. */
-    void claim(Claim claim, Consumer<ClaimResponse> then);
+    void claim(Attempt attempt, Consumer<ClaimResponse> then);
 
     /** Finds the answer that a claim would get, without writing anything. */
-    void lookUp(Claim claim, Consumer<ClaimResponse> then);
+    void lookUp(Attempt attempt, Consumer<ClaimResponse> then);
 
     /**
      * Makes sure that a granted claim is committed and has a whole lease before it. Only a sink that claims late (see
@@ -20,7 +20,7 @@ public interface RequestLog {
      * @param then gets false if the request must not be completed, because its row has changed since the claim was
      *     granted
      */
-    default void confirm(Claim claim, Consumer<Boolean> then) {
+    default void confirm(Attempt attempt, Consumer<Boolean> then) {
         then.accept(true);
     }
 
@@ -30,7 +30,7 @@ public interface RequestLog {
      * @param response the fields of the response that are kept, as JSON
      * @param then gets false if the result doesn't count, because another task has claimed the request in the meantime
      */
-    void settle(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then);
+    void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then);
 
     /** Writes all claims and results since the last call together. */
     default void flush() {}
