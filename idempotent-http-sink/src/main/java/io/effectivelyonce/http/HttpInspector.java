@@ -68,6 +68,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
             return new HttpInspector(props, new HttpSinkConfig(props));
         }
 
+        /** Returns the configuration with the addresses and the login of a test's servers in place of the real ones. */
         @Override
         public Map<String, String> redirect(Map<String, String> configured, TestTarget target) {
             Map<String, String> props = target.replaceConnection(
@@ -90,6 +91,8 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
 
     private final HttpSinkConfig config;
     private final Optional<DeliveryTableInspector> stored;
+
+    /** Says which records are too old if there is no delivery table. */
     private final NoRequestStore noTable;
 
     private HttpInspector(Map<String, String> props, HttpSinkConfig config) {
@@ -109,7 +112,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
         config.request().headers().forEach(header -> headers.replace(header.name(), Password.HIDDEN));
         return List.of(new Effect(
                 request.method(),
-                "",
+                /* sql= */ "",
                 headers,
                 new String(request.body(), UTF_8),
                 "Credentials and signatures are added to each attempt."));
@@ -121,9 +124,12 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
         return events.stream().map(read -> withoutRow(read, table)).toList();
     }
 
+    /**
+     * Says what sending the record again would do, given that the delivery table has no row for it or doesn't exist.
+     */
     private Evidence withoutRow(
             ConvertedRecord<DeliveryRequest> read, Optional<DeliveryTableInspector.Coverage> table) {
-        Attempt attempt = Attempt.of("", read.event(), read.record());
+        Attempt attempt = Attempt.of(/* consumer= */ "", read.event(), read.record());
         if (table.isPresent()) {
             return table.get().withoutRow(attempt);
         }
@@ -157,7 +163,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
         URI address = read.event().uri();
         return WriteSet.of(
                 read.record().key() == null ? Set.of(address) : Set.of(address, WriteSet.keyOf(read.record())),
-                !read.event().method().equals("POST"));
+                /* overwrites= */ !read.event().method().equals("POST"));
     }
 
     @Override

@@ -104,21 +104,23 @@ public final class SmtpInspector extends SinkInspector<Mail> {
         }
         String body =
                 Stream.concat(content.text().stream(), content.html().stream()).collect(Collectors.joining("\n\n"));
-        return List.of(new Effect("mail", "", headers, body, ""));
+        return List.of(new Effect("mail", /* sql= */ "", headers, body, ""));
     }
 
     @Override
     protected List<Evidence> examine(List<ConvertedRecord<Mail>> events) {
         DeliveryTableInspector.Coverage table = stored.coverage();
         return events.stream()
-                .map(read -> table.withoutRow(Attempt.of("", read.event(), read.record())))
+                .map(read -> table.withoutRow(Attempt.of(/* consumer= */ "", read.event(), read.record())))
                 .toList();
     }
 
     /** A mail replaces no other, so its order matters only among the mails of its key. */
     @Override
     protected WriteSet writeSetOf(ConvertedRecord<Mail> read) {
-        return WriteSet.of(read.record().key() == null ? Set.of() : Set.of(WriteSet.keyOf(read.record())), false);
+        return WriteSet.of(
+                read.record().key() == null ? Set.of() : Set.of(WriteSet.keyOf(read.record())),
+                /* overwrites= */ false);
     }
 
     @Override

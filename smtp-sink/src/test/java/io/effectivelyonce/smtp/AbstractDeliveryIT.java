@@ -155,7 +155,7 @@ abstract class AbstractDeliveryIT {
         });
         assertThat(LogCapture.during(
                         () -> assertThat(write(mails).deadLetters()).hasSize(1)))
-                .doesNotContain("no longer had the claim");
+                .doesNotContain("no longer had this task's attempt");
         assertThat(statuses()).containsExactly("rejected");
 
         server.replyAsUsual();

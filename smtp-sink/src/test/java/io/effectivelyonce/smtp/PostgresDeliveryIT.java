@@ -149,7 +149,7 @@ class PostgresDeliveryIT extends AbstractDeliveryIT {
         assertThat(statuses()).containsExactly("sent");
     }
 
-    /** Another task claims the mail and dies, between this task's look at the table and its claim. */
+    /** Another task claims the mail and dies, between this task's look at the table and the write of its attempt. */
     @Test
     void keepsDoubtThatArisesDuringUpload() {
         write(List.of(TestConfigs.mail(topic, "first")));
@@ -166,7 +166,7 @@ class PostgresDeliveryIT extends AbstractDeliveryIT {
         assertThat(unknownMails()).hasSize(1);
     }
 
-    /** A task that has outlived its lease records its attempt as not done if the row still has its claim. */
+    /** A task that has outlived its lease records its attempt as not done if the row still has its id. */
     @Test
     void takesSkippedMailFromEarlierTask() {
         write(List.of(TestConfigs.mail(topic, "first")));

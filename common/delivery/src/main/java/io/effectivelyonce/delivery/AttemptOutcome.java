@@ -13,7 +13,7 @@ public enum AttemptOutcome {
      * valid requests.
      */
     REFUSED,
-    /** The receiver responds with an error that may pass. */
+    /** The receiver responds with an error that may be temporary. */
     FAILED,
     /**
      * The same, but it says nothing about the receiver's health: a conflict, a deferred recipient, or a "not found"
@@ -32,8 +32,8 @@ public enum AttemptOutcome {
     /** Records with this key have to wait, and nothing is wrong. */
     DELAYED,
     /**
-     * An outage: the receiver can't be reached, its gateway responds for it, or a refusal of the credentials is to be
-     * retried.
+     * An outage: the receiver can't be reached, its gateway responds for it, or it refuses the credentials with a
+     * status that is to be retried.
      */
     UNAVAILABLE,
     /** An outage that may affect only some records, and is never their fault, as when a server refuses to relay. */

@@ -31,16 +31,22 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>It waits in the queue until the previous record with the same key has its outcome.
- *   <li>The request log records that its request is about to be sent.
- *   <li>The sender makes an attempt.
- *   <li>The request log records the result.
+ *   <li>The task claims the event: the {@link RequestStore} records that an attempt is about to send its request.
+ *   <li>The sender makes that attempt.
+ *   <li>The store records the result.
  *   <li>The record has its outcome, or goes back into the queue to be sent again.
  * </ol>
  *
  * <p>If the process dies between two steps, the partition's next task reads the record again. If that happens after the
- * second step, the log shows that the request may have been sent; after the fourth step, it shows the result. With a
- * {@link LateClaimStore} the second step only reads, and the sender has it recorded during the third. Used only by the
- * delivery thread.
+ * second step, the store shows that the request may have been sent; after the fourth step, it shows the result. With a
+ * {@link LateClaimStore} the second step only reads, and the sender has the attempt recorded during the third.
+ *
+ * <p>An attempt is in doubt if it is unknown whether the receiver has processed it. The store's status for a request in
+ * doubt is {@code unknown}.
+ *
+ * <p>Used only by the delivery thread, on which all callbacks run too. The callbacks of {@code sender.prepare},
+ * {@code store.claim} and {@code store.storeResult} may run later, or before those calls return, so each caller changes
+ * its state before the call. All times are on the clock {@link #nanos}.
  */
 final class Deliveries<R extends Request> {
     private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
@@ -48,7 +54,7 @@ final class Deliveries<R extends Request> {
     /** The pause before a request that another task has claimed is looked up again. */
     private static final long CLAIM_RETRY = Duration.ofMillis(500).toNanos();
 
-    /** How long results wait to be written together with the next claims, while the receiver has enough to do. */
+    /** How long results wait to be written together with the next attempts, while the receiver has enough to do. */
     private static final long RESULT_WAIT = Duration.ofMillis(50).toNanos();
 
     private static final String REVOKED = "its partition was revoked";
@@ -65,18 +71,25 @@ final class Deliveries<R extends Request> {
     private final Sender<R> sender;
     private final DeliveryResults<R> results;
     private final LongSupplier nanos;
+
+    /** Whether the store is a {@link LateClaimStore}. */
     private final boolean claimsLate;
 
-    /** The records between the second step and the end of the fourth. */
+    /** The attempts of the records between the second step and the end of the fourth. */
     private final Map<Delivery<R>, Attempt> unfinished = new HashMap<>();
 
     /** The recorded requests that wait until fewer requests are in flight. */
     private final Deque<Claimed<R>> claimed = new ArrayDeque<>();
 
+    /** When the store has to write what it has collected, even if claimed requests are still waiting to be sent. */
     private long flushDue;
+
+    /** Whether {@code sender.prepare} has yet to call back. No other record begins meanwhile. */
     private boolean preparing;
+
     private boolean stopping;
 
+    /** @param sendBefore the time from which too little of the lease is left to send the request */
     private record Claimed<R extends Request>(Delivery<R> delivery, long sendBefore) {}
 
     /** @param nanos the clock, normally {@link System#nanoTime()} */
@@ -145,7 +158,7 @@ final class Deliveries<R extends Request> {
                 return;
             }
             if (!claimsLate) {
-                flushDue = now; // with late claims, results can wait for the next one
+                flushDue = now; // a sink that claims late writes nothing yet, so its results can wait
             }
             begin(next.get(), now);
         }
@@ -172,8 +185,8 @@ final class Deliveries<R extends Request> {
                     health.failed(delivery, failure, now, nanos.getAsLong());
                     delivery.failures().countAttempt(failure);
                     if (policy.noAttemptLeft(delivery, now).isPresent()) {
-                        claim(delivery); // only the table can say whether the record is a duplicate, and it records
-                        // the rejection
+                        // Only the table can say whether the record is a duplicate, and it records the rejection.
+                        claim(delivery);
                     } else {
                         retry(delivery, afterFailure(delivery, failure, nanos.getAsLong()), failure.message());
                     }
@@ -195,6 +208,11 @@ final class Deliveries<R extends Request> {
         });
     }
 
+    /**
+     * Decides from the store's answer whether the request is sent.
+     *
+     * @param asked when the store was asked; the lease has begun no earlier
+     */
     private void onClaimed(Delivery<R> delivery, ClaimResponse answer, long asked) {
         if (!(answer instanceof ClaimResponse.Given)) {
             queue.preferNewRecordNext();
@@ -203,7 +221,7 @@ final class Deliveries<R extends Request> {
             onDuplicate(delivery, unfinished.get(delivery), sent);
             return;
         }
-        Optional<RecordException> rejection = attempts.check(delivery, unfinished.get(delivery), answer);
+        Optional<RecordException> rejection = attempts.errorFor(delivery, unfinished.get(delivery), answer);
         if (rejection.isPresent()) {
             reject(delivery, rejection.get());
         } else if (answer instanceof ClaimResponse.Given given) {
@@ -215,19 +233,19 @@ final class Deliveries<R extends Request> {
                 claimed.add(new Claimed<>(delivery, asked + DeliveryConfig.SEND_WITHIN.toNanos()));
                 sendClaimed();
             } else {
-                // The claim is released at once, because the partition's new task waits for it.
+                // The event is released at once, because the partition's new task waits for it.
                 release(delivery, asked, REVOKED);
             }
 
         } else if (answer instanceof ClaimResponse.TooOld) {
             finish(delivery, Outcome.FILTERED);
         } else {
-            retry(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt holds the claim of its event");
+            retry(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt has claimed its event");
         }
     }
 
     private void onDuplicate(Delivery<R> delivery, Attempt attempt, ClaimResponse.Sent sent) {
-        Optional<RecordException> rejection = attempts.check(delivery, attempt, sent);
+        Optional<RecordException> rejection = attempts.errorFor(delivery, attempt, sent);
         if (rejection.isPresent()) {
             reject(delivery, rejection.get());
         } else {
@@ -240,7 +258,7 @@ final class Deliveries<R extends Request> {
         while (!claimed.isEmpty()) {
             long now = nanos.getAsLong();
             if (!maySend(claimed.element(), now)) {
-                release(claimed.remove().delivery(), now, "its claim is too old, or no request may be sent now");
+                release(claimed.remove().delivery(), now, "its lease ends too soon, or no request may be sent now");
             } else if (limits.canSend()) {
                 send(claimed.remove().delivery(), now);
             } else {
@@ -285,7 +303,7 @@ final class Deliveries<R extends Request> {
 
     /**
      * Only this counts as an attempt in the delivery table, and a question to the receiver doesn't. Otherwise two
-     * copies of an event would take each other's questions for new requests, and the settling time would never end.
+     * duplicates of an event would take each other's questions for new requests, and the settling time would never end.
      */
     private void sendRequest(Delivery<R> delivery, long now) {
         delivery.attempted();
@@ -356,12 +374,14 @@ final class Deliveries<R extends Request> {
         storeFailure(delivery, RequestStatus.REJECTED, () -> reject(delivery, rejection));
     }
 
-    /** Gives up the claim until the next attempt. */
+    /** Ends the attempt and its lease, and puts the record back into the queue until {@code due}. */
     private void release(Delivery<R> delivery, long due, String reason) {
         storeFailure(delivery, RequestStatus.NOT_DONE, () -> retry(delivery, due, reason));
     }
 
-    /** What may have been processed is recorded as unknown, whatever else has happened to it. */
+    /**
+     * Stores a result other than {@code sent}. A request in doubt is stored as unknown, whatever {@code status} says.
+     */
     private void storeFailure(Delivery<R> delivery, RequestStatus status, Runnable then) {
         if (delivery.takeBackAttempt()) {
             unfinished.put(delivery, unfinished.get(delivery).notSent());
@@ -378,7 +398,7 @@ final class Deliveries<R extends Request> {
             if (recorded) {
                 then.run();
             } else {
-                retry(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt has taken over its claim");
+                retry(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt has claimed its event meanwhile");
             }
         });
     }
@@ -438,7 +458,7 @@ final class Deliveries<R extends Request> {
         return !unfinished.isEmpty();
     }
 
-    /** Whether a granted claim has no recorded result yet. */
+    /** Whether a granted attempt has no recorded result yet. */
     boolean awaitsResults() {
         return unfinished.size() > limits.beingClaimed();
     }

@@ -12,8 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A record whose request is being sent, with the results of its attempts so far. Used only by the delivery thread; all
- * times are on the clock of {@link System#nanoTime()}.
+ * A record whose request is being sent, with the results of its attempts so far. An attempt is in doubt if it is
+ * unknown whether the receiver has processed it.
+ *
+ * <p>Each attempt begins with {@link #claimed}. Then {@link #attempted} follows if the request is sent,
+ * {@link #addDoubt} if its result is unknown, and {@link #takeBackAttempt} before a failure is stored.
+ *
+ * <p>Used only by the delivery thread; all times are on the clock of {@link System#nanoTime()}.
  */
 public final class Delivery<R extends Request> {
     /** Things that can happen to a record repeatedly, but that the sink counts or reacts to only the first time. */
@@ -31,17 +36,17 @@ public final class Delivery<R extends Request> {
         NEW_CREDENTIALS,
         /** If the server had closed an idle connection, the next attempt succeeds. */
         LOST_CONNECTION,
-        /** The stored body of an attempt in doubt was sent in place of the record's own. */
+        /** The stored body of an attempt in doubt was sent in place of the body that the record gives now. */
         OTHER_BODY
     }
 
     /**
-     * Attempts may have been processed.
+     * The attempts that are in doubt.
      *
      * @param first when the first of them was sent
      * @param latest when the last of them ended, or when this task learned of it
      * @param reason what happened, for messages
-     * @param sentEvent the id of another event, which the receiver has processed
+     * @param sentEvent the id of another event, which the receiver has processed, to check {@code reconcile.url} with
      */
     public record Doubt(long first, long latest, String reason, Optional<String> sentEvent) {}
 
@@ -51,8 +56,16 @@ public final class Delivery<R extends Request> {
     private final Failures failures = new Failures();
     private Optional<byte[]> earlierBody = Optional.empty();
     private Attempt attempt;
+
+    /**
+     * The number of the latest attempt in the event's row; 0 before the first one, and without a table. Every task
+     * raises the row's number by one when it claims the event, so a larger step shows that another task has claimed it.
+     */
     private int attemptNumber;
+
+    /** The {@link #attemptNumber} at the last call of {@link #reportDoubtIfNew}; -1 before the first call. */
     private int reportedAttemptNumber = -1;
+
     private boolean attempted;
     private boolean waitsAlone;
 
@@ -91,19 +104,24 @@ public final class Delivery<R extends Request> {
     }
 
     /**
-     * Takes over what the table knows. If the attempt's number hasn't risen, there is no table or it has lost commits,
-     * and a doubt stays.
+     * Takes over what the table knows when it grants an attempt. If the table shows no attempt in doubt, this task
+     * forgets those that it knows, unless the row's number hasn't risen: then there is no table, or it has lost
+     * commits.
+     *
+     * @param asked when the table was asked
      */
     void claimed(Attempt granted, ClaimResponse.Given given, long asked, long now) {
         attempt = granted;
         if (given.doubt().isPresent()) {
             ClaimResponse.Doubt stored = given.doubt().get();
-            Doubt known = doubt.filter(ofThisTask -> given.attemptNumber() <= attemptNumber + 1)
-                    .orElse(new Doubt(
+            boolean otherTaskHasClaimed = given.attemptNumber() > attemptNumber + 1;
+            Doubt known = doubt.isPresent() && !otherTaskHasClaimed
+                    ? doubt.get()
+                    : new Doubt(
                             asked - stored.age().toNanos(),
                             now,
                             "an earlier task sent it and recorded no result",
-                            Optional.empty()));
+                            Optional.empty());
             doubt = Optional.of(new Doubt(known.first(), known.latest(), known.reason(), stored.sentEvent()));
             earlierBody = stored.body().or(() -> earlierBody);
         } else if (given.attemptNumber() > attemptNumber) {
@@ -118,17 +136,18 @@ public final class Delivery<R extends Request> {
         attempted = false;
     }
 
-    /** The claim under which the current attempt is made. */
+    /** The attempt that the table has granted last; null before the first one. */
     public Attempt attempt() {
         return attempt;
     }
 
     /**
-     * Notes that a doubt is reported, and returns whether it is a new one. A sink that claims late finds the same doubt
-     * again after each attempt that has ended before its claim.
+     * Returns whether the attempt in doubt has yet to be reported, and remembers that it is reported now. A sink that
+     * claims late finds the same one again whenever an attempt has ended before it was written to the table.
      */
     boolean reportDoubtIfNew() {
-        boolean isNew = isFirstTime(Once.UNKNOWN) && (hasNewDoubtOfThisTask || attemptNumber != reportedAttemptNumber);
+        boolean isNew =
+                rememberIfFirst(Once.UNKNOWN) && (hasNewDoubtOfThisTask || attemptNumber != reportedAttemptNumber);
         reportedAttemptNumber = attemptNumber;
         hasNewDoubtOfThisTask = false;
         return isNew;
@@ -139,13 +158,13 @@ public final class Delivery<R extends Request> {
     }
 
     /**
-     * Takes back the number of a claim that has only found an earlier attempt in doubt. Returns whether the last claim
-     * was such.
+     * If the latest attempt has sent nothing, and has only found an earlier one in doubt, lowers the number again and
+     * returns true. The row's number must then be lowered too, or other tasks would see a new request in doubt.
      */
     boolean takeBackAttempt() {
-        boolean unused = !attempted && doubt.isPresent() && attemptNumber > 1;
-        attemptNumber -= unused ? 1 : 0;
-        return unused;
+        boolean sentNothing = !attempted && doubt.isPresent() && attemptNumber > 1;
+        attemptNumber -= sentNothing ? 1 : 0;
+        return sentNothing;
     }
 
     /** When the next attempt is due. */
@@ -171,7 +190,7 @@ public final class Delivery<R extends Request> {
         return withJitter ? backoff.next() : backoff.nextCeiling();
     }
 
-    /** Whether the request was sent under the last claim, as opposed to a question about it. */
+    /** Whether the latest attempt has sent the request, as opposed to a question about it. */
     boolean wasAttempted() {
         return attempted;
     }
@@ -194,8 +213,8 @@ public final class Delivery<R extends Request> {
         happened.remove(Once.UNKNOWN);
     }
 
-    /** Notes that this has happened to the record. Returns whether it is the first time. */
-    public boolean isFirstTime(Once event) {
+    /** Remembers that this has happened to the record. Returns whether it is the first time. */
+    public boolean rememberIfFirst(Once event) {
         return happened.add(event);
     }
 

@@ -85,6 +85,7 @@ public final class DeliveryMetrics {
         return reusedOffsets;
     }
 
+    /** A request begins; {@link #ended} must follow. */
     public void sending(int bodyBytes) {
         requests.increment();
         inFlight.increment();
@@ -97,6 +98,7 @@ public final class DeliveryMetrics {
         requestMillis.add(took.toNanos() / 1e6);
     }
 
+    /** Counts a request that has to be sent again, and sets the reason that the task reports for its wait. */
     void again(String cause, WaitCause why) {
         retries.add(cause);
         waitCause = why;

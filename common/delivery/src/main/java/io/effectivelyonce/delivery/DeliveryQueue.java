@@ -32,20 +32,29 @@ final class DeliveryQueue<R extends Request> {
                     Comparator.nullsFirst(Comparator.naturalOrder()))
             .thenComparingLong(delivery -> delivery.pending().offset());
 
-    /** The value for keys without waiting records, which most keys are. */
+    /** Stands for an empty queue in {@link #waitingByKey}, to save memory for most keys. It always stays empty. */
     private final Deque<Delivery<R>> noneWaiting = new ArrayDeque<>(1);
 
-    /** The waiting records by key, for all keys with a record that is being sent. */
+    /**
+     * The records that wait for an earlier one with their key. A key has an entry from the arrival of its first record
+     * until its last one is {@link #finished}.
+     */
     private final Map<Object, Deque<Delivery<R>>> waitingByKey = new HashMap<>();
 
     /** The new records that {@link #nextToLookUp} has returned. They come before those in {@link #ready}. */
     private final Deque<Delivery<R>> lookedUp = new ArrayDeque<>();
 
+    /** The new records, which have had no attempt and wait for no other record. */
     private final Deque<Delivery<R>> ready = new ArrayDeque<>();
+
+    /** The records that will be sent again, the earliest first. */
     private final PriorityQueue<Delivery<R>> retries =
             new PriorityQueue<>(INITIAL_CAPACITY, Comparator.comparingLong(Delivery::due));
 
+    /** Whether {@link #next} last returned a retry, so that a new record comes next if there is one. */
     private boolean lastWasRetry;
+
+    /** Whether {@link #nextProbe} last chose the record that is likeliest to succeed. */
     private boolean lastWasLikeliest;
 
     void add(Delivery<R> delivery) {
@@ -93,7 +102,10 @@ final class DeliveryQueue<R extends Request> {
         return likeliest;
     }
 
-    /** The last record has needed no request, as a duplicate doesn't, so the next one is not a retry either. */
+    /**
+     * To be called if the last record has needed no request, as a duplicate doesn't. Then {@link #next} returns a new
+     * record, and {@link #nextProbe} the likeliest one, so that a run of duplicates doesn't alternate with failures.
+     */
     void preferNewRecordNext() {
         lastWasRetry = true;
         lastWasLikeliest = false;
@@ -117,8 +129,8 @@ final class DeliveryQueue<R extends Request> {
     }
 
     /**
-     * The nanoseconds until the next retry becomes due. One that is due already waits for a response, which wakes the
-     * thread.
+     * The nanoseconds until the next retry becomes due; {@code Long.MAX_VALUE} if there is none. The same holds for one
+     * that is due already, because it waits for a response, which wakes the thread.
      */
     long untilDue(long now) {
         long left = retries.isEmpty() ? 0 : retries.element().due() - now;
@@ -148,10 +160,14 @@ final class DeliveryQueue<R extends Request> {
     void dropRevoked() {
         waitingByKey.values().forEach(waiting -> waiting.removeIf(delivery -> !delivery.isActive()));
         List<Delivery<R>> revoked = new ArrayList<>();
-        lookedUp.removeIf(delivery -> !delivery.isActive() && revoked.add(delivery));
-        ready.removeIf(delivery -> !delivery.isActive() && revoked.add(delivery));
-        retries.removeIf(delivery -> !delivery.isActive() && revoked.add(delivery));
+        moveRevoked(lookedUp, revoked);
+        moveRevoked(ready, revoked);
+        moveRevoked(retries, revoked);
         revoked.forEach(this::finished);
+    }
+
+    private void moveRevoked(Collection<Delivery<R>> from, List<Delivery<R>> revoked) {
+        from.removeIf(delivery -> !delivery.isActive() && revoked.add(delivery));
     }
 
     /**

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Passes outcomes to the task in batches. Used only by the delivery thread. */
+/** Hands outcomes on to the task in batches. Used only by the delivery thread. */
 final class DeliveryResults<R extends Request> {
 
     private final ResultQueue<R> queue;
@@ -22,7 +22,7 @@ final class DeliveryResults<R extends Request> {
     private List<WriteResult<R>> outcomes = new ArrayList<>();
     private boolean failed;
 
-    /** Where the task stops at a record. It ignores such a result once the assignment has ended. */
+    /** The assignments with a record at which the task stops, unless the assignment ends first. */
     private final Set<PartitionAssignment> stoppingAssignments = new HashSet<>();
 
     DeliveryResults(ResultQueue<R> queue, ErrorTolerance tolerance) {
@@ -59,7 +59,7 @@ final class DeliveryResults<R extends Request> {
         return outcomes.isEmpty();
     }
 
-    /** Passes on all outcomes since the last call. */
+    /** Hands on all outcomes since the last call. */
     void flush() {
         if (!outcomes.isEmpty()) {
             queue.put(outcomes);

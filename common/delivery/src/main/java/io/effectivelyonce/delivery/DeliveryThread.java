@@ -14,12 +14,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
 
 /**
- * The only thread that uses {@link Deliveries}. Other threads pass new records, responses and database results to it as
+ * The only thread that uses {@link Deliveries}. Other threads hand new records, responses and database results to it as
  * tasks, so no locks are needed.
  */
 final class DeliveryThread<R extends Request> implements Executor {
 
-    /** How long an outcome waits to be passed on with others, because each time wakes the task's thread. */
+    /** How long an outcome waits to be handed on with others, because each time wakes the task's thread. */
     private static final long OUTCOME_WAIT = Duration.ofMillis(2).toNanos();
 
     /** The time between two reports of the records that are held up, because each report copies them all. */
@@ -40,10 +40,17 @@ final class DeliveryThread<R extends Request> implements Executor {
     private volatile List<PendingRecord<R>> heldUp = List.of();
     private long handedOnAt;
     private long reportedAt;
+
+    /** Whether any record was failing at the last report. A change is reported at once. */
     private boolean reportedFailing;
+
     private boolean ended;
 
-    /** @param signal gets an element when the condition holds */
+    /**
+     * Another thread that waits for a condition, which this thread checks in each round of its loop.
+     *
+     * @param signal gets an element when the condition holds
+     */
     private record Waiter(BooleanSupplier condition, BlockingQueue<Boolean> signal) {}
 
     DeliveryThread(Scheduler scheduler) {
@@ -74,6 +81,9 @@ final class DeliveryThread<R extends Request> implements Executor {
         }
     }
 
+    /**
+     * Does all that is due, sleeps until the next thing is due or a task arrives, and runs the tasks that have arrived.
+     */
     private void runOnce() throws InterruptedException {
         long pause = deliveries.proceed();
         pause = Math.min(pause, handOnOutcomes(scheduler.nanoTime()));
@@ -94,7 +104,7 @@ final class DeliveryThread<R extends Request> implements Executor {
         }
     }
 
-    /** Returns after how many nanoseconds outcomes have to be passed on. */
+    /** Returns after how many nanoseconds outcomes have to be handed on. */
     private long handOnOutcomes(long now) {
         if (results.isEmpty()) {
             return Long.MAX_VALUE;
@@ -129,19 +139,19 @@ final class DeliveryThread<R extends Request> implements Executor {
         return heldUp;
     }
 
-    /** Drops unsent records of these assignments, and waits until the others are settled. */
+    /** Drops unsent records of these assignments, and waits until the attempts of the others are finished. */
     void revoke(Set<PartitionAssignment> assignments, Duration atMost) throws InterruptedException {
         await(deliveries::dropRevoked, () -> !deliveries.hasUnfinished(assignments), atMost);
     }
 
-    /** Stops sending, and waits until all requests that were sent are settled. Returns false if that took too long. */
+    /** Stops sending, and waits until the results of all attempts are stored. Returns false if that took too long. */
     boolean stopSending(Duration atMost) throws InterruptedException {
         return await(deliveries::stop, () -> !deliveries.hasUnfinished(), atMost);
     }
 
     /**
      * Stops sending, and waits until the results of the requests in flight are recorded, or this thread has ended. It
-     * doesn't wait for new claims, so an unavailable database doesn't delay the exit of an idle task.
+     * doesn't wait for new attempts, so an unavailable database doesn't delay the exit of an idle task.
      */
     void prepareExit(Duration atMost) throws InterruptedException {
         await(deliveries::stop, new Waiter(() -> !deliveries.awaitsResults(), mayExit), atMost);

@@ -30,7 +30,6 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
     private final String name;
     private final Duration longestAttempt;
 
-    /** Whether there is a delivery table. */
     private final boolean hasTable;
 
     private final DeliveryThread<R> thread;
@@ -42,8 +41,8 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
     /**
      * Starts the threads, without contacting the receiver or the database.
      *
-     * @param senders creates the sender from the thread on which it must run its callbacks, and the log; the sender is
-     *     closed with the writer
+     * @param senders creates the sender from the thread on which it must run its callbacks, and the request store; the
+     *     sender is closed with the writer
      * @param database the connection to the delivery table, if there is one
      */
     public DeliveryWriter(
@@ -95,7 +94,7 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
 
     /**
      * Requests that are still in flight after {@code atMost} may be processed later. The partition's new task then
-     * sends the same idempotency key, or finds the claim in the delivery table.
+     * sends the same idempotency key, or finds the attempt in the delivery table.
      */
     @Override
     public void revoke(Set<PartitionAssignment> ended, Duration atMost) {

@@ -6,9 +6,9 @@ import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.delivery.table.RequestStore;
 
 /**
- * Looks up waiting records in the request log while no request may be sent. A failing record holds the committed offset
- * back, so after a restart the task reads all records behind it again. Those that were sent need no receiver, and would
- * otherwise fill the task and keep it from reading the new ones. Used only by the delivery thread.
+ * Looks up waiting records in the request store while no request may be sent. A failing record holds the committed
+ * offset back, so after a restart the task reads all records behind it again. Those that were sent need no receiver,
+ * and would otherwise fill the task and keep it from reading the new ones. Used only by the delivery thread.
  */
 final class DuplicateFinder<R extends Request> {
     private static final int BATCH_SIZE = 500;

@@ -22,19 +22,27 @@ import java.util.function.Function;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Makes the claims for records, and reports the answers that the operator has to know of. Used only by the delivery
- * thread.
+ * Creates the attempts with which a task claims events in the delivery table, and turns the table's answers into errors
+ * and warnings. Used only by the delivery thread.
  */
 final class EventAttempts {
 
-    private final Function<SinkRecord, String> consumers;
+    /** Gives the name under which a record's event has its row in the table. */
+    private final Function<SinkRecord, String> consumerNameOf;
+
+    /** Whether the connector reads a dead letter queue. */
     private final boolean redrive;
+
+    /**
+     * Whether event ids are made of offsets, so that the new records of a recreated topic would look like duplicates.
+     */
     private final boolean detectsReusedOffsets;
-    private final Map<TooOldBehavior, TooOldRecordHandler> tooOld = new EnumMap<>(TooOldBehavior.class);
+
+    private final Map<TooOldBehavior, TooOldRecordHandler> tooOldHandlers = new EnumMap<>(TooOldBehavior.class);
     private final DeliveryMetrics metrics;
 
     EventAttempts(DeliveryConfig config, DeliveryMetrics metrics) {
-        this.consumers = config.consumers();
+        this.consumerNameOf = config.consumers();
         this.redrive = config.redrives();
         this.detectsReusedOffsets = config.eventId().isOfCoordinates() && config.expectsOrder();
         this.metrics = metrics;
@@ -42,16 +50,29 @@ final class EventAttempts {
 
     Attempt of(Delivery<?> delivery) {
         SinkRecord record = recordOf(delivery);
-        return Attempt.of(consumers.apply(record), delivery.pending().event(), record);
+        return Attempt.of(consumerNameOf.apply(record), delivery.pending().event(), record);
     }
 
+    /**
+     * Returns the record. A dead letter is restamped if its timestamp may be the queue's instead of the event's. For
+     * such a one this method returns a {@link RestampedRecord}, whose age is unknown.
+     */
     private SinkRecord recordOf(Delivery<?> delivery) {
         SinkRecord record = delivery.pending().record();
         return redrive && DeadLetterConverter.isRestamped(record) ? DeadLetterConverter.original(record) : record;
     }
 
-    /** The error with which the record is rejected or stops the task, if the answer calls for one. */
-    Optional<RecordException> check(Delivery<?> delivery, Attempt attempt, ClaimResponse answer) {
+    /**
+     * Returns the error with which the record is rejected or stops the task, if the answer calls for one.
+     *
+     * <ul>
+     *   <li>{@code Given}: the request may be sent. If the record is too old all the same, that is reported.
+     *   <li>{@code TooOld}: the record is too old and has no row, so {@code behavior.on.too.old} decides.
+     *   <li>{@code Sent}: the record is a duplicate, unless it belongs to another topic of the same name.
+     *   <li>{@code Rejected} and {@code Unwritable} are always errors, and {@code Taken} never is.
+     * </ul>
+     */
+    Optional<RecordException> errorFor(Delivery<?> delivery, Attempt attempt, ClaimResponse answer) {
         if (answer instanceof ClaimResponse.Given given) {
             return given.tooOld().flatMap(found -> tooOld(delivery, found));
         }
@@ -67,9 +88,9 @@ final class EventAttempts {
                             + " is false; only if the receiver hasn't processed it, re-drive it or set its status in"
                             + " the delivery table to not_done"));
         }
-        return answer instanceof ClaimResponse.Unwritable refused
+        return answer instanceof ClaimResponse.Unwritable unwritable
                 ? Optional.of(new RecordException(
-                        "the delivery table can't store its event id or body: " + refused.message()))
+                        "the delivery table can't store its event id or body: " + unwritable.message()))
                 : Optional.empty();
     }
 
@@ -77,30 +98,34 @@ final class EventAttempts {
         if (found.behavior() == TooOldBehavior.FAIL && recordOf(delivery) instanceof RestampedRecord restamped) {
             return Optional.of(restamped.refusal(TooOldBehavior.OPTION));
         }
-        TooOldRecordHandler records = tooOld.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
-        if (delivery.isFirstTime(Delivery.Once.TOO_OLD)) {
+        TooOldRecordHandler records = tooOldHandlers.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
+        if (delivery.rememberIfFirst(Delivery.Once.TOO_OLD)) {
             records.report(delivery.pending().record(), found.finding());
         }
         return records.error(found.finding());
     }
 
     /**
-     * Only a later timestamp is proof: the stored one may be that of a dead letter, which the broker has stamped anew.
+     * Returns an error if the row that says {@code sent} is that of another record with this offset, from another topic
+     * of the same name. Only a record that is newer than the stored timestamp proves that, because the stored one may
+     * be that of a dead letter, which the broker has stamped anew. Any other sign only gives a warning.
+     *
+     * @param time the record's timestamp
      */
     private Optional<RecordException> reusedOffset(PendingRecord<?> record, Instant time, ClaimResponse.Sent sent) {
         ReusedOffsetDetector offsets = metrics.reusedOffsets();
         long offset = record.offset();
-        List<OffsetMark> marks = List.of(sent.recordTime()
+        List<OffsetMark> checkpoints = List.of(sent.recordTime()
                 .map(stored -> OffsetMark.ofRecord(offset, stored.toEpochMilli(), 0))
                 .orElseGet(() -> OffsetMark.withoutTimestamps(offset, sent.at().toEpochMilli())));
-        LogVerdict verdict = offsets.judge(record, marks);
+        LogVerdict verdict = offsets.judge(record, checkpoints);
         if (verdict instanceof LogVerdict.AnotherLog another) {
             if (sent.recordTime().filter(time::isAfter).isPresent()) {
                 return Optional.of(ReusedOffsetDetector.error(another.evidence()));
             }
             offsets.warnOfDropped(record.record(), another.evidence());
-        } else if (verdict instanceof LogVerdict.Doubtful doubt) {
-            offsets.warnOfDropped(record.record(), doubt.evidence());
+        } else if (verdict instanceof LogVerdict.Doubtful suspicion) {
+            offsets.warnOfDropped(record.record(), suspicion.evidence());
         }
         return Optional.empty();
     }

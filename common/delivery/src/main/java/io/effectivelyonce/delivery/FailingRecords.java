@@ -29,6 +29,7 @@ final class FailingRecords<R extends Request> {
     /** When each record first failed, in milliseconds since 1970; the oldest first. */
     private final Map<Delivery<R>, Long> since = new LinkedHashMap<>();
 
+    /** When the first failure after the last outcome of any record happened, in nanoseconds; empty if none has. */
     private OptionalLong withoutOutcomeSince = OptionalLong.empty();
 
     FailingRecords(RetryConfig retry, ReceiverHealth health, Statuses statuses, DeliveryMetrics metrics) {
@@ -44,11 +45,8 @@ final class FailingRecords<R extends Request> {
      * @throws ConnectException if the time for retries is over
      */
     void add(Delivery<R> delivery, AttemptResult result, String advice, long now) {
-        metrics.again(
-                result.cause(),
-                result.waitCause()
-                        .orElseGet(() -> statuses.waitCause(
-                                result.cause()))); // first, so that no wait is shown without its cause
+        // The cause comes first, so that no wait is shown without it.
+        metrics.again(result.cause(), result.waitCause().orElseGet(() -> statuses.waitCause(result.cause())));
         since.putIfAbsent(delivery, System.currentTimeMillis());
         publishWaitingSince();
         if (warning.isDue(result.cause())) {
@@ -87,7 +85,7 @@ final class FailingRecords<R extends Request> {
                 + (result.pause().isPresent() ? ", as the receiver requests; restart the task to retry sooner" : "");
     }
 
-    /** A record has its outcome, or needs none. That is progress, whether it had failed or not. */
+    /** A record has its outcome, or needs none. That restarts the time for retries, whether it had failed or not. */
     void remove(Delivery<R> delivery) {
         withoutOutcomeSince = OptionalLong.empty();
         if (since.remove(delivery) != null) {

@@ -4,10 +4,22 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * The failed attempts of one record, and which of them count against the record instead of the receiver. All times are
- * on the clock of {@link System#nanoTime()}.
+ * The failed attempts of one record, and which of them count against the record instead of the receiver.
+ *
+ * <ul>
+ *   <li>A failure is any attempt without success. It counts towards {@code record.max.attempts}, unless it was
+ *       throttled.
+ *   <li>An error is a failure for which the record is suspected, and after which the receiver requests no pause. The
+ *       time between consecutive errors counts towards {@code record.retry.timeout.ms}.
+ *   <li>A refusal is a response that says that this request is wrong, as status 400 does, while the record is
+ *       suspected. {@link RetryPolicy} rejects the record after a fixed number of refusals.
+ * </ul>
+ *
+ * <p>All times are on the clock of {@link System#nanoTime()}.
  */
 final class Failures {
+
+    /** When the previous failure ended. */
     private OptionalLong lastEnded = OptionalLong.empty();
 
     /** When the first attempt was sent to which the receiver responded with an error. */
@@ -28,7 +40,7 @@ final class Failures {
         if (outcome.isError() && firstErrorSent.isEmpty()) {
             firstErrorSent = OptionalLong.of(sent);
         }
-        // What would be an outage is none while other requests succeed between the attempts of this one.
+        // The record fails alone if another request has succeeded since its previous failure. Then there is no outage.
         boolean failsAlone = lastEnded.stream().anyMatch(health::succeededAfter);
         othersSucceeded = firstErrorSent.stream().anyMatch(health::succeededAfter);
         boolean suspectsRecord = suspectsRecord(outcome, health);
@@ -50,13 +62,14 @@ final class Failures {
         lastEnded = OptionalLong.of(now);
     }
 
+    /** Whether the record may be the cause of this failure, rather than an outage of the receiver. */
     private boolean suspectsRecord(AttemptOutcome outcome, ReceiverHealth health) {
         if (outcome == AttemptOutcome.DEFERRED) {
             // A full server can accept a few mails and be full again, so a success counts only until a new record
             // fails.
             return othersSucceeded && !health.hasNewFailures();
         }
-        // Whatever fails now, a record that failed while others succeeded is at fault. Waiting would hold the offset
+        // Whatever fails now, a record that failed while others succeeded is suspected. Waiting would hold the offset
         // below those others.
         return othersSucceeded || !health.allFail();
     }

@@ -28,13 +28,18 @@ final class ReceiverHealth {
     private final boolean waitsOutOutages;
     private final RepeatedWarning refusalWarning = new RepeatedWarning(InstantSource.system());
     private final RepeatedWarning limitWarning = new RepeatedWarning(InstantSource.system());
+
+    /** How many records have failed for their first time since the last success. */
     private int failedInRow;
 
     /** Whether a request has succeeded since a pause was last requested, except for records that wait alone. */
     private boolean hasJustSucceeded;
 
     private boolean probing;
+
+    /** When the latest pause began, which lasts until {@link #pausedUntil}. */
     private long pauseBegan;
+
     private long pausedUntil;
 
     /** When the latest successful request was sent. */
@@ -123,7 +128,7 @@ final class ReceiverHealth {
             return; // they concern only one record
         }
         // Retries don't count, or a few invalid records that are left on a quiet topic would look like an outage.
-        if (delivery.isFirstTime(Delivery.Once.FAILURE) && sent - lastSuccess >= 0) {
+        if (delivery.rememberIfFirst(Delivery.Once.FAILURE) && sent - lastSuccess >= 0) {
             failedInRow++;
         }
         boolean isRequested =
@@ -156,13 +161,13 @@ final class ReceiverHealth {
     /**
      * A record that is throttled again just after another has succeeded pauses only its key from then on, because the
      * limit may be its recipient's. A success counts for only one record. Otherwise a quota of the whole server would
-     * let every record that it has ever throttled repeat its request on its own.
+     * let every record that it has ever throttled repeat its request without waiting for the others.
      */
     private void decideWhoWaits(Delivery<?> delivery) {
         if (delivery.waitsAlone()) {
             return;
         }
-        boolean isFirst = delivery.isFirstTime(Delivery.Once.THROTTLING);
+        boolean isFirst = delivery.rememberIfFirst(Delivery.Once.THROTTLING);
         if (!isFirst && hasJustSucceeded) {
             LOG.debug("Throttling of {} pauses only its key from now on: other requests succeed", delivery);
             delivery.letWaitAlone();
@@ -183,7 +188,7 @@ final class ReceiverHealth {
             probing = true;
             begin(kept.toNanos() + random.nextLong(kept.toNanos() / 10 + 1), now, "the receiver has asked for a pause");
         } else if (sent - pauseBegan >= 0) {
-            probing |= allFail(); // a refusal among successes is no reason to send only single requests
+            probing |= allFail(); // one busy response among successes is no reason to send only single requests
             begin(
                     pauses.next().toNanos(),
                     now,

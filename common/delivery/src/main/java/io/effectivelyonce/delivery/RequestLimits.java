@@ -5,8 +5,9 @@ import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 
 /**
- * Decides how many requests are recorded and sent at once. Used only by the delivery thread; all times are on the clock
- * of {@link System#nanoTime()}.
+ * Decides how many requests are recorded and sent at once. A request is first being claimed, while the delivery table
+ * records it; then claimed, while it waits to be sent; and then in flight. Used only by the delivery thread; all times
+ * are on the clock of {@link System#nanoTime()}.
  */
 final class RequestLimits {
     /**
@@ -33,7 +34,10 @@ final class RequestLimits {
     private final long requestTimeout;
     private final RequestRate rate;
     private final int aheadFactor;
+
+    /** Whether the latest request has succeeded within {@link #FAST}. */
     private boolean fast;
+
     private int inFlight;
     private int beingClaimed;
     private long bytesBeingClaimed;
@@ -78,7 +82,7 @@ final class RequestLimits {
                 && bytesBeingClaimed < MAX_BYTES_BEING_CLAIMED;
     }
 
-    /** How many claims have no answer yet. */
+    /** How many attempts have no answer yet. */
     int beingClaimed() {
         return beingClaimed;
     }
@@ -104,6 +108,11 @@ final class RequestLimits {
         return limit.begin(1);
     }
 
+    /**
+     * Tells the limit how the request has ended, so that it can raise or lower the number of requests in flight.
+     *
+     * @param nanos how long the request has taken
+     */
     void requestEnded(InFlightLimit.Work work, AttemptResult result, long nanos) {
         inFlight--;
         fast = result.outcome().isSuccess() && nanos < FAST.toNanos();

@@ -12,18 +12,32 @@ import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides whether and when a record is sent again. None of its methods changes anything. All times are on the clock of
- * {@link System#nanoTime()}.
+ * Decides whether and when a record is sent again, or gets a rejection, which is the exception for its dead letter.
+ *
+ * <p>{@link Failures} sorts a record's attempts. A failure is any attempt without success, and
+ * {@code record.max.attempts} limits those. An error is a failure for which the record is suspected, and
+ * {@code record.retry.timeout.ms} limits how long those last. A refusal is a response that says that this request is
+ * wrong, and the constants here limit those. An attempt is in doubt if it is unknown whether the receiver has processed
+ * it.
+ *
+ * <p>None of the methods changes anything. All times are on the clock of {@link System#nanoTime()}.
  */
 final class RetryPolicy {
+
+    /** How many refusals reject a record, unless a constant below applies. */
     private static final int REFUSALS = 3;
 
-    /** A server may not know an address or a credential yet while a new version is being rolled out. */
+    /** For a "not found" at the record's address, which a server may not know yet while a new release is rolled out. */
     private static final int REFUSALS_OF_ADDRESS = 8;
 
     /**
-     * While no request succeeds, a gateway may have lost its route to the receiver. With the default pauses, these
-     * refusals take four to five minutes.
+     * For a record that alone is refused as if the credentials or the configuration were wrong, for the same reason.
+     */
+    private static final int REFUSALS_OF_CONFIGURATION = 8;
+
+    /**
+     * For a "not found" while no request succeeds, because a gateway may have lost its route to the receiver. With the
+     * default pauses, these refusals take four to five minutes.
      */
     private static final int REFUSALS_OF_ROUTE = 20;
 
@@ -33,7 +47,10 @@ final class RetryPolicy {
     private final Optional<Duration> recordTimeout;
     private final Duration longestRequested;
     private final Duration keyWindow;
+
+    /** Whether the receiver recognises a repeated request by its idempotency key, for as long as {@link #keyWindow}. */
     private final boolean keyed;
+
     private final OptionalInt maxAttempts;
     private final boolean resendsUnknown;
 
@@ -81,7 +98,7 @@ final class RetryPolicy {
                         && now - delivery.doubt().get().first() < keyWindow.toNanos() / 100 * 99);
     }
 
-    /** Advice for the log about a record that waits: the committed offset can't pass it. */
+    /** Advice for the log about a record that waits: the task can't commit past it. */
     String advice(AttemptResult result) {
         return !hasTable
                         && !limitsAttempts()
@@ -104,7 +121,7 @@ final class RetryPolicy {
         return whyInvalid(delivery.failures(), result, oldestAtTimeout).map(why -> rejection(why, delivery, result));
     }
 
-    /** Whether attempts are limited, so that each record keeps its own pauses, as in a listener with retry topics. */
+    /** Whether attempts are limited, so that each record pauses separately, as in a listener with retry topics. */
     boolean limitsAttempts() {
         return maxAttempts.isPresent();
     }
@@ -134,6 +151,7 @@ final class RetryPolicy {
                         .orElse(""));
     }
 
+    /** Adds a warning to the reason if the receiver has, or may have, processed the request after all. */
     private String withDoubt(String why, Delivery<?> delivery, AttemptResult result) {
         if (keyed && result.keyConflict()) {
             return RecordException.PROBABLY_DELIVERED
@@ -175,7 +193,7 @@ final class RetryPolicy {
 
     private int maxRefusals(Failures failures, AttemptResult refusal, Optional<Failures> oldestAtTimeout) {
         if (refusal.outcome() != AttemptOutcome.REFUSED) {
-            return REFUSALS_OF_ADDRESS;
+            return REFUSALS_OF_CONFIGURATION;
         }
         if (!statuses.mayBeNewAddress(refusal.cause())) {
             return REFUSALS;
@@ -186,7 +204,10 @@ final class RetryPolicy {
         return failures.othersSucceeded() ? REFUSALS_OF_ADDRESS : refusalsOfRoute;
     }
 
-    /** Returns false if an outage has used up the time for retries, because an outage rejects no record. */
+    /**
+     * Whether refusals have used up the time for retries, rather than an outage, which rejects no record. That needs as
+     * many refusals as would reject an address, or a refusal in every attempt.
+     */
     private static boolean wereRefusals(Failures failures) {
         return failures.refusals() >= Math.min(REFUSALS_OF_ADDRESS, Math.max(1, failures.attempts()));
     }

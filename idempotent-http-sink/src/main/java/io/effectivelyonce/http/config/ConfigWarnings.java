@@ -92,6 +92,7 @@ final class ConfigWarnings {
         return warnings;
     }
 
+    /** Warns of a placeholder in another tool's syntax, which this option would send unfilled. */
     private static Optional<String> foreignPlaceholder(String option, String text) {
         if (option.startsWith("template.") && !FormatOptions.ALL.contains(option)) {
             return ForeignPlaceholders.MUSTACHE.warning(option, text);
@@ -131,6 +132,7 @@ final class ConfigWarnings {
         return warnings;
     }
 
+    /** Whether {@code reconcile.url} looks like a search, and only the status of its response counts. */
     private static boolean searchesWithoutText(HttpSinkConfig config, OptionValues values) {
         if (!values.isSet(TableOptions.RECONCILE_URL) || values.isSet(TableOptions.RECONCILE_TEXT)) {
             return false;

@@ -81,6 +81,7 @@ final class HeaderTemplates {
         return value.isEmpty() ? defaultValue : value;
     }
 
+    /** Adds the headers of an option that lists several, as in {@code Accept:application/json|X-Tenant:shop}. */
     private void addList(String key, String separator) {
         for (String header : text(key, "").split(Pattern.quote(separator), -1)) {
             int colon = header.indexOf(':');
@@ -97,6 +98,7 @@ final class HeaderTemplates {
         }
     }
 
+    /** Adds the header with this name if the option with its value is set. */
     private void addSingle(String key, String name) {
         if (!text(key, "").isBlank()) {
             add(key, name, text(key, ""));

@@ -69,8 +69,8 @@ public final class HttpSinkConfig extends DeliveryConfig {
     }
 
     /**
-     * Without keys a claim lasts until its request can no longer be in flight. With keys another task may repeat it
-     * before.
+     * Without idempotency keys, the lease lasts until the request can no longer be in flight. With them, another task
+     * may repeat the request earlier.
      */
     @Override
     public Duration lease() {
@@ -139,14 +139,18 @@ public final class HttpSinkConfig extends DeliveryConfig {
                 MustacheTemplate.byOption(values, new FormatOptions(values)),
                 values.text(RequestOptions.PREFIX) + (array ? "[" : ""),
                 (array ? "]" : "") + values.text(RequestOptions.SUFFIX),
-                new ValueFormat(
-                        true,
-                        values.is(RequestOptions.DATES, "numeric"),
-                        UnavailableValue.of(values),
-                        values.is(RequestOptions.DECIMALS, "base64"),
-                        true),
+                valueFormat(),
                 onNull(),
                 reconciliation());
+    }
+
+    private ValueFormat valueFormat() {
+        return new ValueFormat(
+                /* compactMaps= */ true,
+                values.is(RequestOptions.DATES, "numeric"),
+                UnavailableValue.of(values),
+                values.is(RequestOptions.DECIMALS, "base64"),
+                /* repeatable= */ true);
     }
 
     private NullValues onNull() {

@@ -22,8 +22,9 @@ final class OtherSinkKeys {
     private static final String AUTHORIZATION_TYPE = "http.authorization.type";
 
     private static final String DEAD_LETTERS = "set " + ErrorTolerance.QUEUE_OPTIONS + ", which loses no records";
-    private static final String ANSWERS = "responses are not published; query the receiver, or let it call a webhook";
-    private static final String EACH_ITS_REQUEST =
+    private static final String NO_RESPONSE_TOPIC =
+            "responses are not published; query the receiver, or let it call a webhook";
+    private static final String NO_BATCHES =
             "each record is sent in its own request, because an idempotency key covers one event";
     private static final String TEMPLATE = "use " + RequestOptions.BODY + ", or a transform";
     private static final String LITERAL_HOST =
@@ -36,6 +37,11 @@ final class OtherSinkKeys {
     private static final String STANDARD_FIELDS = "the fields have their standard names";
     private static final String ONE_RECEIVER = "use a separate connector for each receiver, with ";
 
+    /**
+     * An {@code alias} gives another name for one of this sink's options. {@code ignored} takes the reason and then the
+     * keys. {@code refused} takes the key, the remedy, and then the values that are accepted all the same.
+     * {@code checked} takes a function that returns the problem, if there is one.
+     */
     static final ForeignOptions TABLE = new ForeignOptions(HttpSinkOptions.INSTANCE.keys())
             .alias("http.url", RequestOptions.URL)
             // In Aiven's sink, static means a header, which is read with the other headers.
@@ -64,7 +70,7 @@ final class OtherSinkKeys {
             .ignored("tokens are requested without a JWT", "oauth2.jwt.*")
             .refused("behavior.on.error", DEAD_LETTERS, "fail")
             .refused("reporter.error.topic.name", DEAD_LETTERS)
-            .refused("reporter.result.topic.name", ANSWERS)
+            .refused("reporter.result.topic.name", NO_RESPONSE_TOPIC)
             .refused("oauth2.jwt.enabled", "use auth.type=OAUTH2 with a client secret", "false")
             .refused("oauth2.flow.type", OTHER_GRANT, "client_credentials")
             .refused("oauth2.refresh.token", OTHER_GRANT)
@@ -80,7 +86,7 @@ final class OtherSinkKeys {
                     "header")
             .refused("regex.patterns", TEMPLATE)
             .refused("regex.replacements", TEMPLATE)
-            .refused("batching.enabled", EACH_ITS_REQUEST, "false")
+            .refused("batching.enabled", NO_BATCHES, "false")
             .checked("batch.max.size", OtherSinkKeys::batchSize)
             .refused("connection.disallow.local.ips", LITERAL_HOST, "false")
             .refused("connection.disallow.private.ips", LITERAL_HOST, "false")
@@ -146,7 +152,7 @@ final class OtherSinkKeys {
     private static Optional<String> batchSize(String key, Map<String, String> props) {
         return props.getOrDefault("batching.enabled", "").trim().equalsIgnoreCase("false")
                 ? Optional.empty()
-                : ForeignOptions.refusal(props.get(key), EACH_ITS_REQUEST, "1");
+                : ForeignOptions.refusal(props.get(key), NO_BATCHES, "1");
     }
 
     private static Optional<String> seconds(String key, Map<String, String> props) {

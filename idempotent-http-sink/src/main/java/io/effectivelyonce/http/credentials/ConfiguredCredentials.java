@@ -167,14 +167,7 @@ public final class ConfiguredCredentials {
             secrets.refuse();
         }
         if (config.type() == AuthType.OAUTH2) {
-            // a token without a stated lifetime is replaced only when it is refused, and some services do that with 403
-            boolean mayHaveExpired =
-                    status == FORBIDDEN && !tokens.orElseThrow().knowsLifetime();
-            return (mayHaveExpired || config.renewOn().contains(status))
-                    && headers.stream()
-                            .filter(header -> header.getKey().equals("Authorization"))
-                            .allMatch(header -> tokens.orElseThrow()
-                                    .refused(header.getValue().substring(BEARER.length())));
+            return replacesToken(status, headers);
         }
         if (!mayRefuseSecret(status)) {
             return false;
@@ -184,6 +177,25 @@ public final class ConfiguredCredentials {
         } catch (NoCredentialsException e) {
             return false;
         }
+    }
+
+    /**
+     * Discards the token in these headers if the status may mean that it has expired. Returns whether another follows.
+     */
+    private boolean replacesToken(int status, List<Map.Entry<String, String>> headers) {
+        OAuthTokens oauth = tokens.orElseThrow();
+        // A token without a stated lifetime is replaced only when it is refused, and some services do that with 403.
+        boolean mayHaveExpired = status == FORBIDDEN && !oauth.knowsLifetime();
+        if (!mayHaveExpired && !config.renewOn().contains(status)) {
+            return false;
+        }
+        for (Map.Entry<String, String> header : headers) {
+            if (header.getKey().equals("Authorization")
+                    && !oauth.refused(header.getValue().substring(BEARER.length()))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Many receivers of webhooks answer a wrong signature with 400. */

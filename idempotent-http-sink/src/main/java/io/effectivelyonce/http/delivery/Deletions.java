@@ -33,7 +33,7 @@ final class Deletions {
         this.client = client;
     }
 
-    /** Passes on the result of any request, unless it is a deletion that can't be trusted yet. */
+    /** Hands on the result of any request, unless it is a deletion that can't be trusted yet. */
     void confirm(Delivery<DeliveryRequest> delivery, AttemptResult result, long sent, Consumer<AttemptResult> then) {
         if (result.outcome() == AttemptOutcome.DELIVERED) {
             proved(sent);

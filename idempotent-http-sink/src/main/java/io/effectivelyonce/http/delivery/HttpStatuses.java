@@ -39,7 +39,7 @@ public final class HttpStatuses implements Statuses {
 
     @Override
     public String cautionIfUnknown() {
-        return ". Settle every unknown request before you add an idempotency key, or the sink repeats it under a key"
+        return ". Decide about every unknown request before you add an idempotency key, or the sink repeats it under a key"
                 + " that the receiver has never seen";
     }
 }

@@ -41,7 +41,7 @@ final class ReceiverClient {
      * can't be repeated uses no connection that was idle for longer than this. Receivers wait longer; Gunicorn, for
      * instance, for two seconds.
      */
-    private static final Duration FRESH = Duration.ofSeconds(1);
+    private static final Duration LONGEST_IDLE = Duration.ofSeconds(1);
 
     /**
      * The result of a request.
@@ -82,7 +82,12 @@ final class ReceiverClient {
         return credentials.areReady();
     }
 
-    /** Sends the request of a record once. Only while this client {@linkplain #isReady is ready}. */
+    /**
+     * Sends the request of a record once. Only while this client {@linkplain #isReady is ready}.
+     *
+     * @param repeatable whether the request may be sent again if its response is lost
+     * @param notSent is called instead of {@code answered} if the request could not even begin
+     */
     void send(
             DeliveryRequest request, boolean repeatable, Consumer<Exchange> answered, Consumer<AttemptResult> notSent) {
         exchange(
@@ -130,29 +135,33 @@ final class ReceiverClient {
             return builder;
         };
         if (isReady()) {
-            exchange(about.forSigningQuery(), true, question, logResult.andThen(answered), notSent);
+            exchange(about.forSigningQuery(), /* repeatable= */ true, question, logResult.andThen(answered), notSent);
         } else {
             notSent.accept(AttemptResult.of(AttemptOutcome.DELAYED, NO_CREDENTIALS, "a new token is needed"));
         }
     }
 
-    /** The value alone doesn't show that, because a short key can be a part of any value, such as a tenant's number. */
+    /**
+     * Whether the header has the idempotency key. Its value alone doesn't show that, because a short key can be a part
+     * of any value, such as a tenant's number.
+     */
     private boolean carriesKey(Map.Entry<String, String> header, DeliveryRequest request) {
         return idHeaders.contains(header.getKey())
                 && request.idempotencyKey().filter(header.getValue()::contains).isPresent();
     }
 
+    /** Adds the credentials, and the signature of {@code signed}, to the request from {@code content}, and sends it. */
     private void exchange(
-            DeliveryRequest request,
+            DeliveryRequest signed,
             boolean repeatable,
             Supplier<HttpRequest.Builder> content,
             Consumer<Exchange> answered,
             Consumer<AttemptResult> notSent) {
         if (!repeatable) {
-            sender.closeIdle(FRESH);
+            sender.closeIdle(LONGEST_IDLE);
         }
         try {
-            List<Map.Entry<String, String>> used = credentials.headersFor(request);
+            List<Map.Entry<String, String>> used = credentials.headersFor(signed);
             HttpRequest.Builder builder = content.get();
             used.forEach(header -> builder.setHeader(header.getKey(), header.getValue()));
             CompletableFuture<Void> unused = sender.sendForStatus(builder.build(), MAX_RESPONSE_BYTES)

@@ -18,24 +18,34 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Asks the receiver whether it has processed a request. "Yes" counts at once, unless it may be a maintenance page. "No"
- * counts only after the settling time, from a whole response, and if the same address then says "yes" about a request
- * that is known to be processed.
+ * Asks the receiver, at {@code reconcile.url}, whether it has processed a request whose result is unknown.
+ *
+ * <p>"Yes" counts at once, unless it may be a maintenance page. "No" counts only from a whole response, after the
+ * settling time, within which the receiver may still process the request, and after a control query. The control query
+ * asks the same address about another request, which is known to be processed. It must say "yes", because a wrong
+ * address would say "no" to everything.
  */
 final class Reconciliation {
     static final String CAUSE = "reconcile";
 
     private final ReceiverClient client;
-    private final ResponseRules textRules;
-    private final Duration settlingTime;
-    private final Scheduler clock;
-    private Optional<OutcomeQuery> latest = Optional.empty();
 
     /**
-     * A processed request to ask about. It changes only when the receiver doesn't know it, because the latest may not
-     * be visible yet.
+     * The response rules that have a text. Those with only a status describe the responses to requests, not to queries.
      */
-    private Optional<OutcomeQuery> control = Optional.empty();
+    private final ResponseRules textRules;
+
+    private final Duration settlingTime;
+    private final Scheduler clock;
+
+    /** The query for the request that the receiver has processed last. */
+    private Optional<OutcomeQuery> latestDelivered = Optional.empty();
+
+    /**
+     * Empty until this task knows of a processed request. It is replaced only when the receiver says "no" to it,
+     * because the latest request may not be visible yet.
+     */
+    private Optional<OutcomeQuery> controlQuery = Optional.empty();
 
     Reconciliation(ReceiverClient client, ResponseRules rules, Duration settlingTime, Scheduler clock) {
         this.clock = clock;
@@ -45,8 +55,8 @@ final class Reconciliation {
     }
 
     void delivered(OutcomeQuery query) {
-        latest = Optional.of(query);
-        control = control.or(() -> latest);
+        latestDelivered = Optional.of(query);
+        controlQuery = controlQuery.or(() -> latestDelivered);
     }
 
     void ask(Delivery<DeliveryRequest> delivery, Consumer<AttemptResult> then) {
@@ -68,35 +78,51 @@ final class Reconciliation {
         });
     }
 
+    /** Makes the control query, after the receiver has said "no" to {@code query}. */
     private void confirmNo(Delivery<DeliveryRequest> delivery, OutcomeQuery query, Consumer<AttemptResult> then) {
-        Consumer<Boolean> onControl = found -> {
-            if (found) {
-                delivery.clearDoubt();
-                String message =
-                        TableOptions.RECONCILE_URL + " knows another request but not this one, so it is sent again";
-                then.accept(AttemptResult.of(AttemptOutcome.UNRESOLVED, CAUSE, message)
-                        .atOnceIf(true));
-                return;
-            }
-            control = latest;
-            then.accept(AttemptResult.of(
-                            AttemptOutcome.UNRESOLVED,
-                            CAUSE,
-                            TableOptions.RECONCILE_URL
-                                    + " doesn't know the request, but it hasn't reported any other request as"
-                                    + " delivered either, so it may be the wrong address; check this address and "
-                                    + TableOptions.RECONCILE_TEXT
-                                    + ", or ask the receiver, and then set the status of the event in the delivery table to"
-                                    + " sent or to not_done")
-                    .waitingFor(WaitCause.OTHER));
-        };
-        control.or(() -> delivery.doubt()
-                        .orElseThrow()
-                        .sentEvent()
-                        .flatMap(other -> query.about(other, delivery.request().eventId())))
-                .ifPresentOrElse(known -> ask(delivery, known, then, onControl), () -> onControl.accept(false));
+        Optional<OutcomeQuery> control = controlQuery.or(() -> controlQueryFromTable(delivery, query));
+        if (control.isEmpty()) {
+            then.accept(onUnconfirmedNo());
+            return;
+        }
+        ask(delivery, control.get(), then, found -> then.accept(found ? onConfirmedNo(delivery) : onUnconfirmedNo()));
     }
 
+    /** Returns the query for another event, which the delivery table shows as sent; empty if none can be built. */
+    private static Optional<OutcomeQuery> controlQueryFromTable(
+            Delivery<DeliveryRequest> delivery, OutcomeQuery query) {
+        Optional<String> sentEvent = delivery.doubt().orElseThrow().sentEvent();
+        return sentEvent.flatMap(other -> query.about(other, delivery.request().eventId()));
+    }
+
+    /** The request was not processed, so it is no longer in doubt, and is sent again at once. */
+    private static AttemptResult onConfirmedNo(Delivery<DeliveryRequest> delivery) {
+        delivery.clearDoubt();
+        String message = TableOptions.RECONCILE_URL + " knows another request but not this one, so it is sent again";
+        return AttemptResult.of(AttemptOutcome.UNRESOLVED, CAUSE, message).atOnceIf(true);
+    }
+
+    /** The request stays in doubt, and the next control query asks about the latest processed request. */
+    private AttemptResult onUnconfirmedNo() {
+        controlQuery = latestDelivered;
+        return AttemptResult.of(
+                        AttemptOutcome.UNRESOLVED,
+                        CAUSE,
+                        TableOptions.RECONCILE_URL
+                                + " doesn't know the request, but it hasn't reported any other request as"
+                                + " delivered either, so it may be the wrong address; check this address and "
+                                + TableOptions.RECONCILE_TEXT
+                                + ", or ask the receiver, and then set the status of the event in the delivery table to"
+                                + " sent or to not_done")
+                .waitingFor(WaitCause.OTHER);
+    }
+
+    /**
+     * Sends a query, and calls one of the callbacks.
+     *
+     * @param failed gets the failure if there is no response, or one that says neither "yes" nor "no"
+     * @param answered gets true for "yes", and false for "no"
+     */
     private void ask(
             Delivery<DeliveryRequest> delivery,
             OutcomeQuery query,
@@ -107,31 +133,32 @@ final class Reconciliation {
                 query.uri(),
                 delivery,
                 exchange -> {
-                    if (exchange.result() instanceof HttpResult.Response response) {
-                        Optional<Boolean> answer = answerIn(response, query);
-                        if (answer.isPresent()) {
-                            answered.accept(answer.get());
-                        } else {
-                            boolean hasNewCredentials =
-                                    exchange.renewCredentials().getAsBoolean()
-                                            && delivery.isFirstTime(Delivery.Once.NEW_CREDENTIALS);
-                            failed.accept(withoutOutcome(response, query).atOnceIf(hasNewCredentials));
-                        }
+                    if (!(exchange.result() instanceof HttpResult.Response response)) {
+                        failed.accept(withoutResponse((HttpResult.NoResponse) exchange.result()));
+                        return;
+                    }
+                    Optional<Boolean> answer = answerIn(response, query);
+                    if (answer.isPresent()) {
+                        answered.accept(answer.get());
                     } else {
-                        failed.accept(AttemptResult.of(
-                                AttemptOutcome.UNAVAILABLE,
-                                "none",
-                                TableOptions.RECONCILE_URL + " doesn't respond ("
-                                        + ((HttpResult.NoResponse) exchange.result()).message()
-                                        + "); check this address"));
+                        boolean hasNewCredentials = exchange.renewCredentials().getAsBoolean()
+                                && delivery.rememberIfFirst(Delivery.Once.NEW_CREDENTIALS);
+                        failed.accept(withoutAnswer(response, query).atOnceIf(hasNewCredentials));
                     }
                 },
                 failed);
     }
 
+    private static AttemptResult withoutResponse(HttpResult.NoResponse none) {
+        return AttemptResult.of(
+                AttemptOutcome.UNAVAILABLE,
+                "none",
+                TableOptions.RECONCILE_URL + " doesn't respond (" + none.message() + "); check this address");
+    }
+
     /** Returns whether the request was processed, or empty if the response doesn't show that. */
     private Optional<Boolean> answerIn(HttpResult.Response response, OutcomeQuery query) {
-        if (isDoubtfulYes(response, query)) {
+        if (mayBeMaintenancePage(response, query)) {
             return Optional.empty();
         }
         return query.wasDone(response.status(), textOf(response)).filter(done -> done || response.isComplete());
@@ -141,7 +168,7 @@ final class Reconciliation {
      * Whether only the status says "yes", while the rules show that the body may be a maintenance page or another
      * failure. A rule that rejects doesn't show that, because its text can describe a request that was processed.
      */
-    private boolean isDoubtfulYes(HttpResult.Response response, OutcomeQuery query) {
+    private boolean mayBeMaintenancePage(HttpResult.Response response, OutcomeQuery query) {
         int status = response.status();
         String body = textOf(response);
         if (!query.text().isEmpty() || !query.wasDone(status, body).orElse(false)) {
@@ -158,16 +185,16 @@ final class Reconciliation {
         return new String(response.body(), StandardCharsets.UTF_8);
     }
 
-    private AttemptResult withoutOutcome(HttpResult.Response response, OutcomeQuery query) {
+    private AttemptResult withoutAnswer(HttpResult.Response response, OutcomeQuery query) {
         int status = response.status();
         String body = response.isComplete()
                 ? ""
                 : " and a body that breaks off or has more than " + ReceiverClient.MAX_RESPONSE_BYTES + " bytes";
-        String remedy = isDoubtfulYes(response, query)
+        String remedy = mayBeMaintenancePage(response, query)
                 ? "by " + DeliveryOptions.RULES + " it may be a maintenance page or another failure. If it is the"
                         + " receiver's usual answer, set " + TableOptions.RECONCILE_TEXT
                 : "check this address and the credentials";
-        // The refusal of a query says nothing about the record.
+        // A query that fails says nothing about the record.
         WaitCause cause = WaitCause.ofHttp(Integer.toString(status));
         return AttemptResult.of(
                         ResponseClassifier.whenRetried(status),

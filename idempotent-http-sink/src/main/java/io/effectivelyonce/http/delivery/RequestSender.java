@@ -42,6 +42,8 @@ public final class RequestSender implements Sender<DeliveryRequest> {
     private final Reconciliation reconciliation;
     private final DeliveryMetrics metrics;
     private final Scheduler clock;
+
+    /** Whether the receiver recognises a repeated request by its idempotency key. */
     private final boolean keyed;
 
     /**
@@ -49,6 +51,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
      */
     private final boolean probes;
 
+    /** Whether an outage has left a request unknown, and no OPTIONS request has got through since. */
     private boolean probeDue;
 
     /**
@@ -81,6 +84,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         client.prepare(probeDue ? () -> probe(delivery, ready, failed) : ready, failed);
     }
 
+    /** Sends OPTIONS, and calls {@code ready} if the receiver itself responds. The status 0 stands for no response. */
     private void probe(Delivery<DeliveryRequest> delivery, Runnable ready, Consumer<AttemptResult> failed) {
         client.ask(
                 "OPTIONS",
@@ -124,14 +128,17 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         client.send(request, keyed, exchange -> ended.accept(classify(delivery, exchange)), ended);
     }
 
-    /** The receiver may hold the earlier body under the idempotency key, and would then refuse another one. */
+    /**
+     * Returns the request, with the body of an earlier attempt if that may have been processed. The receiver may hold
+     * that body under the idempotency key, and would then refuse another one.
+     */
     private static DeliveryRequest withEarlierBody(Delivery<DeliveryRequest> delivery) {
         DeliveryRequest current = delivery.request();
         byte[] earlier = delivery.earlierBody().orElse(current.body());
         if (Arrays.equals(earlier, current.body())) {
             return current;
         }
-        if (delivery.isFirstTime(Delivery.Once.OTHER_BODY)) {
+        if (delivery.rememberIfFirst(Delivery.Once.OTHER_BODY)) {
             LOG.warn(
                     "{}: the sink sends the stored body of an earlier attempt, which the receiver may have processed,"
                             + " although the record now gives another body. If the record or the template was corrected,"
@@ -162,16 +169,18 @@ public final class RequestSender implements Sender<DeliveryRequest> {
             if (result.outcome() == AttemptOutcome.FORBIDDEN) {
                 result = result.waitingFor(WaitCause.CREDENTIALS); // also if a certificate is refused with status 400
             }
-            return result.atOnceIf(!result.outcome().isSuccess()
+            boolean hasNewCredentials = !result.outcome().isSuccess()
                     && exchange.renewCredentials().getAsBoolean()
-                    && delivery.isFirstTime(Delivery.Once.NEW_CREDENTIALS));
+                    && delivery.rememberIfFirst(Delivery.Once.NEW_CREDENTIALS);
+            return result.atOnceIf(hasNewCredentials);
         }
         HttpResult.NoResponse none = (HttpResult.NoResponse) exchange.result();
 
-        boolean sent = none.failure() == Failure.TOO_LATE || none.failure() == Failure.CUT;
+        boolean mayHaveArrived = none.failure() == Failure.TOO_LATE || none.failure() == Failure.CUT;
+        // The receiver may only have closed an idle connection, and the idempotency key makes a repeat harmless.
         boolean retryAtOnce =
-                none.failure() == Failure.CUT && keyed && delivery.isFirstTime(Delivery.Once.LOST_CONNECTION);
-        return sent
+                none.failure() == Failure.CUT && keyed && delivery.rememberIfFirst(Delivery.Once.LOST_CONNECTION);
+        return mayHaveArrived
                 ? AttemptResult.inDoubt(AttemptOutcome.UNAVAILABLE, "none", none.message())
                         .atOnceIf(retryAtOnce)
                 : AttemptResult.of(AttemptOutcome.UNAVAILABLE, "none", none.message());

@@ -18,7 +18,9 @@ import java.util.function.Supplier;
  * 9110).
  */
 final class ResponseClassifier {
-    /** The statuses with which gateways respond for a server that they can't reach; Cloudflare has its own. */
+    /**
+     * The statuses with which gateways respond for a server that they can't reach; 520 to 530 are those of Cloudflare.
+     */
     static final StatusCodes GATEWAY = StatusCodes.parse("408,502-504,520-530");
 
     private static final StatusCodes CREDENTIALS = StatusCodes.parse("401,403,407");
@@ -29,8 +31,8 @@ final class ResponseClassifier {
     static final StatusCodes NOT_FOUND = StatusCodes.parse("404,405,410");
 
     /**
-     * Any other status may follow the work: 302 and 303 lead to its result, and some gateways respond with 503 after a
-     * timeout.
+     * These statuses show that the request was not processed. Any other may follow the work: 302 and 303 lead to its
+     * result, and some gateways respond with 503 after a timeout.
      */
     private static final StatusCodes NOT_PROCESSED = StatusCodes.parse("300,301,304-407,409-499,501,505");
 
@@ -70,10 +72,10 @@ final class ResponseClassifier {
             return new Meaning(byRule(rule.get(), status), rule.get() == ResponseMeaning.UNKNOWN);
         }
         if (rules.success().contains(status)) {
-            return new Meaning(AttemptOutcome.DELIVERED, false);
+            return new Meaning(AttemptOutcome.DELIVERED, /* mayBeDone= */ false);
         }
         if (CertificateRefusal.matches(status, body)) {
-            return new Meaning(AttemptOutcome.FORBIDDEN, false);
+            return new Meaning(AttemptOutcome.FORBIDDEN, /* mayBeDone= */ false);
         }
         boolean mayBeDone = !NOT_PROCESSED.contains(status)
                 && !(status == 503 && header.apply("retry-after").isPresent());

@@ -86,7 +86,10 @@ public final class DeliveryRequest implements Request {
         return idempotencyKey;
     }
 
-    /** A key contains the event id, so a body without that id was sent before the option for the key was set. */
+    /**
+     * Whether an earlier attempt with this body had no idempotency key. A key contains the event id, so a body without
+     * that id was sent before the option for the key was set.
+     */
     @Override
     public boolean lacksKey(byte[] earlierBody) {
         boolean hasKeyOnlyInBody = idempotencyKey.isPresent()
@@ -116,8 +119,8 @@ public final class DeliveryRequest implements Request {
     }
 
     /**
-     * What is signed for a look-up or a probe: no body, and a new id, because the receiver might remember the event's
-     * as delivered.
+     * Returns what is signed for a look-up or a probe; it is never sent. It has no body, and a new idempotency key,
+     * because the receiver might remember the event's key as delivered.
      */
     public DeliveryRequest forSigningQuery() {
         Optional<String> id = idempotencyKey.map(key -> UUID.randomUUID().toString());

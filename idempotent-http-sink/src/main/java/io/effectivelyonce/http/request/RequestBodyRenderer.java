@@ -37,6 +37,7 @@ final class RequestBodyRenderer {
         this.values = values;
     }
 
+    /** @param key the idempotency key; empty if none is sent */
     byte[] of(SinkRecord record, Optional<String> key) {
         byte[] body = config.template()
                 .map(template -> utf8(template.render(record, values)))
@@ -102,6 +103,7 @@ final class RequestBodyRenderer {
         }
     }
 
+    /** Adds the key at a path such as {@code headers.idempotencyKey}, and creates the objects on the way. */
     @SuppressWarnings("unchecked") // JsonObjects returns maps with strings as keys
     private static void put(Map<String, Object> document, String path, String key) {
         String[] names = path.split("\\.", -1);

@@ -65,7 +65,7 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
         }
         String method = deletes ? DELETE : config.method();
         Optional<String> eventId = ids.eventId(record);
-        Optional<String> key = ids.key(eventId);
+        Optional<String> key = ids.idempotencyKey(eventId);
         boolean empty = deletes || (method.equals(DELETE) && config.template().isEmpty());
         byte[] content = empty ? NO_BODY : render(RequestOptions.BODY, () -> body.of(record, key));
         String type = empty ? "" : body.type(record);
@@ -78,7 +78,7 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
                 key,
                 Request.keyOf(record),
                 render(TableOptions.RECONCILE_URL, () -> outcomeQuery(record)));
-        return new Converted<>(request, memoryOf(request), false);
+        return new Converted<>(request, memoryOf(request), /* needsValue= */ false);
     }
 
     /** An address counts twice, because a URI keeps both its text and its parts. */

@@ -44,7 +44,7 @@ final class RequestIds {
      *
      * @throws RecordException if the receiver wouldn't accept it unchanged
      */
-    Optional<String> key(Optional<String> eventId) {
+    Optional<String> idempotencyKey(Optional<String> eventId) {
         if (!idempotency.enabled() && !signed) {
             return Optional.empty();
         }

@@ -55,11 +55,11 @@ public final class JsonTemplate implements BodyTemplate {
             }
             return new JsonTemplate(root);
         } catch (JsonParseException e) {
-            boolean bare = template.matches("(?s).*[:\\[,]\\s*\\$\\{.*");
+            boolean hasUnquotedSelector = template.matches("(?s).*[:\\[,]\\s*\\$\\{.*");
             throw new IllegalArgumentException("is not valid JSON at line "
                     + e.getLocation().getLineNr() + ", column "
                     + e.getLocation().getColumnNr()
-                    + (bare
+                    + (hasUnquotedSelector
                             ? "; write selectors as strings, as in {\"amount\": \"${value.amount}\"}: a number stays a number"
                             : ""));
         } catch (IOException e) {

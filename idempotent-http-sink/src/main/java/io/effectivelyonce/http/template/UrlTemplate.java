@@ -22,7 +22,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * of the URL. Messages never contain the URL, because it may contain a secret.
  */
 public final class UrlTemplate {
+
+    /** The groups are the scheme, the host with its port, and the path with its query. */
     private static final Pattern BEGINNING = Pattern.compile("(?i)(https?)://([^/?#]*)(.*)", Pattern.DOTALL);
+
     private static final Pattern PLACEHOLDER_OR_QUERY = Pattern.compile("\\$\\{[^}]*}|\\?");
     private static final List<String> DOT_SEGMENTS = List.of(".", "..");
 
@@ -160,7 +163,10 @@ public final class UrlTemplate {
         return URI.create(origin + rendered + values.render(query, record, PercentEncoding::ofUrl));
     }
 
-    /** Different keys must not give the same URL. The text of a header in the query is content, as it is in a body. */
+    /**
+     * Refuses a value whose bytes a converter has lost by reading them as text, because different keys must not give
+     * the same URL. A header in the query is exempt if it is recognisably text, which is content there, as in a body.
+     */
     private void refuseLostBytes(SinkRecord record) {
         Stream<Placeholder> idsInQuery = query.placeholders()
                 .filter(each ->

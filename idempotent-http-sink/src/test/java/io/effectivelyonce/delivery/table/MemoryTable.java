@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The rows of a delivery table in memory. The shipped rules of {@link LockedRows} decide what claims and results do to
- * them.
+ * The rows of a delivery table in memory. The shipped rules of {@link LockedRows} decide what attempts and results do
+ * to them.
  */
 final class MemoryTable {
     record Stored(DeliveryRow row, Optional<byte[]> request) {}

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Gives a real delivery table and the simulation's table the same random claims and results, and requires the same
+ * Gives a real delivery table and the simulation's table the same random attempts and results, and requires the same
  * responses. So what the simulation shows also holds for PostgreSQL, which has the rules in SQL.
  */
 public final class SameRules {
@@ -91,7 +91,7 @@ public final class SameRules {
         return work;
     }
 
-    /** Mostly the latest claim, sometimes an older one, and at first one that the table has lost. */
+    /** Mostly the latest attempt, sometimes an older one, and at first one that the table has lost. */
     private Attempt attemptToFinish(String event, List<Attempt> earlier, RequestStatus status) {
         if (earlier.isEmpty()) {
             return newAttempt(event);
@@ -116,7 +116,7 @@ public final class SameRules {
         return new Attempt(options.consumer(), request, id, true, false);
     }
 
-    /** What the sink uses of each response to a claim, apart from times. */
+    /** What the sink uses of each response to an attempt, apart from times. */
     private Map<String, String> answers(DeliveryTable.Written written) {
         Map<String, String> answers = new TreeMap<>();
         written.answers().forEach((event, answer) -> answers.put(event, describe(event, answer)));

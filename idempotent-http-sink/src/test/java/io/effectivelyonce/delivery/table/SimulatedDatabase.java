@@ -34,7 +34,7 @@ public final class SimulatedDatabase {
 
     /** Is told what the table has committed. */
     public interface Observer {
-        /** A task has got a claim, and no other gets one before this virtual time. */
+        /** A task has got an attempt, and no other gets one before this virtual time. */
         default void claimed(String task, String event, long leaseEnd) {}
 
         default void recorded(String event, RequestStatus status) {}

@@ -110,7 +110,7 @@ abstract class AbstractUnknownOutcomesIT {
                 "UPDATE deliveries SET status = 'not_done', claim = '3f1c0a52-9d4e-4b7a-8c21-6e5d4f3a2b10' | 200 | sent",
                 "UPDATE deliveries SET status = 'not_done', claim = '3f1c0a52-9d4e-4b7a-8c21-6e5d4f3a2b10' | 500 | unknown"
             })
-    void aResultIsRecordedEvenIfTheDatabaseHasLostItsClaim(String loss, int status, String recorded) {
+    void aResultIsRecordedEvenIfTheDatabaseHasLostItsAttempt(String loss, int status, String recorded) {
         receiver.treating(mail -> {
             table.database().run(loss);
             return Reply.done(status);
@@ -119,7 +119,7 @@ abstract class AbstractUnknownOutcomesIT {
                 SinkTaskHarness task = start("skip", Map.of())) {
             task.write(mails.mails(1));
 
-            assertThat(log.text()).contains("no longer had the claim");
+            assertThat(log.text()).contains("no longer had this task's attempt");
         }
         assertThat(receiver.done()).hasSize(1);
         assertThat(table.statuses()).containsExactly(recorded);

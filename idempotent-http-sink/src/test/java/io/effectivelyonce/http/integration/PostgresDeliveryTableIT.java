@@ -98,7 +98,7 @@ class PostgresDeliveryTableIT extends AbstractDeliveryTableIT {
                 .containsExactly("payer");
     }
 
-    /** Otherwise a crash of the server could lose a claim whose request was sent. */
+    /** Otherwise a crash of the server could lose an attempt whose request was sent. */
     @Test
     void synchronousCommitIsTurnedOnForClaims() {
         postgres.run("ALTER DATABASE " + postgres.name() + " SET synchronous_commit = off");

@@ -32,7 +32,7 @@ final class Checks implements SimulatedDatabase.Observer {
         boolean lostInFailover;
         boolean hadOtherBody;
 
-        /** When the lease of each task's last claim ends. */
+        /** When the lease of each task's last attempt ends. */
         final Map<String, Long> leaseEndByTask = new HashMap<>();
     }
 

@@ -18,8 +18,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Takes the steps of the SMTP sink's sender on the virtual clock: an upload without an effect, the claim, and a last
- * step that has the effect.
+ * Takes the steps of the SMTP sink's sender on the virtual clock: an upload without an effect, the commit of the
+ * attempt, and a last step that has the effect.
  */
 final class LateClaimSender implements Sender<DeliveryRequest> {
     /** The method of the request that stands for a mail without its final dot. */

@@ -68,7 +68,7 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
     private static List<Fault> opening(SplittableRandom random, Setup setup) {
         int choice = random.nextInt(8);
         if (choice == 0 && setup.hasTable()) {
-            // A claim's lease ends before its task gets to send the request.
+            // An attempt's lease ends before its task gets to send the request.
             Fault.Kind delay = oneOf(random, Fault.Kind.SLOW_RESPONSE, Fault.Kind.FROZEN_WORKER);
             return List.of(new Fault(random.nextInt(2, 8), delay, 14));
         }

@@ -43,7 +43,7 @@ record Setup(
         KEYS_AND_TABLE,
         TABLE,
         KEYS,
-        /** A table whose claims are written just before the last step of an attempt, as in the SMTP sink. */
+        /** A table whose attempts are written just before their last step, as in the SMTP sink. */
         LATE_CLAIMS
     }
 

@@ -29,29 +29,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the attempts to send mails, each on a thread of its own. These are the steps of an attempt:
+ * Makes the attempts to send mails, each on a separate thread. These are the steps of an attempt:
  *
  * <ol>
  *   <li>The mail is uploaded without its final dot. If the process dies, the server discards the mail.
- *   <li>The claim is committed. If the process dies from now on, the mail is unknown.
+ *   <li>The task claims the event, by committing the attempt to the delivery table. If the process dies from now on,
+ *       the mail is unknown.
  *   <li>The final dot is sent, and the server's reply is the result.
  * </ol>
  *
- * <p>A result is committed no later than the next claim, so each connection leaves at most one mail unknown.
+ * <p>A result is committed no later than the next attempt, so each connection leaves at most one mail unknown.
  */
 public final class MailSender implements Sender<Mail> {
     private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);
 
     /**
-     * How long the server has to wait for the final dot at most, and how often the claim is renewed after that. The
-     * lease is four times as long.
+     * How long claiming the event may take, while the server waits for the final dot. After the dot, the lease is
+     * renewed at this interval too. The lease is four times as long.
      */
     private static final Duration CLAIM_TIME = Duration.ofSeconds(5);
 
     private static final int MAX_REPLY_LENGTH = 1_024;
 
     private static final AttemptResult NOT_CLAIMED = AttemptResult.of(
-                    AttemptOutcome.DELAYED, ReplyClassifier.NO_REPLY, "its claim was refused")
+                    AttemptOutcome.DELAYED, ReplyClassifier.NO_REPLY, "its event could not be claimed")
             .atOnceIf(true);
 
     private static final AttemptResult CLAIMED_TOO_LATE = AttemptResult.of(
@@ -71,7 +72,7 @@ public final class MailSender implements Sender<Mail> {
 
     /**
      * @param server is closed with this sender
-     * @param thread the delivery thread, which alone may use the log
+     * @param thread the delivery thread, which alone may use the store
      */
     public MailSender(
             SmtpSinkConfig config, MailServer server, Executor thread, RequestStore store, DeliveryMetrics metrics) {
@@ -111,26 +112,31 @@ public final class MailSender implements Sender<Mail> {
         CompletableFuture<AttemptResult> running =
                 CompletableFuture.supplyAsync(() -> attempt(connection, delivery, attempt, login), attempts);
         CompletableFuture<AttemptResult> unused = running.whenComplete((ignored, failure) -> thread.execute(() -> {
-            AttemptResult result =
-                    running.join(); // an unexpected exception ends the delivery thread, and so fails the task
+            // An unexpected exception ends the delivery thread, and so fails the task.
+            AttemptResult result = running.join();
             server.giveBack(connection);
             Duration took = Duration.ofNanos(System.nanoTime() - start);
             metrics.ended(took);
-            if (LOG.isDebugEnabled()) {
-                LOG.debug(
-                        "The mail for {} with {} bytes ended in {} ms: {}",
-                        delivery.pending(),
-                        delivery.request().size(),
-                        took.toMillis(),
-                        result.message().isEmpty() ? "accepted" : result.message());
-            }
+            log(delivery, result, took);
             boolean hasNewLogin = result.cause().equals(ReplyClassifier.CREDENTIALS)
                     && server.logins().refused(login)
-                    && delivery.isFirstTime(Delivery.Once.NEW_CREDENTIALS);
+                    && delivery.rememberIfFirst(Delivery.Once.NEW_CREDENTIALS);
             then.accept(hasNewLogin ? result.atOnceIf(true) : result);
         }));
     }
 
+    private static void log(Delivery<Mail> delivery, AttemptResult result, Duration took) {
+        if (LOG.isDebugEnabled()) {
+            LOG.debug(
+                    "The mail for {} with {} bytes ended in {} ms: {}",
+                    delivery.pending(),
+                    delivery.request().size(),
+                    took.toMillis(),
+                    result.message().isEmpty() ? "accepted" : result.message());
+        }
+    }
+
+    /** Takes the three steps. It blocks, so it runs on one of the threads for attempts. */
     private AttemptResult attempt(SmtpConnection connection, Delivery<Mail> delivery, Attempt attempt, Login login) {
         try {
             Optional<Reply> failure = connection.upload(delivery.request(), login, uploadTimeout);
@@ -158,7 +164,7 @@ public final class MailSender implements Sender<Mail> {
         return reply.isPositive() ? accepted(delivery.request(), reply) : classifier.ofFailure(reply);
     }
 
-    /** Has the claim committed, and returns whether it was granted. */
+    /** Has the attempt committed, and returns whether it was granted. */
     private boolean awaitClaim(SmtpConnection connection, Delivery<Mail> delivery, Attempt attempt) {
         CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
         thread.execute(() -> {
@@ -172,9 +178,8 @@ public final class MailSender implements Sender<Mail> {
             try {
                 return confirmed.get(CLAIM_TIME.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                // A server that gives up first would make the mail look unknown. The attempt still lasts until the
-                // table
-                // has answered, so that no more claims are open than there are connections.
+                // A server that gives up first would make the mail look unknown. The attempt still lasts until
+                // the table has answered, so that no more attempts are unfinished than there are connections.
                 connection.disconnect();
                 return confirmed.get();
             }

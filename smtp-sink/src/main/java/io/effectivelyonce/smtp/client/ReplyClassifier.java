@@ -17,10 +17,16 @@ import java.util.regex.Pattern;
 
 /**
  * Says what a reply means. Only a reply that is known to concern the mail itself rejects its record at once. Servers
- * also use permanent codes for their own troubles, such as a missing permission to relay or a quota.
+ * also use permanent codes for troubles that concern all mails, such as a missing permission to relay or a quota.
+ *
+ * <p>A reply has a code such as 550, often a status such as 5.1.1, and words, which are its text without addresses. The
+ * patterns whose names end in {@code _TEXT} match the words, and the others match the status.
  */
 final class ReplyClassifier implements Statuses {
+
+    /** This constant and the next four are the causes that results have in place of a code; the metrics show them. */
     static final String NO_REPLY = "none";
+
     static final String CREDENTIALS = "credentials";
     static final String RELAY = "relay";
     static final String BUSY = "busy";
@@ -114,7 +120,10 @@ final class ReplyClassifier implements Statuses {
         return result.outcome() == AttemptOutcome.PAUSED ? result.waitingFor(WaitCause.UNAVAILABLE) : result;
     }
 
-    /** Classifies a reply after which all mails wait. */
+    /**
+     * Classifies a reply after which all mails wait: {@code PAUSED} if the server is off, and otherwise
+     * {@code THROTTLED}.
+     */
     static AttemptOutcome whenBusy(Reply reply) {
         return OFF_TEXT.matcher(reply.words()).find() && !namesQuota(reply)
                 ? AttemptOutcome.PAUSED
@@ -139,16 +148,23 @@ final class ReplyClassifier implements Statuses {
                 && !LIMIT_OF_MAIL.matcher(reply.status()).matches();
     }
 
-    /** Classifies a reply other than the acceptance of a complete mail. */
+    /**
+     * Classifies a reply other than the acceptance of a complete mail. A reply can match several rules, and the first
+     * match wins:
+     *
+     * <ol>
+     *   <li>A code below 400 refuses nothing, so it counts as a missing reply.
+     *   <li>The configured rules override all built-in ones.
+     *   <li>An unknown recipient and a mail that is too large come before limits, because their replies often name a
+     *       limit, which no waiting would lift.
+     *   <li>Limits come before the login and the relay, because a reply about a limit often names the sender, and would
+     *       look like a missing permission.
+     *   <li>Only then does the code decide, because servers use both temporary and permanent codes for the cases above.
+     * </ol>
+     */
     AttemptResult ofFailure(Reply reply) {
         if (reply.code() < 400) {
-            boolean mayBeAccepted = reply.step() == Step.FINAL_DOT;
-            String message = "the mail server has closed the connection or has not replied in time to "
-                    + reply.step().subject + "; see its log, and "
-                    + (mayBeAccepted ? ServerOptions.FINAL_TIMEOUT : ServerOptions.TIMEOUT);
-            return mayBeAccepted
-                    ? AttemptResult.inDoubt(AttemptOutcome.UNAVAILABLE, NO_REPLY, message)
-                    : AttemptResult.of(AttemptOutcome.UNAVAILABLE, NO_REPLY, message);
+            return ofMissingReply(reply);
         }
         Optional<ResponseMeaning> rule = rules.meaning(reply.code(), reply.text());
         if (rule.isPresent()) {
@@ -158,72 +174,15 @@ final class ReplyClassifier implements Statuses {
         if (isUnknownRecipient(reply, words)) {
             return result(AttemptOutcome.INVALID, reply, "the address doesn't exist; correct it");
         }
-        if (TOO_LARGE.matcher(reply.status()).matches()
-                || (reply.code() == EXCEEDED_STORAGE
-                        && reply.step() != Step.RECIPIENT
-                        && words.toLowerCase(Locale.ROOT).contains("size"))) {
+        if (isTooLarge(reply, words)) {
             return result(
                     AttemptOutcome.INVALID,
                     reply,
                     "the mail is too large; make it smaller, or raise the server's limit");
         }
-        if (namesLimitOfSender(reply)) {
-            return result(
-                    AttemptOutcome.THROTTLED,
-                    BUSY,
-                    reply,
-                    "the sender has reached a limit; wait, raise the limit, or make room if its own mailbox is full");
-        }
-        boolean isFull = reply.step() == Step.RECIPIENT
-                && (MAILBOX_FULL.matcher(reply.status()).matches()
-                        || words.toLowerCase(Locale.ROOT).contains("mailbox"));
-        boolean isBusy = reply.code() == CLOSING || reply.code() == TOO_MANY_CONNECTIONS;
-        if (!isFull && (isBusy || namesQuota(reply))) {
-            if (!isBusy && LIMIT_OF_MAIL_TEXT.matcher(words).find()) {
-                if (reply.status().equals(SERVER_FULL)) {
-                    return ofTemporaryFailure(reply, words);
-                }
-                // Throttling is waited out for ever, but the user's own limits must be able to end such a mail.
-                return result(AttemptOutcome.FAILED, reply, "the limit is for this mail or its recipient" + TIME_LIMIT);
-            }
-            AttemptOutcome outcome = whenBusy(reply);
-            String explanation = outcome == AttemptOutcome.PAUSED
-                    ? "the server is unavailable; see its log if that lasts"
-                    : "the server is busy, or a quota is used up; wait, or raise the quota";
-            return withWaitCause(result(outcome, BUSY, reply, explanation));
-        }
-        if (refusesPasswords(reply)) {
-            return result(AttemptOutcome.BLOCKED, CREDENTIALS, reply, USE_OAUTH);
-        }
-        // Exchange Online accepts the login, and opens the sender's mailbox only when it has the mail.
-        if (words.contains("mailbox logon failure")) {
-            return result(
-                    AttemptOutcome.BLOCKED,
-                    RELAY,
-                    reply,
-                    "the login can't open the sender's mailbox; give the OAuth 2 client or the user the permission for that mailbox");
-        }
-        if (reply.code() == LOGIN_REQUIRED) {
-            return result(
-                    AttemptOutcome.BLOCKED,
-                    CREDENTIALS,
-                    reply,
-                    "it requires a login or TLS; check " + ServerOptions.USER + " and " + ServerOptions.SECURITY);
-        }
-        if (GREETING_TEXT.matcher(words).find()) {
-            return result(
-                    AttemptOutcome.BLOCKED,
-                    RELAY,
-                    reply,
-                    "it doesn't accept the name in the sink's greeting; set " + ServerOptions.EHLO_NAME);
-        }
-        if (refusesSenderOrRelay(reply, words)) {
-            return result(
-                    AttemptOutcome.BLOCKED,
-                    RELAY,
-                    reply,
-                    "it doesn't take mail from this sender, or doesn't relay for this login; check " + MailOptions.FROM
-                            + ", " + MailOptions.BOUNCE + " and " + ServerOptions.USER);
+        Optional<AttemptResult> limitOrLogin = ofLimit(reply, words).or(() -> ofBlockedLogin(reply, words));
+        if (limitOrLogin.isPresent()) {
+            return limitOrLogin.get();
         }
         if (reply.code() < 500) {
             return ofTemporaryFailure(reply, words);
@@ -239,6 +198,93 @@ final class ReplyClassifier implements Statuses {
                         + ", with a text that only those replies contain");
     }
 
+    private static AttemptResult ofMissingReply(Reply reply) {
+        boolean mayBeAccepted = reply.step() == Step.FINAL_DOT;
+        String message = "the mail server has closed the connection or has not replied in time to "
+                + reply.step().subject + "; see its log, and "
+                + (mayBeAccepted ? ServerOptions.FINAL_TIMEOUT : ServerOptions.TIMEOUT);
+        return mayBeAccepted
+                ? AttemptResult.inDoubt(AttemptOutcome.UNAVAILABLE, NO_REPLY, message)
+                : AttemptResult.of(AttemptOutcome.UNAVAILABLE, NO_REPLY, message);
+    }
+
+    private static boolean isTooLarge(Reply reply, String words) {
+        return TOO_LARGE.matcher(reply.status()).matches()
+                || (reply.code() == EXCEEDED_STORAGE
+                        && reply.step() != Step.RECIPIENT
+                        && words.toLowerCase(Locale.ROOT).contains("size"));
+    }
+
+    /** Classifies a reply that names a limit, or says that the server is busy; empty for any other reply. */
+    private Optional<AttemptResult> ofLimit(Reply reply, String words) {
+        if (namesLimitOfSender(reply)) {
+            return Optional.of(result(
+                    AttemptOutcome.THROTTLED,
+                    BUSY,
+                    reply,
+                    "the sender has reached a limit; wait, raise the limit, or make room if its own mailbox is full"));
+        }
+        boolean concernsMailbox = reply.step() == Step.RECIPIENT
+                && (MAILBOX_FULL.matcher(reply.status()).matches()
+                        || words.toLowerCase(Locale.ROOT).contains("mailbox"));
+        boolean isBusy = reply.code() == CLOSING || reply.code() == TOO_MANY_CONNECTIONS;
+        if (concernsMailbox || !(isBusy || namesQuota(reply))) {
+            return Optional.empty();
+        }
+        if (!isBusy && LIMIT_OF_MAIL_TEXT.matcher(words).find()) {
+            if (reply.status().equals(SERVER_FULL)) {
+                return Optional.of(ofTemporaryFailure(reply, words));
+            }
+            // Throttling is waited out for ever, but the configured limits on retries must be able to end such a mail.
+            return Optional.of(
+                    result(AttemptOutcome.FAILED, reply, "the limit is for this mail or its recipient" + TIME_LIMIT));
+        }
+        AttemptOutcome outcome = whenBusy(reply);
+        String explanation = outcome == AttemptOutcome.PAUSED
+                ? "the server is unavailable; see its log if that lasts"
+                : "the server is busy, or a quota is used up; wait, or raise the quota";
+        return Optional.of(withWaitCause(result(outcome, BUSY, reply, explanation)));
+    }
+
+    /** Classifies a reply that blames the login, the greeting, the sender or the relay; empty for any other reply. */
+    private Optional<AttemptResult> ofBlockedLogin(Reply reply, String words) {
+        if (refusesPasswords(reply)) {
+            return Optional.of(result(AttemptOutcome.BLOCKED, CREDENTIALS, reply, USE_OAUTH));
+        }
+        // Exchange Online accepts the login, and opens the sender's mailbox only when it has the mail.
+        if (words.contains("mailbox logon failure")) {
+            return Optional.of(
+                    result(
+                            AttemptOutcome.BLOCKED,
+                            RELAY,
+                            reply,
+                            "the login can't open the sender's mailbox; give the OAuth 2 client or the user the permission for that mailbox"));
+        }
+        if (reply.code() == LOGIN_REQUIRED) {
+            return Optional.of(result(
+                    AttemptOutcome.BLOCKED,
+                    CREDENTIALS,
+                    reply,
+                    "it requires a login or TLS; check " + ServerOptions.USER + " and " + ServerOptions.SECURITY));
+        }
+        if (GREETING_TEXT.matcher(words).find()) {
+            return Optional.of(result(
+                    AttemptOutcome.BLOCKED,
+                    RELAY,
+                    reply,
+                    "it doesn't accept the name in the sink's greeting; set " + ServerOptions.EHLO_NAME));
+        }
+        if (refusesSenderOrRelay(reply, words)) {
+            return Optional.of(result(
+                    AttemptOutcome.BLOCKED,
+                    RELAY,
+                    reply,
+                    "it doesn't take mail from this sender, or doesn't relay for this login; check " + MailOptions.FROM
+                            + ", " + MailOptions.BOUNCE + " and " + ServerOptions.USER));
+        }
+        return Optional.empty();
+    }
+
     private AttemptResult ofTemporaryFailure(Reply reply, String words) {
         // Any number of these replies come from a server that works, so they must not look like an outage.
         boolean concernsRecipient = MAILBOX_FULL.matcher(reply.status()).matches()
@@ -252,7 +298,7 @@ final class ReplyClassifier implements Statuses {
         return result(
                 concernsRecipient ? AttemptOutcome.UNRESOLVED : AttemptOutcome.FAILED,
                 reply,
-                "the refusal is temporary" + TIME_LIMIT);
+                "the failure is temporary" + TIME_LIMIT);
     }
 
     private static boolean mayConcernAllMails(Reply reply, String words) {
@@ -263,14 +309,17 @@ final class ReplyClassifier implements Statuses {
                 || !namesOneMail(reply, words);
     }
 
-    /** Servers have many words for their own faults, so a temporary refusal is one mail's only if the reply says so. */
+    /** Servers describe their faults in many ways, so a temporary failure is one mail's only if the reply says so. */
     private static boolean namesOneMail(Reply reply, String words) {
         return reply.code() == MAILBOX_UNAVAILABLE
                 || OF_ONE_MAIL.matcher(reply.status()).matches()
                 || OF_ONE_MAIL_TEXT.matcher(words).find();
     }
 
-    /** Postfix can also say this to a client without a login, so only the user's own limits reject such a mail. */
+    /**
+     * Postfix can also say this to a client without a login, so only the configured limits on retries reject such a
+     * mail.
+     */
     private static boolean deniesRecipient(Reply reply, String words) {
         return reply.step() == Step.RECIPIENT
                 && reply.status().startsWith("5.7.")

@@ -100,7 +100,10 @@ final class SessionOpener {
         return settings;
     }
 
-    /** The library's messages are left out, because a reply to the login can quote the credentials. */
+    /**
+     * Finds the cause of a failure in the server's last reply; the first match wins. The library's messages are left
+     * out, because a reply to the login can quote the credentials.
+     */
     private ConnectionException explain(Exception failure, SmtpTransport transport, Login login) {
         Reply last = Reply.of(
                 Reply.Step.SENDER,
@@ -111,6 +114,7 @@ final class SessionOpener {
                 return tlsFailure(refused);
             }
         }
+        // The code 0 means that no reply came, and 220 that none came after the greeting or the start of TLS.
         boolean lacksReply = last.code() == 0 || last.code() == 220;
         if (lacksReply && transport.hasGreeted()) {
             return unavailable(

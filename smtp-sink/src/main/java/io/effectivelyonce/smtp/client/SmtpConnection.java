@@ -99,6 +99,10 @@ final class SmtpConnection {
         }
     }
 
+    /**
+     * After a failure the session is reset for the next mail. It is closed if there was no error reply, or if RSET
+     * fails.
+     */
     private Optional<Reply> upload(Mail mail) {
         Optional<Reply> failure = transport.upload(mail);
         if (failure.isPresent()
@@ -148,7 +152,7 @@ final class SmtpConnection {
         return timer.schedule(() -> closeQuietly(current), timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Ends the session without a word, so that the server discards a mail that lacks its final dot. */
+    /** Ends the session without QUIT, so that the server discards a mail that lacks its final dot. */
     void disconnect() {
         closeQuietly(socket);
         transport = null;

@@ -11,8 +11,9 @@ import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /**
- * Sends a mail in two parts, so that its claim can be committed before the final dot. The library's own
- * {@code sendMessage} has no such pause, and its exceptions don't say reliably whether a mail may have been accepted.
+ * Sends a mail in two parts, so that the attempt can be committed to the delivery table before the final dot. The
+ * library's {@code sendMessage} has no such pause, and its exceptions don't say reliably whether a mail may have been
+ * accepted.
  */
 final class SmtpTransport extends SMTPTransport {
     /** RFC 5321 allows 512 bytes with the line break. */
@@ -38,7 +39,7 @@ final class SmtpTransport extends SMTPTransport {
 
     /**
      * Fails if the server ends the session, as Postfix does here for a missing client certificate. After STARTTLS the
-     * library would ignore that reply. After other refusals it goes on, because some servers know only HELO.
+     * library would ignore that reply. After other errors it goes on, because some servers know only HELO.
      */
     @Override
     protected boolean ehlo(String domain) throws MessagingException {

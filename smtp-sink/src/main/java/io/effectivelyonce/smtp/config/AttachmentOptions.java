@@ -22,6 +22,8 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
  */
 public record AttachmentOptions(String id) {
     private static final Pattern ID = Pattern.compile("[\\w-]{1,64}");
+
+    /** Finds the id in a reference to an inline image, such as {@code src="cid:logo"}. */
     private static final Pattern CONTENT_ID = Pattern.compile("[\"'(=]cid:([\\w.@-]+)[\"') >]");
 
     /** The types multipart and message can't be sent as base64. */
@@ -45,6 +47,7 @@ public record AttachmentOptions(String id) {
                 .toList();
     }
 
+    /** Returns the name of the option with the content, as {@link #name} and {@link #type} do for their options. */
     public String content() {
         return key("content");
     }

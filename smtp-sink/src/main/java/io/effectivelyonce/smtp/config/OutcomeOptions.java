@@ -75,15 +75,15 @@ final class OutcomeOptions {
                         Range.atLeast(-1),
                         Importance.MEDIUM,
                         "How long the server may defer or refuse one mail before its record is rejected, in milliseconds; -1 sets no"
-                                + " limit. Time during an outage, a quota or a refusal to relay doesn't count. Time also doesn't"
-                                + " count while the last five different mails have all failed.")
+                                + " limit. Time doesn't count during an outage, while a quota is used up, while the server refuses"
+                                + " to relay, or while the last five different mails have all failed.")
                 .add(
                         DeliveryOptions.RULES,
                         ConfigDef.Type.STRING,
                         "",
                         ResponseRules.VALIDATOR,
                         Importance.LOW,
-                        "Rules for refusals that your server words in its own way, such as reject:554:looks like spam|wait:554:5.2.0."
+                        "Rules for replies that your server words in its own way, such as reject:554:looks like spam|wait:554:5.2.0."
                                 + " Each rule has a meaning, reply codes, and optionally text that the reply contains; the first match"
                                 + " counts. reject: the record is invalid. retry: the mail is tried again. delay: the same, and"
                                 + " record.retry.timeout.ms doesn't count the time. wait: all records wait.")

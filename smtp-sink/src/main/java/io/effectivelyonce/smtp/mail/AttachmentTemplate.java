@@ -30,9 +30,12 @@ final class AttachmentTemplate {
     private static final Map<String, String> TYPES =
             Map.of(".csv", "text/csv", ".ics", "text/calendar", ".vcf", "text/vcard", ".webp", "image/webp");
 
-    private final AttachmentOptions keys;
+    private final AttachmentOptions optionNames;
     private final UnavailableValue unavailable;
+
+    /** The field with the content; empty if the content is {@link #constant}. */
     private final Optional<Placeholder> field;
+
     private final RecordTemplate name;
     private final Optional<String> type;
     private final Optional<String> contentId;
@@ -40,14 +43,14 @@ final class AttachmentTemplate {
     /** All mails share this content, because a poll of 500 small records would otherwise hold 500 copies of it. */
     private final Optional<FileContent> constant;
 
-    AttachmentTemplate(AttachmentOptions keys, OptionValues options) {
-        this.keys = keys;
+    AttachmentTemplate(AttachmentOptions optionNames, OptionValues options) {
+        this.optionNames = optionNames;
         this.unavailable = UnavailableValue.of(options);
-        this.field = RecordTemplate.parse(options.text(keys.content())).single();
-        this.constant = Base64Text.decode(options.text(keys.content())).map(FileContent::new);
-        this.name = RecordTemplate.parse(options.optional(keys.name()).orElse(keys.id()));
-        this.type = options.optional(keys.type());
-        this.contentId = keys.isInline(options) ? Optional.of(keys.id()) : Optional.empty();
+        this.field = RecordTemplate.parse(options.text(optionNames.content())).single();
+        this.constant = Base64Text.decode(options.text(optionNames.content())).map(FileContent::new);
+        this.name = RecordTemplate.parse(options.optional(optionNames.name()).orElse(optionNames.id()));
+        this.type = options.optional(optionNames.type());
+        this.contentId = optionNames.isInline(options) ? Optional.of(optionNames.id()) : Optional.empty();
     }
 
     /**
@@ -56,13 +59,15 @@ final class AttachmentTemplate {
      * @throws RecordException if the record is invalid; the message names the option
      */
     Optional<MailContent.Attachment> render(SinkRecord record, ValueWriter values) {
-        return constant.or(
-                        () -> MailRenderer.within(keys.content(), () -> contentOf(field.orElseThrow(), record, values)))
-                .map(content -> {
-                    String fileName = MailRenderer.within(keys.name(), () -> fileName(record, values));
-                    return new MailContent.Attachment(
-                            fileName, typeOf(fileName, content), contentId, content, constant.isPresent());
-                });
+        Optional<FileContent> content = constant.isPresent()
+                ? constant
+                : MailRenderer.within(optionNames.content(), () -> contentOf(field.orElseThrow(), record, values));
+        if (content.isEmpty()) {
+            return Optional.empty();
+        }
+        String fileName = MailRenderer.within(optionNames.name(), () -> fileName(record, values));
+        return Optional.of(new MailContent.Attachment(
+                fileName, typeOf(fileName, content.get()), contentId, content.get(), constant.isPresent()));
     }
 
     private Optional<FileContent> contentOf(Placeholder placeholder, SinkRecord record, ValueWriter values) {

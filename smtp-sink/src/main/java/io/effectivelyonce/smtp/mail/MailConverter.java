@@ -50,7 +50,7 @@ public final class MailConverter implements RecordConverter<Mail> {
         Mail mail = new Mail(
                 renderer.eventId(record), Request.keyOf(record), content, MimeComposer.compose(content, Instant.now()));
         checkSize(mail.size());
-        return new Converted<>(mail, memoryOf(mail) - sharedMemoryOf(content), false);
+        return new Converted<>(mail, memoryOf(mail) - sharedMemoryOf(content), /* needsValue= */ false);
     }
 
     private Conversion<Mail> tombstone(SinkRecord record) {

@@ -44,7 +44,7 @@ public final class MailRenderer {
 
     private final OptionValues options;
     private final EventIdExtractor ids;
-    private final Function<SinkRecord, String> consumers;
+    private final Function<SinkRecord, String> consumerNameOf;
     private final ValueWriter values;
     private final List<AddressHeader> addresses;
     private final AddressTemplate bounceAddress;
@@ -57,9 +57,9 @@ public final class MailRenderer {
     public MailRenderer(SmtpSinkConfig config) {
         this.options = config.values();
         this.ids = config.eventId();
-        this.consumers = config.consumers();
+        this.consumerNameOf = config.consumers();
         this.values = new ValueWriter(
-                new ValueFormat(true, false, UnavailableValue.of(options)),
+                new ValueFormat(/* compactMaps= */ true, /* numericDates= */ false, UnavailableValue.of(options)),
                 Map.of(),
                 this::eventId,
                 config.templateTexts());
@@ -107,7 +107,7 @@ public final class MailRenderer {
                     MailOptions.FROM + ": a mail needs exactly one sender; let the producer write one address");
         }
         return new MailContent(
-                messageId(consumers.apply(record), eventId, senders.get(0).domain()),
+                messageId(consumerNameOf.apply(record), eventId, senders.get(0).domain()),
                 within(MailOptions.BOUNCE, () -> bounceAddress(record)),
                 mailboxes,
                 headers(record),

@@ -81,7 +81,7 @@ final class MimeComposer {
         return List.copyOf(chunks);
     }
 
-    /** The library's setters would pass on a record's text that looks like an encoded word, or can't be folded. */
+    /** The library's setters would not encode a record's text that looks like an encoded word, or can't be folded. */
     private static void addHeaders(MailContent mail, MimeMessage message) throws MessagingException {
         for (Map.Entry<String, List<Mailbox>> header : mail.addresses().entrySet()) {
             if (!header.getValue().isEmpty()) {
@@ -146,6 +146,7 @@ final class MimeComposer {
         MimeBodyPart part = new PreencodedMimeBodyPart("base64");
         setContent(part, attachment, attachment.type(), out -> {
             out.flush();
+            // The content becomes a chunk between what the library has written and what it will write.
             endChunk();
             chunks.add(attachment.content().base64());
         });
@@ -165,6 +166,8 @@ final class MimeComposer {
             parameters.set("filename", fileName, "UTF-8");
         } else {
             Matcher segments = NAME_SEGMENT.matcher(fileName);
+            // RFC 2231 splits a value into filename*0*, filename*1* and so on, and only the first names the
+            // charset.
             for (int index = 0; segments.find(); index++) {
                 parameters.set(
                         "filename*" + index + "*",
@@ -175,7 +178,7 @@ final class MimeComposer {
         return new ContentDisposition(kind, parameters).toString();
     }
 
-    /** Without its own writer, the library would look for one in the mailcap files of the worker and of its user. */
+    /** Without this writer, the library would look for one in the mailcap files of the worker and of its user. */
     private static void setContent(MimePart part, Object content, String type, BodyWriter writer)
             throws MessagingException {
         part.setDataHandler(new DataHandler(content, type) {

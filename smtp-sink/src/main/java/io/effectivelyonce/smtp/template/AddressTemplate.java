@@ -17,9 +17,17 @@ import org.apache.kafka.connect.sink.SinkRecord;
  */
 public final class AddressTemplate {
     private static final String PLACEHOLDER = "\\$\\{[^}]*+}";
+
+    /** Matches the text up to a comma that is outside of placeholders and quotes. */
     private static final Pattern ENTRY = Pattern.compile("(?:" + PLACEHOLDER + "|\"[^\"]*+\"|[^,])++");
+
+    /**
+     * Matches {@code name <address>}. The groups are the name if it is in quotes, the name if it is not, and the
+     * address.
+     */
     private static final Pattern WITH_NAME =
             Pattern.compile("(?s)(?:\"(.*)\"|(.*?))\\s*<((?:" + PLACEHOLDER + "|[^<>])*+)>");
+
     private static final Pattern SECOND_ADDRESS = Pattern.compile("[<>@]");
 
     /** The part of a template between two commas. */

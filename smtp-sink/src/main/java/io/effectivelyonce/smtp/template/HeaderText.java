@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 public final class HeaderText {
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}&&[^\\t]]");
 
-    /** A reader would decode {@code =?}, and a word that can't be folded would exceed the 998 characters of a line. */
+    /**
+     * Matches anything but printable ASCII; {@code =?}, which a reader would decode; and a word of 800 characters or a
+     * run of 80 spaces, which can't be folded and could exceed the 998 characters of a line.
+     */
     private static final Pattern NEEDS_ENCODING = Pattern.compile("[^ -~]|=\\?|(?<![^ ])[^ ]{800}|(?<! ) {80}");
 
     private static final Pattern LINE_BREAKS = Pattern.compile("[\\r\\n\\x0B\\f\\x85]+");
@@ -76,7 +79,7 @@ public final class HeaderText {
         return MimeUtility.fold(header.length() + 2, encoded);
     }
 
-    /** The library encodes only text that has other characters than ASCII. */
+    /** Writes the text as the encoded words of RFC 2047. The library would do that only for text outside of ASCII. */
     private static String encodedWords(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         StringJoiner words = new StringJoiner(" ");

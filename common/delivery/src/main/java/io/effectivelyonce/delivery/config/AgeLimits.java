@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param keyWindow how long the receiver remembers a key; empty if any request may be repeated at any time
  * @param keyWindowName the words for that time in messages
- * @param maxAge the user's own limit
+ * @param maxAge the limit in {@code max.record.age.ms}
  * @param retention how long the delivery table keeps results; empty if it keeps them forever
  * @param behavior empty if the user hasn't chosen one
  */

@@ -21,7 +21,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The part of a validated configuration that says how requests are recorded, limited and retried. */
 public abstract class DeliveryConfig {
-    /** How long after asking for a claim its request may still be sent. */
+    /** How long after the task has begun to claim an event its request may still be sent. */
     public static final Duration SEND_WITHIN = Duration.ofSeconds(10);
 
     /** How long writing a result may take. */
@@ -54,8 +54,8 @@ public abstract class DeliveryConfig {
     public abstract Duration requestTimeout();
 
     /**
-     * Whether a claim is committed only just before the last step of an attempt, because the receiver does nothing with
-     * an unfinished request.
+     * Whether an attempt is committed to the delivery table only just before its last step, because the receiver does
+     * nothing with an unfinished request.
      */
     public boolean claimsLate() {
         return false;
@@ -77,7 +77,7 @@ public abstract class DeliveryConfig {
     /** What the delivery table keeps of the response to a successful request. */
     protected abstract List<String> responseFields();
 
-    /** Adds the options for the age of records to the sink's own window. */
+    /** Adds the options for the age of records to the time for which this sink's receiver remembers a key. */
     protected final AgeLimits ageLimits(Optional<Duration> window, String windowName) {
         return new AgeLimits(
                 window,

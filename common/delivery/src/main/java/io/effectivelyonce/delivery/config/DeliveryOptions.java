@@ -12,7 +12,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * The names of the options that both sinks have. Each sink describes them in its own words, except those for the
+ * The names of the options that both sinks have. Each sink has separate descriptions for them, except those for the
  * database of the delivery table.
  */
 public final class DeliveryOptions {

@@ -55,13 +55,21 @@ public final class OAuthTokens {
 
     private final Server server;
     private final LongSupplier nanos;
+
+    /** The callbacks of {@link #prepare} that wait for the request in flight. */
     private final List<Consumer<Optional<NoCredentialsException>>> waiting = new ArrayList<>();
+
     private Optional<Token> token = Optional.empty();
     private long renewAt;
     private long expiresAt;
     private boolean fetching;
+
+    /** Why the latest request has given no token; empty after a success. */
     private Optional<NoCredentialsException> failure = Optional.empty();
+
     private Duration pause = FIRST_PAUSE;
+
+    /** The end of the current pause, on the clock {@link #nanos} like all times here. */
     private long notBefore;
 
     /** @param nanos a monotonic clock */

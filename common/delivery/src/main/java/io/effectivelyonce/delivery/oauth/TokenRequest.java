@@ -177,7 +177,10 @@ final class TokenRequest implements OAuthTokens.Server {
         return new Token(token, life(response.get("expires_in")));
     }
 
-    /** Some servers leave it out, some send a string, and some send a number that isn't positive. */
+    /**
+     * Reads {@code expires_in}; empty if the token's lifetime is unknown. Some servers leave the field out, some send a
+     * string, and some send a number that isn't positive.
+     */
     private static Optional<Duration> life(Object seconds) {
         try {
             BigDecimal life = new BigDecimal(String.valueOf(seconds));

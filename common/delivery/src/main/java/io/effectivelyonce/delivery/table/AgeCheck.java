@@ -21,7 +21,7 @@ record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource c
         this(limits, began, cutoff, InstantSource.system());
     }
 
-    /** The events of these claims that are too old unless they have a row. */
+    /** The events of these attempts that are too old unless they have a row. */
     Map<String, ClaimResponse.TooOld> tooOld(TableWork work) {
         Map<String, ClaimResponse.TooOld> tooOld = new HashMap<>();
         for (TableWork.ClaimRequest request : work.claimRequests()) {

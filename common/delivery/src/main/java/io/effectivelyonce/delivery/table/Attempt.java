@@ -8,10 +8,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * The right to send a request once.
+ * One attempt to send a request, for which a task claims the event's row in the delivery table.
  *
- * @param id a new one for each attempt. It is a UUID of version 7 with the record's timestamp, so that any delivery
- *     table can store that
+ * @param id a new one for each attempt, which the column {@code claim} stores. It is a UUID of version 7 with the
+ *     record's timestamp, so that any delivery table can store that
  * @param counts false if its request was not sent. If an earlier attempt is in doubt, the result then takes this
  *     attempt back
  * @param restamped whether the record's age is unknown, because it is a {@link RestampedRecord}

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Whether a request may be sent. */
+/** The delivery table's answer when a task claims an event: whether the request may be sent. */
 public sealed interface ClaimResponse {
 
     /**
-     * The claim is granted.
+     * The attempt is granted.
      *
      * @param attemptNumber its number in the table; 0 without a table
      * @param tooOld present if the record is sent although it is too old

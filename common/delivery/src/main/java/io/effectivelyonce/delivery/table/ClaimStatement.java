@@ -13,17 +13,29 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Claims requests in PostgreSQL, and finds out why a claim wasn't granted. */
+/**
+ * Claims events in PostgreSQL, and finds out why an attempt wasn't granted. The column {@code claim} has the id of the
+ * row's latest attempt, and the column {@code attempt} its number. {@link DeliveryRow} has the same rules in Java.
+ */
 final class ClaimStatement {
-    /** Since when an earlier attempt may have been processed; null if none was. */
+
+    /**
+     * Since when an earlier attempt may have been processed; null if none was. Here {@code known} is the stored row and
+     * {@code excluded} the new attempt. Their ids are equal if a transaction is repeated.
+     */
     private static final String IN_DOUBT = """
             CASE WHEN known.claim = excluded.claim THEN known.in_doubt_since
               WHEN known.status IN ('sending', 'unknown') THEN coalesce(known.in_doubt_since, known.updated_at) END""";
 
     /**
-     * Sorted, so that tasks that claim the same events can't cause a deadlock. A record that is too old gets no new
-     * row, by which it would pass as known the next time. The stored body stays only while an attempt is in doubt, so
-     * that a corrected template takes effect. Subqueries see the rows as they were before the statement.
+     * Writes the attempts that can be granted, and returns a row for each. The slots are 1: the table, 2:
+     * {@link #IN_DOUBT}, and 3: whether rejected requests are sent again. The parameters are the lease, the consumer,
+     * and an array for each of the four columns of {@code claims}. The constants below name the columns of the result.
+     *
+     * <p>The events are sorted, so that tasks that claim the same events can't cause a deadlock. A record that is too
+     * old gets no new row, by which it would count as known the next time. The stored body stays only while an attempt
+     * is in doubt, so that a corrected template takes effect. Subqueries see the rows as they were before the
+     * statement.
      */
     private static final String CLAIM = """
             INSERT INTO %1$s AS known (consumer, event_id, status, attempt, claim, lease_until, request)
@@ -46,6 +58,13 @@ final class ClaimStatement {
                 CASE WHEN attempt > 1 THEN (SELECT status = 'rejected' FROM %1$s
                     WHERE consumer = known.consumer AND event_id = known.event_id) END""";
 
+    private static final int EVENT_ID = 1;
+    private static final int ATTEMPT_NUMBER = 2;
+    private static final int MILLIS_IN_DOUBT = 3;
+    private static final int BODY_IN_DOUBT = 4;
+    private static final int OTHER_SENT_EVENT = 5;
+    private static final int WAS_REJECTED = 6;
+
     private static final String FIND =
             "SELECT event_id, status, updated_at, claim FROM %s WHERE consumer = ? AND event_id = ANY (?::text[]); COMMIT";
 
@@ -63,7 +82,10 @@ final class ClaimStatement {
         return sql;
     }
 
-    /** @param tooOld the events that are too old unless they have a row */
+    /**
+     * @param before how many parameters the earlier statements of the same text have
+     * @param tooOld the events that are too old unless they have a row
+     */
     void bind(
             PreparedStatement statement,
             int before,
@@ -92,14 +114,14 @@ final class ClaimStatement {
         return work.claimRequests().stream().map(TableWork.ClaimRequest::attempt);
     }
 
-    /** The answers by event id. */
+    /** Returns the answers by event id. Events that the statement has not returned are looked up with another query. */
     Map<String, ClaimResponse> read(
             PreparedStatement statement, TableWork work, Map<String, ClaimResponse.TooOld> tooOld) throws SQLException {
         Map<String, ClaimResponse> answers = new HashMap<>();
         ResultSet rows = statement.getResultSet();
         while (rows.next()) {
-            String event = rows.getString(1);
-            int attemptNumber = rows.getInt(2);
+            String event = rows.getString(EVENT_ID);
+            int attemptNumber = rows.getInt(ATTEMPT_NUMBER);
             boolean hadNoRow = attemptNumber == 1;
             answers.put(
                     event,
@@ -108,7 +130,7 @@ final class ClaimStatement {
                             doubt(rows),
                             Optional.ofNullable(tooOld.get(event))
                                     .filter(found -> hadNoRow && !found.preventsSending()),
-                            rows.getBoolean(6)));
+                            rows.getBoolean(WAS_REJECTED)));
         }
         if (answers.size() < work.claimRequests().size()) {
             find(statement.getConnection(), work).forEach(answers::putIfAbsent);
@@ -119,13 +141,13 @@ final class ClaimStatement {
     }
 
     private static Optional<ClaimResponse.Doubt> doubt(ResultSet row) throws SQLException {
-        Long millis = row.getObject(3, Long.class);
+        Long millis = row.getObject(MILLIS_IN_DOUBT, Long.class);
         return millis == null
                 ? Optional.empty()
                 : Optional.of(new ClaimResponse.Doubt(
                         Duration.ofMillis(millis),
-                        Optional.ofNullable(row.getBytes(4)),
-                        Optional.ofNullable(row.getString(5))));
+                        Optional.ofNullable(row.getBytes(BODY_IN_DOUBT)),
+                        Optional.ofNullable(row.getString(OTHER_SENT_EVENT))));
     }
 
     private Map<String, ClaimResponse> find(Connection connection, TableWork work) throws SQLException {
@@ -137,17 +159,18 @@ final class ClaimStatement {
             Map<String, ClaimResponse> answers = new HashMap<>();
             ResultSet rows = statement.getResultSet();
             while (rows.next()) {
-                answers.put(rows.getString(1), whyNotGiven(rows));
+                answers.put(rows.getString("event_id"), whyNotGiven(rows));
             }
             return answers;
         }
     }
 
     private ClaimResponse whyNotGiven(ResultSet row) throws SQLException {
-        return switch (row.getString(2)) {
+        return switch (row.getString("status")) {
             case "sent" ->
                 new ClaimResponse.Sent(
-                        row.getTimestamp(3).toInstant(), Attempt.recordTime(row.getObject(4, UUID.class)));
+                        row.getTimestamp("updated_at").toInstant(),
+                        Attempt.recordTime(row.getObject("claim", UUID.class)));
             case "rejected" -> resendsRejected ? new ClaimResponse.Taken() : new ClaimResponse.Rejected();
             default -> new ClaimResponse.Taken();
         };

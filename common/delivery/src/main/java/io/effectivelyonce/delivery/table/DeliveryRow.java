@@ -6,10 +6,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The state of a request, and the rules by which claims and results change it. {@link ClaimStatement} and
+ * The state of a request, and the rules by which attempts and results change it. {@link ClaimStatement} and
  * {@link ResultStatement} have the same rules in PostgreSQL's SQL.
  *
- * @param attemptNumber 0 in a row that no claim has written
+ * @param attemptNumber the column {@code attempt}; 0 in a row that no task has claimed
+ * @param attemptId the column {@code claim}
  * @param inDoubtSince since when an earlier attempt may have been processed
  */
 record DeliveryRow(
@@ -29,7 +30,7 @@ record DeliveryRow(
         return status == RequestStatus.SENDING && !leaseUntil.isBefore(now);
     }
 
-    /** Why a claim is not granted; empty if it is. */
+    /** Why an attempt is not granted; empty if it is. */
     Optional<ClaimResponse> whyNotGranted(UUID id, boolean resendsRejected, Instant now) {
         if (status == RequestStatus.SENT) {
             return Optional.of(new ClaimResponse.Sent(updatedAt, Attempt.recordTime(attemptId)));
@@ -53,8 +54,8 @@ record DeliveryRow(
     }
 
     /**
-     * What was or may have been processed is recorded even if its claim is no longer in the row. So is the rejection of
-     * a request that waits, if no claim was needed for that.
+     * What was or may have been processed is recorded even if its attempt is no longer in the row. So is the rejection
+     * of a request that waits, if it was rejected before its attempt was written.
      */
     boolean accepts(Attempt attempt, RequestStatus result) {
         UUID id = attempt.id();
@@ -65,12 +66,12 @@ record DeliveryRow(
                         && (status == RequestStatus.NOT_DONE || status == RequestStatus.REJECTED));
     }
 
-    /** The state of a request whose claim the database has lost. */
+    /** The state of a request whose attempt the database has lost. */
     static DeliveryRow lost(UUID attemptId, Instant now) {
         return new DeliveryRow(RequestStatus.SENDING, 0, attemptId, now, Optional.empty(), now);
     }
 
-    /** The state before a result, if its claim doesn't count as an attempt. */
+    /** Takes back the number of an attempt that has sent nothing, before its result is applied. */
     DeliveryRow withoutAttempt(UUID id) {
         return status == RequestStatus.SENDING && attemptId.equals(id) && attemptNumber > 1
                 ? new DeliveryRow(status, attemptNumber - 1, attemptId, leaseUntil, inDoubtSince, updatedAt)

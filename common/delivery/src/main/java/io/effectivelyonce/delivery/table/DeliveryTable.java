@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The delivery table, with the operations that each kind of database does in its own way. */
+/** The delivery table, with the operations that each kind of database does differently. */
 public abstract class DeliveryTable extends OwnTable {
     /** The columns that every format of the table has. */
     static final List<String> COLUMNS = List.of(
@@ -28,8 +28,11 @@ public abstract class DeliveryTable extends OwnTable {
             "updated_at");
 
     /**
-     * An unknown request is dated before the longest key window, because the earlier consumer has sent it with another
-     * key or with none.
+     * The statement that a message suggests for migrating the ids from an earlier consumer's table. The slots are 1:
+     * the new table, 2: the consumer, 3: the event id, 4: the status, 5: an attempt id, and 6: the earlier table.
+     *
+     * <p>An unknown request is dated before the longest key window, because the earlier consumer has sent it with
+     * another key or with none.
      */
     private static final String MIGRATE_IDS =
             "INSERT INTO %1$s (consumer, event_id, status, attempt, claim, lease_until, updated_at, in_doubt_since)"
@@ -37,7 +40,7 @@ public abstract class DeliveryTable extends OwnTable {
                     + " CASE %4$s WHEN 'unknown' THEN timestamp '1900-01-01 00:00:00' END"
                     + " FROM %6$s WHERE event_id IS NOT NULL GROUP BY event_id";
 
-    /** An event whose row has another status may have been sent all the same. */
+    /** Gives sent if any row of the event says so. Otherwise it gives unknown, because the event may have been sent. */
     private static final String MIGRATED_STATUS =
             "CASE max(CASE lower(concat(status)) WHEN 'sent' THEN 1 END) WHEN 1 THEN 'sent' ELSE 'unknown' END";
 
@@ -61,7 +64,7 @@ public abstract class DeliveryTable extends OwnTable {
 
     /**
      * Returns why the table can't be used. The key of a view isn't checked, because the catalog shows none. PostgreSQL
-     * itself refuses a claim if the table behind the view lacks the key.
+     * itself refuses an attempt if the table behind the view lacks the key.
      */
     Optional<String> validate(Connection connection) throws SQLException {
         Optional<String> problem = problem(connection, Traces.NONE);
@@ -116,7 +119,9 @@ public abstract class DeliveryTable extends OwnTable {
                 + ". Run: " + sql);
     }
 
-    /** Returns the clause with which an insert skips the rows that the table has, so that a copy can be repeated. */
+    /**
+     * Returns the clause with which an insert skips the rows that the table has, so that a migration can be repeated.
+     */
     abstract String keepingRowsOf(TableName table);
 
     /** Returns the {@code CREATE TABLE} for a delivery table with this name, as one line, because messages have it. */
@@ -136,8 +141,8 @@ public abstract class DeliveryTable extends OwnTable {
     }
 
     /**
-     * Writes the results, then the claims, and commits. It can be repeated if the connection was lost before the
-     * response: a claim recognises its own row by its id, and a result that was already written stays unchanged.
+     * Writes the results, then the attempts, and commits. It can be repeated if the connection was lost before the
+     * response: an attempt recognises its row by its id, and a result that was already written stays unchanged.
      *
      * @param lease how long no other task can claim a request
      * @param tooOld the events that are too old unless they have a row
@@ -149,13 +154,18 @@ public abstract class DeliveryTable extends OwnTable {
     /**
      * What a transaction has written, by event id.
      *
-     * @param results the recorded results, each with the claim that its row had; empty if the row was lost
+     * @param results the events whose results were recorded, each with the attempt id that its row had; empty if the
+     *     row was lost
+     * @param answers the answers for the events that were to be claimed
      */
     record Written(Map<String, Optional<UUID>> results, Map<String, ClaimResponse> answers) {}
 
     /**
-     * Deletes some sent and rejected requests, and moves the cutoff if there were any, which it returns. They are kept
-     * for an hour longer than the retention, which allows for clocks that differ. The caller commits.
+     * Deletes some sent and rejected requests, and moves the cutoff, which is the time before which results were
+     * deleted. Returns whether there were any. Requests are kept for an hour longer than the retention, which allows
+     * for clocks that differ. The caller commits.
+     *
+     * @param cutoffConsumer the consumer name of the row that stores the cutoff
      */
     abstract boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException;
 

@@ -24,15 +24,24 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Reads and changes the rows of one consumer in the delivery table on behalf of the CLI. */
 public final class DeliveryTableInspector implements DedupeTable, RequestsInDoubt, AutoCloseable {
+
+    /**
+     * Finds the requests of which it is unknown whether they were processed. In all statements here, {@link #withTable}
+     * puts the table into the first slot, and the seconds of {@link #beyondLease} into the second.
+     */
     private static final String IN_DOUBT =
             "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6) - interval '%2$s' second))";
+
     private static final String FIND = "SELECT event_id, status, updated_at FROM %s WHERE ";
     private static final String ANY_ROW = "SELECT 1 FROM %s WHERE consumer = ? LIMIT 1";
     private static final String LIST_IN_DOUBT =
             "SELECT event_id, attempt, coalesce(in_doubt_since, updated_at), coalesce(request, '') FROM %s WHERE consumer = ? AND "
                     + IN_DOUBT + " ORDER BY 3, 1";
+
+    /** Ends an UPDATE so that it changes nothing if a task has made another attempt since the request was listed. */
     private static final String OF_ATTEMPT =
             ", updated_at = current_timestamp(6) WHERE consumer = ? AND event_id = ? AND attempt = ? AND " + IN_DOUBT;
+
     private static final String SET_SENT = "UPDATE %s SET status = 'sent', request = NULL" + OF_ATTEMPT;
     private static final String SET_NOT_DONE = "UPDATE %s SET status = 'not_done', in_doubt_since = NULL" + OF_ATTEMPT;
 
@@ -43,6 +52,7 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
     /** How long a request can still be on its way after its lease has ended. */
     private final Duration beyondLease;
 
+    /** True once the table was found, after which it is not looked for again. */
     private boolean exists;
 
     /** @param sink the configuration of a sink that has a delivery table */
@@ -65,7 +75,7 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
             this.hasRows = hasRows;
         }
 
-        /** Says what the table shows of a claim that has no row. */
+        /** Says what the table shows if the attempt's event has no row. */
         public Evidence withoutRow(Attempt attempt) {
             Optional<ClaimResponse.TooOld> tooOld = ages.check(attempt);
             if (tooOld.isPresent()) {
@@ -129,6 +139,7 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
         return exists;
     }
 
+    /** Records the event as sent, so that no task sends it. Creates the table if it is missing. */
     @Override
     public void dismiss(String id, SinkRecord record) {
         boolean prepared = exists();

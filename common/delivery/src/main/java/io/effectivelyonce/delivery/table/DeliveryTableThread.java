@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the delivery table. Claims and results that arrive during a transaction go into the next one together. While
- * the database is unavailable, no claim is granted, so no request is sent without being recorded.
+ * Writes the delivery table. Attempts and results that arrive during a transaction go into the next one together. While
+ * the database is unavailable, no attempt is granted, so no request is sent without being recorded.
  */
 public final class DeliveryTableThread implements RequestStore {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryTableThread.class);
@@ -37,6 +37,10 @@ public final class DeliveryTableThread implements RequestStore {
     private final Executor caller;
     private final TableQueue queue;
     private final Scheduler.Started thread;
+
+    /**
+     * Whether a transaction has succeeded. From then on, an error that looks like a wrong configuration is waited out.
+     */
     private boolean hasWritten;
 
     /**
@@ -107,7 +111,10 @@ public final class DeliveryTableThread implements RequestStore {
         }
     }
 
-    /** A commit can hang without an error, as it does on MySQL while the binary log's disk is full. */
+    /**
+     * Returns when the present transaction began if it is slow, and otherwise 0. A commit can hang without an error, as
+     * it does on MySQL while the binary log's disk is full.
+     */
     private long slowSince() {
         long since = transactionSince;
         return since == 0 || System.currentTimeMillis() - since < WaitingMetrics.SLOW_TRANSACTION.toMillis()
@@ -124,6 +131,10 @@ public final class DeliveryTableThread implements RequestStore {
         }
     }
 
+    /**
+     * Writes the work, and repeats it after a conflict or an outage. If the database refuses a value, the work is
+     * written one by one, so that only the attempt with that value is answered as unwritable.
+     */
     private void writeUntilDone(TableWork work) throws InterruptedException {
         Deque<TableWork> parts = new ArrayDeque<>(List.of(work));
         while (!parts.isEmpty()) {
@@ -164,7 +175,8 @@ public final class DeliveryTableThread implements RequestStore {
         if ((failure.kind() == Kind.CONFIGURATION && !mayBeTemporary) || queue.isClosed()) {
             throw new ConnectException(reason);
         }
-        // In the task's note, UNAVAILABLE stands for the receiver, so that the CLI can name the right server.
+        // In the task's commit metadata, UNAVAILABLE stands for the receiver, so that the CLI can name the right
+        // server.
         waitCause = failure.waitCause() == WaitCause.UNAVAILABLE ? WaitCause.TARGET : failure.waitCause();
         queue.pause(outage.failed(failure.sqlState(), reason));
     }

@@ -9,24 +9,28 @@ import java.util.WeakHashMap;
 import java.util.function.Consumer;
 
 /**
- * The log of a sink whose receiver does nothing until the last step of an attempt, as a mail server waits for the final
- * dot. {@link #claim} only reads the table, and {@link #confirm} writes the claim just before that step. So a crash
- * leaves in doubt only the attempts that have got that far. Used only by the delivery thread.
+ * The store of a sink whose receiver does nothing until the last step of an attempt, as a mail server waits for the
+ * final dot. {@link #claim} only reads the table, and {@link #confirm} writes the attempt just before that step. So a
+ * crash leaves in doubt only the attempts that have got that far, which means that it is unknown whether they were
+ * processed. Used only by the delivery thread.
  */
 public final class LateClaimStore implements RequestStore {
-    /** A claim that was granted by reading the table, and has no result yet. */
+    /** An attempt that was granted by reading the table, and has no result yet. */
     private static final class Unfinished {
+
+        /** The answer that reading the table has given. */
         final ClaimResponse.Given read;
 
-        /** The table's answer to the first write of the claim; null before that. */
+        /** The table's answer to the first write of the attempt; null before that. */
         ClaimResponse written;
 
         /**
-         * Whether a write of the claim is under way. Any result but {@code sent} must follow it, or the write would
+         * Whether a write of the attempt is under way. Any result but {@code sent} must follow it, or the write would
          * reopen the row.
          */
         boolean writing;
 
+        /** Stores a result that has arrived during that write. */
         Runnable afterWrite = () -> {};
 
         Unfinished(ClaimResponse.Given read) {
@@ -34,8 +38,8 @@ public final class LateClaimStore implements RequestStore {
         }
 
         /**
-         * Whether the claim was written to the row as it had been read. Every attempt of another task raises the
-         * number.
+         * Whether the attempt was written, and no other task has claimed the event since the row was read. Every
+         * attempt of another task raises the number.
          */
         boolean isConfirmed() {
             return written instanceof ClaimResponse.Given given
@@ -47,7 +51,9 @@ public final class LateClaimStore implements RequestStore {
     private final DeliveryTableThread table;
     private final Map<UUID, Unfinished> unfinished = new HashMap<>();
 
-    /** Reading can't show that the table refuses a claim, so the request's next claim gets that answer from here. */
+    /**
+     * Reading can't show that the table refuses an attempt, so the request's next attempt gets that answer from here.
+     */
     private final Map<Request, ClaimResponse> unwritable = new WeakHashMap<>();
 
     public LateClaimStore(DeliveryTableThread table) {
@@ -111,7 +117,10 @@ public final class LateClaimStore implements RequestStore {
         }
     }
 
-    /** The attempt has ended before its last step, so the row is still true unless it lacks a rejection or a doubt. */
+    /**
+     * The attempt has ended before its last step, so it was never written. The row changes only if it has to show a
+     * rejection, or that the request is unknown.
+     */
     private void storeUnclaimed(Attempt attempt, Unfinished state, RequestStatus status, Consumer<Boolean> then) {
         boolean wasInDoubt = state.read.doubt().isPresent();
         if (wasInDoubt && status == RequestStatus.UNKNOWN) {
@@ -124,7 +133,7 @@ public final class LateClaimStore implements RequestStore {
     }
 
     /**
-     * Replaces the earlier claim. Its task may be alive, and could otherwise record a skipped request as not done,
+     * Replaces the earlier attempt. Its task may be alive, and could otherwise record a skipped request as not done,
      * which would take it off the list of unknown ones.
      */
     private void takeOverDoubt(Attempt attempt, Unfinished state, Consumer<Boolean> then) {
@@ -138,7 +147,7 @@ public final class LateClaimStore implements RequestStore {
         });
     }
 
-    /** Gives up a claim that has found another row than was read, and keeps the doubt that the row had. */
+    /** Gives up an attempt whose row has changed since it was read. A request that was in doubt stays so. */
     private void withdraw(Attempt attempt, ClaimResponse written, Consumer<Boolean> then) {
         if (!(written instanceof ClaimResponse.Given given)) {
             then.accept(false);

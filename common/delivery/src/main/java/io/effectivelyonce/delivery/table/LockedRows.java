@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Rows of one consumer that a transaction has read, and locked if it will write them. It applies claims and results to
- * them by the rules of {@link DeliveryRow}.
+ * Rows of one consumer that a transaction has read, and locked if it will write them. It applies attempts and results
+ * to them by the rules of {@link DeliveryRow}.
  */
 abstract class LockedRows {
     /**
      * The new state of a row. A stored body stays only while an attempt is in doubt, so that a corrected template takes
      * effect.
      *
-     * @param request the body of a claim's request
+     * @param request the body of an attempt's request
      */
     record Change(String eventId, DeliveryRow row, Optional<byte[]> request, Optional<String> response) {}
 
@@ -35,7 +35,7 @@ abstract class LockedRows {
     /** The id of an event that the receiver has processed. */
     abstract Optional<String> sentEvent() throws SQLException;
 
-    /** Applies the results and then the claims, as {@link DeliveryTable#write} describes. */
+    /** Applies the results and then the attempts, as {@link DeliveryTable#write} describes. */
     final DeliveryTable.Written apply(
             TableWork work, Duration lease, Map<String, ClaimResponse.TooOld> tooOld, boolean resendsRejected)
             throws SQLException {
@@ -67,7 +67,7 @@ abstract class LockedRows {
         return recorded;
     }
 
-    /** A record that is too old gets no new row, by which it would pass as known the next time. */
+    /** A record that is too old gets no new row, by which it would count as known the next time. */
     private ClaimResponse claim(
             Attempt attempt, Duration lease, Optional<ClaimResponse.TooOld> tooOld, boolean resendsRejected)
             throws SQLException {

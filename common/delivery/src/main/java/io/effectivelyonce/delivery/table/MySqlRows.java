@@ -23,11 +23,13 @@ import java.util.stream.Stream;
 /** Some rows of one consumer in MySQL or MariaDB, which a transaction has locked, and its changes to them. */
 final class MySqlRows extends LockedRows {
 
+    /** The parameters of one row, in the order of {@link #values}. */
     private static final String ROW = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
     /**
-     * Updates many locked rows in one statement. No assignment reads a column that another has set. The stored body
-     * stays only while an attempt is in doubt, so that a corrected template takes effect.
+     * Ends an INSERT of rows that exist, so that it updates many locked rows in one statement. No assignment reads a
+     * column that another has set. The stored body stays only while an attempt is in doubt, so that a corrected
+     * template takes effect.
      */
     private static final String UPDATE = """
             ON DUPLICATE KEY UPDATE status = VALUES(status), attempt = VALUES(attempt), claim = VALUES(claim),
@@ -38,8 +40,8 @@ final class MySqlRows extends LockedRows {
                 ELSE coalesce(request, VALUES(request)) END""";
 
     /**
-     * Far below the usual {@code max_allowed_packet}, even if every byte is escaped. A larger row gets a statement of
-     * its own.
+     * Far below the usual {@code max_allowed_packet}, even if every byte is escaped. A larger row gets a separate
+     * statement.
      */
     private static final int STATEMENT_BYTES = 256 * 1024;
 
@@ -130,6 +132,7 @@ final class MySqlRows extends LockedRows {
         connection.commit();
     }
 
+    /** @param ending empty for new rows, and {@link #UPDATE} for existing ones */
     private void insertInParts(List<Change> all, String ending) throws SQLException {
         int from = 0;
         long bytes = 0;

@@ -33,6 +33,10 @@ final class MySqlTable extends DeliveryTable {
 
     private static final String EXPIRED =
             "status IN ('sent', 'rejected') AND updated_at < now(6) - INTERVAL %s SECOND - INTERVAL 1 HOUR";
+
+    /**
+     * Stores the time before which results were deleted, in a row with a special consumer name and an empty event id.
+     */
     private static final String MOVE_CUTOFF = """
             INSERT INTO %s (consumer, event_id, status, attempt, claim, lease_until, updated_at)
             VALUES (?, '', 'sent', 0, uuid(), now(6), now(6) - INTERVAL ? SECOND)
@@ -84,7 +88,8 @@ final class MySqlTable extends DeliveryTable {
     }
 
     /**
-     * Finds the rows without locks and deletes them by key, because a DELETE that searches waits for every open claim.
+     * Finds the rows without locks and deletes them by key, because a DELETE that searches waits for every row that
+     * another task is claiming.
      */
     @Override
     boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {

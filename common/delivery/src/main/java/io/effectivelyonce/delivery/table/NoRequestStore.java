@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The log of sinks without a delivery table: requests of other tasks and earlier runs aren't known. */
+/** The store of sinks without a delivery table: requests of other tasks and earlier runs aren't known. */
 public final class NoRequestStore implements RequestStore {
     private final AgeCheck ages;
 

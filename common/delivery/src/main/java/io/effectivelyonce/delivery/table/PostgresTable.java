@@ -25,8 +25,12 @@ final class PostgresTable extends DeliveryTable {
             PRIMARY KEY (consumer, event_id)) WITH (fillfactor = 70)""";
 
     /**
-     * Deletes by the key, because a view has no {@code ctid}, and each partition has its own. The DELETE repeats the
-     * conditions, so that it leaves a row that another task has just claimed.
+     * Deletes up to 10,000 expired rows, and then stores the cutoff, the time before which results were deleted, in a
+     * row with an empty event id. The slots are 1: the table, and 2: {@link #EXPIRED}. The parameters are the
+     * retention, the consumer twice, and the consumer name of the cutoff's row.
+     *
+     * <p>It deletes by the key, because a view has no {@code ctid}, and a {@code ctid} is unique only within a
+     * partition. The DELETE repeats the conditions, so that it leaves a row that another task has just claimed.
      */
     private static final String FORGET = """
             WITH cutoff (at) AS (SELECT now() - ?::bigint * interval '1 millisecond'),
@@ -46,8 +50,8 @@ final class PostgresTable extends DeliveryTable {
             WHERE known.status <> 'sending' OR known.lease_until < now()""";
 
     /**
-     * Otherwise a crash of the server could lose a claim whose request was sent, and the request would be sent again
-     * without notice.
+     * Makes the commit wait for the disk. Otherwise a crash of the server could lose an attempt whose request was sent,
+     * and the request would be sent again without notice.
      */
     private static final String DURABLE = "SELECT set_config('synchronous_commit', 'on', true)"
             + " WHERE current_setting('synchronous_commit') = 'off'";
@@ -60,7 +64,7 @@ final class PostgresTable extends DeliveryTable {
         super(config);
         this.results = new ResultStatement(name, !config.responseFields().isEmpty());
         this.claims = new ClaimStatement(name, config.resendsRejected());
-        // the results first, because a claim may depend on one of them
+        // the results first, because an attempt may depend on one of them
         this.transaction = String.join("; ", DURABLE, results.sql(), claims.sql(), "COMMIT");
     }
 
@@ -114,9 +118,10 @@ final class PostgresTable extends DeliveryTable {
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(transaction)) {
             statement.setFetchSize(ConnectionFactory.ALL_ROWS);
-            claims.bind(statement, results.bind(statement, work), work, lease, tooOld);
+            int parametersOfResults = results.bind(statement, work);
+            claims.bind(statement, parametersOfResults, work, lease, tooOld);
             statement.execute();
-            statement.getMoreResults();
+            statement.getMoreResults(); // skips the result of DURABLE
             Map<String, Optional<UUID>> storedResults = results.read(statement.getResultSet());
             statement.getMoreResults();
             return new Written(storedResults, claims.read(statement, work, tooOld));

@@ -7,17 +7,17 @@ import java.util.function.Consumer;
 /** Records requests before they are sent, and their results afterwards. All callbacks run on the caller's thread. */
 public interface RequestStore {
 
-    /** Records that a request is about to be sent. */
+    /** Claims the event, which records that its request is about to be sent. */
     void claim(Attempt attempt, Consumer<ClaimResponse> then);
 
-    /** Finds the answer that a claim would get, without writing anything. */
+    /** Finds the answer that an attempt would get, without writing anything. */
     void lookUp(Attempt attempt, Consumer<ClaimResponse> then);
 
     /**
-     * Makes sure that a granted claim is committed and has a whole lease before it. Only a sink that claims late (see
+     * Makes sure that a granted attempt is committed and has a whole lease before it. Only a sink that claims late (see
      * {@code DeliveryConfig.claimsLate}) has to call this method.
      *
-     * @param then gets false if the request must not be completed, because its row has changed since the claim was
+     * @param then gets false if the request must not be completed, because its row has changed since the attempt was
      *     granted
      */
     default void confirm(Attempt attempt, Consumer<Boolean> then) {
@@ -32,9 +32,9 @@ public interface RequestStore {
      */
     void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then);
 
-    /** Writes all claims and results since the last call together. */
+    /** Writes all attempts and results since the last call together. */
     default void flush() {}
 
-    /** Closes the log within {@code atMost}, and writes the remaining results if possible. */
+    /** Closes the store within {@code atMost}, and writes the remaining results if possible. */
     default void close(Duration atMost) {}
 }

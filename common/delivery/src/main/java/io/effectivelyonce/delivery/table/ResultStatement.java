@@ -11,11 +11,16 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Records the results of requests in PostgreSQL. What was or may have been processed is recorded even if its claim is
+ * Records the results of requests in PostgreSQL. What was or may have been processed is recorded even if its attempt is
  * no longer in the table.
  */
 final class ResultStatement {
-    /** Only a row that had to be inserted, because its claim was lost or never written, has attempt 0. */
+
+    /**
+     * The slots are the table, and three fragments that write the column {@code response}. The last two parameters both
+     * have the ids of the attempts that have sent nothing. Only a row that had to be inserted, because its attempt was
+     * lost or never written, has the attempt number 0.
+     */
     private static final String SQL = """
             INSERT INTO %s AS known (consumer, event_id, status, attempt, claim, lease_until, in_doubt_since%s)
             SELECT ?::text, id, status, 0, claim::uuid, now(), CASE WHEN status = 'unknown' THEN now() END%s
@@ -64,7 +69,7 @@ final class ResultStatement {
         return work.results().stream().map(column).toArray(String[]::new);
     }
 
-    /** Returns the events whose results were recorded, with the claims of their rows. */
+    /** Returns the events whose results were recorded, with the attempts of their rows. */
     Map<String, Optional<UUID>> read(ResultSet rows) throws SQLException {
         Map<String, Optional<UUID>> attemptIds = new HashMap<>();
         while (rows.next()) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The rows of some events, read without locks. Claims that are applied to them get the answers that they would get in
+ * The rows of some events, read without locks. Attempts that are applied to them get the answers that they would get in
  * the table, and change nothing.
  */
 final class RowSnapshot extends LockedRows {

@@ -17,7 +17,7 @@ public abstract class TableConnection {
     }
 
     /**
-     * Writes all claims and results in one transaction.
+     * Writes all attempts and results in one transaction.
      *
      * @param lease how long no other task can claim a request
      * @throws DatabaseException if the commit failed or its outcome is unknown; the same content can then be written

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Collects claims and results for the next transaction. Thread-safe. */
+/** Collects attempts and results for the next transaction. Thread-safe. */
 final class TableQueue {
     private final Scheduler scheduler;
     private final TableWork collected = TableWork.nothing();
@@ -28,14 +28,16 @@ final class TableQueue {
         collected.results().add(result);
     }
 
-    /** Adds a claim that is only to be answered. It needs no {@link #flush}, and comes after what has been flushed. */
+    /**
+     * Adds an attempt that is only to be answered. It needs no {@link #flush}, and comes after what has been flushed.
+     */
     synchronized void addLookUp(TableWork.ClaimRequest request) {
         lookUps.add(request);
         notifyAll();
     }
 
     /**
-     * Completes the content of one transaction. Otherwise a result could be written alone, and the claim that follows
+     * Completes the content of one transaction. Otherwise a result could be written alone, and the attempt that follows
      * it would have to wait for another transaction.
      */
     synchronized void flush() {
@@ -45,7 +47,7 @@ final class TableQueue {
         }
     }
 
-    /** Waits for claims and results, and takes all that fit into one transaction; none if there are none in time. */
+    /** Waits for attempts and results, and takes all that fit into one transaction; none if there are none in time. */
     TableWork take(Duration atMost) throws InterruptedException {
         scheduler.await(this, () -> flushed || closed || !lookUps.isEmpty(), atMost);
         return takeCollected();

@@ -43,8 +43,7 @@ final class TableRetention {
     }
 
     /**
-     * Deletes some of the results whose retention time has passed; unknown ones stay. Returns whether there may be
-     * more.
+     * Deletes some of the results whose retention time is over; unknown ones stay. Returns whether there may be more.
      */
     boolean forget(Connection connection) throws SQLException {
         return table.forget(connection, limits.retention().orElseThrow(), configuredConsumer + CUTOFF);

@@ -21,6 +21,8 @@ final class TableSession extends TableConnection {
     private static final Logger LOG = LoggerFactory.getLogger(TableSession.class);
 
     private static final Duration BETWEEN_CLEANUPS = Duration.ofHours(1);
+
+    /** A connection that was idle for so long is tested before its next use, for at most {@link #CHECK_SECONDS}. */
     private static final Duration CHECK_AFTER_IDLE = Duration.ofSeconds(1);
 
     private static final int CHECK_SECONDS = 10;
@@ -28,7 +30,11 @@ final class TableSession extends TableConnection {
     private final DeliveryTable table;
     private final RefreshableConnectionConfig config;
     private final TableRetention retention;
+
+    /** Null while no connection is open. */
     private volatile Connection connection;
+
+    /** The thread that writes, which {@link #cut} interrupts from another thread. */
     private volatile Optional<Thread> writer = Optional.empty();
 
     /** Whether this task has used the table before. */

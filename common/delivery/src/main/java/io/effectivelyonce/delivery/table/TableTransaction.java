@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes results and claims in one transaction, and answers those who wait for them. */
+/** Writes results and attempts in one transaction, and answers those who wait for them. */
 final class TableTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(TableTransaction.class);
 
@@ -41,12 +41,12 @@ final class TableTransaction {
     private void warnIfAttemptWasLost(TableWork.Result result, DeliveryTable.Written written) {
         Attempt attempt = result.attempt();
         if (!attempt.counts() && result.status() == RequestStatus.REJECTED) {
-            return; // the request was rejected before its claim was written
+            return; // the request was rejected before its attempt was written
         }
         Optional<UUID> expected = Optional.of(attempt.id());
         if (!expected.equals(written.results().getOrDefault(attempt.eventId(), expected)) && warning.isDue("")) {
             LOG.warn(
-                    "The delivery table no longer had the claim of event {}; its request is now recorded as {}. Either"
+                    "The delivery table no longer had this task's attempt for event {}; its request is now recorded as {}. Either"
                             + " another task has taken the request over, or the database has lost commits. In that case a replay may"
                             + " send other requests from the same period again; to prevent that, use synchronous replication.",
                     attempt.eventId(),

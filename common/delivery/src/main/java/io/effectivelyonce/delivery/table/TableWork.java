@@ -6,14 +6,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The content of one transaction: results and claims of one consumer, at most one of each for an event.
+ * The content of one transaction: results and attempts of one consumer, at most one of each for an event.
  *
- * @param readOnly whether the claims are only answered, and not written
+ * @param readOnly whether the attempts are only answered, and not written
  */
 record TableWork(List<Result> results, List<ClaimRequest> claimRequests, boolean readOnly) {
 
     record Result(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
 
+    /** An attempt for which its event is to be claimed, and who gets the answer. */
     record ClaimRequest(Attempt attempt, Consumer<ClaimResponse> then) {}
 
     static TableWork nothing() {
@@ -24,12 +25,12 @@ record TableWork(List<Result> results, List<ClaimRequest> claimRequests, boolean
         return results.size() + claimRequests.size();
     }
 
-    /** Returns only the numbers, because claims and results contain bodies. */
+    /** Returns only the numbers, because attempts and results contain bodies. */
     @Override
     public String toString() {
         return readOnly
                 ? claimRequests.size() + " look-ups"
-                : claimRequests.size() + " claims and " + results.size() + " results";
+                : claimRequests.size() + " attempts and " + results.size() + " results";
     }
 
     String consumer() {
@@ -40,8 +41,8 @@ record TableWork(List<Result> results, List<ClaimRequest> claimRequests, boolean
     }
 
     /**
-     * The same content, with a separate transaction for each claim and result. It leaves out responses, which the
-     * database may refuse.
+     * The same content, with a separate transaction for each attempt and each result. It leaves out responses, which
+     * the database may refuse.
      */
     List<TableWork> oneByOne() {
         List<TableWork> parts = new ArrayList<>();

@@ -39,7 +39,7 @@ public final class FormatOptions {
     private final RecordTemplate currency;
 
     /** The constant locale, or the default in the option's placeholder. */
-    private final Optional<Locale> fallback;
+    private final Optional<Locale> fallbackLocale;
 
     private boolean hasLoggedUnknownLocale;
     private boolean hasLoggedUnknownZone;
@@ -50,7 +50,7 @@ public final class FormatOptions {
         this.locale = RecordTemplate.parse(values.text(LOCALE));
         this.timezone = RecordTemplate.parse(values.text(TIMEZONE));
         this.currency = RecordTemplate.parse(values.text(CURRENCY));
-        this.fallback = Locales.parse(withDefaults(locale));
+        this.fallbackLocale = Locales.parse(withDefaults(locale));
     }
 
     public static void define(OptionGroup group) {
@@ -97,6 +97,7 @@ public final class FormatOptions {
         }
     }
 
+    /** Returns the template's text for a record without any value: each placeholder gives its default, or nothing. */
     private static String withDefaults(RecordTemplate template) {
         return template.fill(
                 each -> Objects.toString(each.orDefault(SelectedValue.missing()).value(), ""));
@@ -105,12 +106,12 @@ public final class FormatOptions {
     /** Returns the record's locale, or empty if it is unknown. A mail in another language is better than none. */
     public Optional<Locale> locale(SinkRecord record, ValueWriter values) {
         if (locale.isLiteral()) {
-            return fallback;
+            return fallbackLocale;
         }
         try {
             String text = render(LOCALE, locale, record, values);
             return text.isEmpty()
-                    ? fallback
+                    ? fallbackLocale
                     : Optional.of(Locales.parse(text).orElseThrow(() -> invalid(LOCALE, "a known locale")));
         } catch (RecordException e) {
             if (!hasLoggedUnknownLocale) {
@@ -120,7 +121,7 @@ public final class FormatOptions {
                         Coordinates.of(record),
                         e.getMessage());
             }
-            return fallback;
+            return fallbackLocale;
         }
     }
 

@@ -14,20 +14,28 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * One use of a section that formats its content. The tags within it are not escaped, and the outermost such section
- * escapes its result, so each value is escaped exactly once.
+ * One use of a section that formats its content, as in <code>{{#format.money}}{{total}}{{/format.money}}</code>. The
+ * tags within it are not escaped, and the outermost such section escapes its result, so each value is escaped exactly
+ * once.
  */
 final class FormatSection implements Mustache.InvertibleLambda {
     private static final int PLACES_OF_CENTS = 2;
 
     private final Format format;
     private final Markup markup;
+
+    /**
+     * The value around this section. Its {@code section()} is the formatting section that encloses this one, if any.
+     */
     private final MustacheValue context;
 
     /** The tags that have been written within this section. */
     private final List<MustacheValue> tags = new ArrayList<>();
 
-    /** The values of the tags that stand directly in this section, by their texts. */
+    /**
+     * The values of the tags that stand directly in this section, by their texts. If the content is one such text, the
+     * value's type decides how it is read as a time.
+     */
     private final Map<String, SelectedValue> valuesByText = new HashMap<>();
 
     FormatSection(Format format, Markup markup, MustacheValue context) {
@@ -50,6 +58,8 @@ final class FormatSection implements Mustache.InvertibleLambda {
 
     @Override
     public void execute(Template.Fragment fragment, Writer out) throws IOException {
+        // For each tag in the section, the library calls textOf through TagWriter. That fills tags and
+        // valuesByText.
         String content = fragment.execute(context.within(this));
         context.section().ifPresent(outer -> outer.tags.addAll(tags));
         if (content.isBlank() && mayBeEmpty()) {
@@ -66,7 +76,11 @@ final class FormatSection implements Mustache.InvertibleLambda {
         }
     }
 
-    /** Released templates rely on a section of cents that stands alone to refuse a missing amount. */
+    /**
+     * Whether blank content gives an empty text instead of an error, which it does if all tags in it are optional.
+     * Cents outside of any other formatting section are the exception: released templates rely on them to refuse a
+     * missing amount.
+     */
     private boolean mayBeEmpty() {
         return (format != Format.CENTS || context.section().isPresent())
                 && tags.stream().noneMatch(inner -> inner.tag().isRequired());
@@ -93,6 +107,10 @@ final class FormatSection implements Mustache.InvertibleLambda {
         return isMoney ? context.formatter().currency().getDefaultFractionDigits() : PLACES_OF_CENTS;
     }
 
+    /**
+     * An inverted section such as <code>{{^format.date}}</code> can only mean a field of that name, which is missing.
+     * For cents, which are never a field, it writes nothing.
+     */
     @Override
     public void executeInverse(Template.Fragment fragment, Writer out) {
         if (format != Format.CENTS) {

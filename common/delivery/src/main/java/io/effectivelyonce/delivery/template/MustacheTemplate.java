@@ -21,7 +21,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * A template with loops, conditions and escaping. Its result is a value for the other templates, so each escapes only
- * for its own format.
+ * for the format that it produces.
  */
 public final class MustacheTemplate {
     private final Markup markup;

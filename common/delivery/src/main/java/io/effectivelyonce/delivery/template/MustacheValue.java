@@ -15,6 +15,12 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * The value of a Mustache tag, which is also the context of the tags in its section.
  *
+ * <p>In <code>{{#lines}}{{sku}} {{value.currency}}{{/lines}}</code>, each element of {@code lines} is in turn the item,
+ * and {@code sku} and {@code value.currency} are inner tags. The name {@code sku} is short, which means that it lacks a
+ * root such as {@code value}, so it means a field of the item. The methods get each inner tag twice: {@code innerTag}
+ * selects from the record, and {@code itemField} selects the same name from the item.
+ *
+ * @param found what {@code tag} has selected
  * @param item the object of the innermost section that has one; missing outside of such sections
  * @param section the innermost section that formats this tag
  */
@@ -51,36 +57,40 @@ record MustacheValue(
 
     /** The value of a tag within this one. */
     MustacheValue select(Placeholder innerTag, Selector itemField) {
-        SinkRecord record = formatter.record();
         SelectedValue selected = innerTag.orDefault(JsonNulls.unwrap(find(innerTag, itemField)));
         if (!selected.present() && innerTag.isRequired()) {
-            itemField
-                    .nearMiss(record, item)
-                    .or(() -> innerTag.selector().nearMiss(record, item))
-                    .ifPresent(hint -> {
-                        throw new RecordException("{{" + innerTag.name() + "}} is missing; " + hint);
-                    });
-            if (innerTag.name().startsWith(Format.PREFIX)) {
-                throw Format.missingField(innerTag.name());
-            }
-            String inText = item.present() ? "" : tag.selector().jsonHint(found.value());
-            if (!inText.isEmpty()) {
-                throw new RecordException("{{" + innerTag.name() + "}} is missing in its section" + inText);
-            }
-            throw new RecordException(
-                    "{{" + innerTag.name() + "}} is missing; let the producer write the field, or add a"
-                            + " question mark to its name if it may be missing"
-                            + (item.present() && innerTag.isShort()
-                                    ? ". For a field outside of this section write " + innerTag.selector()
-                                    : ""));
+            throw missingField(innerTag, itemField);
         }
         boolean isObject = selected.value() instanceof Map || selected.value() instanceof Struct;
         return new MustacheValue(formatter, innerTag, selected, isObject ? selected : item, section);
     }
 
+    /** Returns the error for a required tag whose field is missing, with the most specific advice that applies. */
+    private RecordException missingField(Placeholder innerTag, Selector itemField) {
+        SinkRecord record = formatter.record();
+        String name = "{{" + innerTag.name() + "}}";
+        Optional<String> similarField =
+                itemField.nearMiss(record, item).or(() -> innerTag.selector().nearMiss(record, item));
+        if (similarField.isPresent()) {
+            return new RecordException(name + " is missing; " + similarField.get());
+        }
+        if (innerTag.name().startsWith(Format.PREFIX)) {
+            return Format.missingField(innerTag.name());
+        }
+        String jsonHint = item.present() ? "" : tag.selector().jsonHint(found.value());
+        if (!jsonHint.isEmpty()) {
+            return new RecordException(name + " is missing in its section" + jsonHint);
+        }
+        return new RecordException(name + " is missing; let the producer write the field, or add a"
+                + " question mark to its name if it may be missing"
+                + (item.present() && innerTag.isShort()
+                        ? ". For a field outside of this section write " + innerTag.selector()
+                        : ""));
+    }
+
     /**
-     * Mustache would take a field that an item lacks from the enclosing object, and so print an order's price on its
-     * line.
+     * Looks in the item first. A short name that the item lacks is missing, although Mustache would take it from the
+     * enclosing object, because that would print an order's price on its line.
      */
     private SelectedValue find(Placeholder innerTag, Selector itemField) {
         SelectedValue ofItem = itemField.select(formatter.record(), item);
@@ -92,8 +102,8 @@ record MustacheValue(
     }
 
     /**
-     * What a section repeats for: the elements of a list, and nothing for null, false and empty text. Empty for other
-     * values.
+     * What a section repeats for: the elements of a list, and an empty list for null, false and empty text. Any other
+     * value gives an empty {@code Optional}, and its section is written once.
      */
     Optional<List<MustacheValue>> elements() {
         boolean isOneOf = found.schema() != null && UnionStructs.isOneOf(found.schema());

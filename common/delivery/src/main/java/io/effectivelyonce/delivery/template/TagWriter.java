@@ -5,7 +5,7 @@ import java.nio.CharBuffer;
 
 /** Writes the value of a tag, and escapes it unless a {@link FormatSection} is still to format it. */
 record TagWriter(Markup markup) implements Mustache.Formatter, Mustache.Escaper {
-    /** The library passes only this result on to the escaper, so its type says whether it is to be escaped. */
+    /** The library hands only this result on to the escaper, so its type says whether it is to be escaped. */
     @Override
     public CharSequence format(Object value) {
         if (value instanceof FormatSection section) {

@@ -35,7 +35,9 @@ final class TemplateTimes {
     /** Such a number can count days or seconds, or be a date such as 20261130. */
     private static final Pattern SHORT_INTEGER = Pattern.compile("-?\\d{1,9}");
 
+    /** A text that {@link #read} refuses. */
     private static final String NOT_A_TIME = "[]";
+
     private static final int LAST_YEAR = 9999;
 
     private TemplateTimes() {}

@@ -29,7 +29,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Finds the values of placeholders, and writes them as JSON or text. Each use has its own lookup:
+ * Finds the values of placeholders, and writes them as JSON or text. The lookups differ:
  *
  * <pre>
  * lookup             a missing value                a field whose JSON is null
@@ -54,7 +54,10 @@ public final class ValueWriter {
     private final ValueFormat format;
     private final Map<String, MustacheTemplate> templates;
     private final Function<SinkRecord, String> eventIds;
+
+    /** Warn if a name such as {@code key} gives a part of the record although the value has a field of that name. */
     private final ShadowedFieldWarning shadowed;
+
     private final ShadowedFieldWarning shadowedInMustache;
 
     /**
@@ -75,7 +78,11 @@ public final class ValueWriter {
 
     /** Returns a writer of dates as ISO 8601 and of decimals as numbers, however the body's options write them. */
     ValueWriter readable() {
-        return new ValueWriter(new ValueFormat(true, false, format.unavailable()), Map.of(), eventIds, "");
+        return new ValueWriter(
+                new ValueFormat(/* compactMaps= */ true, /* numericDates= */ false, format.unavailable()),
+                Map.of(),
+                eventIds,
+                "");
     }
 
     /** The value as JSON. */

@@ -176,7 +176,7 @@ es-versioned-sink    # TRACE # Record logged-\\d@\\d: rejected
 idempotent-http-sink # DEBUG # POST for logged-\\d@\\d with \\d+ bytes ended in \\d+ ms: delivered
 idempotent-http-sink # DEBUG # Repeating logged-\\d@\\d in \\d+ ms: status 429
 idempotent-http-sink # DEBUG # Pausing all requests for \\d+ ms: the receiver has asked
-idempotent-http-sink # DEBUG # Transaction with \\d claims and \\d results committed
+idempotent-http-sink # DEBUG # Transaction with \\d attempts and \\d results committed
 idempotent-http-sink # TRACE # Record logged-\\d@\\d: rejected
 """)
     void logsStepWithConnectorContext(String connector, String level, String message) {
