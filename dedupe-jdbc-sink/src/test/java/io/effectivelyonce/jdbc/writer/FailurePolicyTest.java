@@ -192,7 +192,7 @@ class FailurePolicyTest {
         StringBuilder open = new StringBuilder();
         AtomicBoolean closed = new AtomicBoolean();
         InvocationHandler handler = (self, method, arguments) -> switch (method.getName()) {
-            case "start" -> proxy(TransactionStarter.class, Proxy.getInvocationHandler(self));
+            case "transactionStarter" -> proxy(TransactionStarter.class, Proxy.getInvocationHandler(self));
             case "changes" ->
                 new StatementChangeWriter(proxy(Statements.class, Proxy.getInvocationHandler(self)), config);
             case "equals" -> self == arguments[0];
@@ -200,7 +200,7 @@ class FailurePolicyTest {
             case "isCurrent" -> true;
             case "altered" -> false;
             case "explain" -> List.of();
-            case "progress" -> Optional.empty();
+            case "changeToken" -> Optional.empty();
             case "closed" -> closed.get() || refused.equals("connect");
             case "close" -> closed.getAndSet(true);
             case "run" -> open.append(run((List<?>) arguments[0]));
