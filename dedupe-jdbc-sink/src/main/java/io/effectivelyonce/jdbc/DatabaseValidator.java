@@ -98,6 +98,7 @@ final class DatabaseValidator {
         }
     }
 
+    /** Returns a test for whether the consumer has written before, in which case a missing table was lost. */
     private OwnTable.Traces traces(Connection connection) {
         return OffsetsTable.traces(connection, dialect.offsetsTable());
     }

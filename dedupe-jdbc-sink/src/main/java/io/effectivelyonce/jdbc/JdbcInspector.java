@@ -96,6 +96,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         return mode.preview(read.event().change(), database);
     }
 
+    /** Returns the evidence for each of these events, none of which has a claim. */
     @Override
     protected List<Evidence> examine(List<ConvertedRecord<JdbcEvent>> events) {
         if (claims.isEmpty()) {
@@ -109,6 +110,12 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         return events.stream().map(read -> unclaimed(read, cutoff, starts)).toList();
     }
 
+    /**
+     * Returns what it means that an event has no claim. That proves nothing if the event is too old.
+     *
+     * @param cutoff the day before which claims may have been deleted
+     * @param starts the offsets at which the consumer's claims begin; empty if there is no offsets table
+     */
     private Evidence unclaimed(ConvertedRecord<JdbcEvent> read, LocalDate cutoff, Optional<PartitionStarts> starts) {
         Optional<OffsetsTable.Start> begin = starts.flatMap(known -> known.claimsBeginAfter(read.record()));
         if (begin.isPresent()) {

@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /**
  * The table in which the sink claims events, keyed by event id and consumer. If claims expire, a second table holds the
- * retention cutoff.
+ * retention cutoff, which is the day before which claims may have been deleted. On PostgreSQL, a cutoff with an empty
+ * consumer name applies to all consumers.
  */
 public abstract class ClaimsTable extends OwnTable {
     protected final ClaimsConfig config;

@@ -102,7 +102,8 @@ public final class MySqlDialect implements Dialect {
 
     @Override
     public TransactionStarter claimsOnly(Connection connection) throws SQLException {
-        return new MySqlTransactionStarter(connection, config, new MySqlTransactionControl(connection, false));
+        return new MySqlTransactionStarter(
+                connection, config, new MySqlTransactionControl(connection, /* callsProcedures= */ false));
     }
 
     @Override

@@ -42,9 +42,9 @@ final class MySqlSession extends JdbcSession {
     MySqlSession(JdbcSinkConfig config, Connection connection, ConnectionFactory others, ChangeWriter changes)
             throws SQLException {
         super(DatabaseKind.MYSQL, connection, config.connectorOffsets().map(MySqlOffsetsTable::new));
-        this.transactions = new MySqlTransactionControl(
-                connection,
-                config.statements().stream().anyMatch(each -> each.sql().verb().equals("CALL")));
+        boolean callsProcedures =
+                config.statements().stream().anyMatch(each -> each.sql().verb().equals("CALL"));
+        this.transactions = new MySqlTransactionControl(connection, callsProcedures);
         this.starter = new MySqlTransactionStarter(connection, config, transactions);
         this.changes = changes;
         this.warning = config.table().isPresent()
@@ -53,7 +53,7 @@ final class MySqlSession extends JdbcSession {
 
         this.others = others;
         this.thread = ServerThread.of(connection);
-        // MySQL's warnings of the level Note are turned off, because MySQL's harmless note about storing now() in a
+        // Warnings of the level Note are turned off, because MySQL's harmless one about storing now() in a
         // date column has the error code
         // of an invalid value.
         Sql.run(connection, "SET sql_notes = 0");

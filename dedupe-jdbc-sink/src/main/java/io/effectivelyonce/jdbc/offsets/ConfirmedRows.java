@@ -161,8 +161,8 @@ final class ConfirmedRows {
 
     /**
      * Returns the offset below which the table proves that no record was lost. A counter row doesn't show how much was
-     * lost, so only the partition's own row counts. If that row is missing, or is ahead as in a replay, the task must
-     * go back to its first offset.
+     * lost, so only the partition's row counts. If that row is missing, or is ahead as in a replay, the task must go
+     * back to its first offset.
      */
     long provenOffset(OptionalLong inPartitionRow) {
         boolean rowHasFollowed = counterRowUpTo < 0;

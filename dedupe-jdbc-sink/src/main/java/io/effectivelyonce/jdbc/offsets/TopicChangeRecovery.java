@@ -112,9 +112,9 @@ final class TopicChangeRecovery {
      * remain as evidence.
      */
     private static Decision keepIfContradicted(PartitionOffsetState<?> partition, StoredCheckpoint stored) {
-        for (OffsetMark mark : stored.checkpoints()) {
-            if (mark.to() > partition.checkpointState().keptUpTo && partition.contradicts(mark)) {
-                partition.checkpointState().keptUpTo = mark.to();
+        for (OffsetMark checkpoint : stored.checkpoints()) {
+            if (checkpoint.to() > partition.checkpointState().keptUpTo && partition.contradicts(checkpoint)) {
+                partition.checkpointState().keptUpTo = checkpoint.to();
                 return Decision.REPEAT;
             }
         }
@@ -167,7 +167,7 @@ final class TopicChangeRecovery {
                 && partition
                         .checkpointState()
                         .found
-                        .filter(mark -> mark.highestOffset() > progress.next())
+                        .filter(checkpoint -> checkpoint.highestOffset() > progress.next())
                         .isPresent()
                 && assignment.isActive()
                 && assignment.begunBy().isEmpty()

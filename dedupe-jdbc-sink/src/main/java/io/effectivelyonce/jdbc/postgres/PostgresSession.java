@@ -89,13 +89,9 @@ final class PostgresSession extends JdbcSession {
         if (config.table().isPresent()) {
             TableConfig table = config.table().get();
             PostgresTriggersAndCascades rules = readTriggersAndCascades(connection, table);
+            boolean switchesOffTriggers = !rules.settings().isEmpty();
             TableWriter tables = new TableWriter(
-                    PostgresTableMode.on(
-                            connection,
-                            others,
-                            config,
-                            lockTimeout,
-                            !rules.settings().isEmpty()),
+                    PostgresTableMode.on(connection, others, config, lockTimeout, switchesOffTriggers),
                     () -> OffsetsTable.topics(connection, offsets));
             tables.prepareDeletedRowsTable(connection, connectedBefore, OffsetsTable.traces(connection, offsets));
             settings.putAll(BY_INDEX);

@@ -62,8 +62,8 @@ final class RecreatedTopicCheck {
         if (idsOrVersionsAreOffsets) {
             for (PendingRecord<JdbcEvent> record : records) {
                 stopAtAnotherTopic(record, starts.firstRecordCheckpoint(record));
-                for (OffsetMark mark : offsets.checkpointsBeforeTransaction(record)) {
-                    beforeApplying(record, mark);
+                for (OffsetMark checkpoint : offsets.checkpointsBeforeTransaction(record)) {
+                    beforeApplying(record, checkpoint);
                 }
                 if (offsetsAreVersions
                         && topicsCheckedForSharedTable.add(record.record().originalTopic())) {
@@ -74,16 +74,16 @@ final class RecreatedTopicCheck {
     }
 
     /** A replay applies records that the sink has never seen, so one that is only a little too new gets a warning. */
-    private void beforeApplying(PendingRecord<JdbcEvent> record, OffsetMark mark) throws RepeatException {
-        LogVerdict verdict = reused.judge(record, List.of(mark));
+    private void beforeApplying(PendingRecord<JdbcEvent> record, OffsetMark checkpoint) throws RepeatException {
+        LogVerdict verdict = reused.judge(record, List.of(checkpoint));
         if (verdict instanceof LogVerdict.SameLog || verdict instanceof LogVerdict.Doubtful) {
             return;
         }
         long timestamp = record.record().timestamp();
-        if (timestamp - mark.passedAt() > UNSEEN_CLOCK_SKEW_MILLIS) {
-            stopAtAnotherTopic(record, List.of(mark));
+        if (timestamp - checkpoint.passedAt() > UNSEEN_CLOCK_SKEW_MILLIS) {
+            stopAtAnotherTopic(record, List.of(checkpoint));
         } else {
-            reused.warnOfApplied(record.record(), mark.describe(timestamp));
+            reused.warnOfApplied(record.record(), checkpoint.describe(timestamp));
         }
     }
 
@@ -91,8 +91,9 @@ final class RecreatedTopicCheck {
      * Stops the task if the record is proved to be from another topic, and requests a rewind if Kafka has to be read to
      * decide that. A mere suspicion is reported only {@link #afterCommit}, because the transaction may be repeated.
      */
-    private void stopAtAnotherTopic(PendingRecord<JdbcEvent> record, List<OffsetMark> marks) throws RepeatException {
-        LogVerdict verdict = reused.judge(record, marks);
+    private void stopAtAnotherTopic(PendingRecord<JdbcEvent> record, List<OffsetMark> checkpoints)
+            throws RepeatException {
+        LogVerdict verdict = reused.judge(record, checkpoints);
         if (verdict instanceof LogVerdict.AnotherLog another) {
             throw ReusedOffsetDetector.error(another.evidence());
         }
@@ -146,10 +147,10 @@ final class RecreatedTopicCheck {
         }
         for (WriteResult<JdbcEvent> result : results) {
             if (result instanceof WriteResult.Done<JdbcEvent> done && isDropped(done)) {
-                List<OffsetMark> marks = offsets.checkpointsBeforeTransaction(done.entry());
+                List<OffsetMark> checkpoints = offsets.checkpointsBeforeTransaction(done.entry());
                 boolean isAboveCheckpoints =
-                        marks.stream().allMatch(mark -> done.entry().offset() > mark.to());
-                if (reused.judge(done.entry(), marks) instanceof LogVerdict.Doubtful suspicion) {
+                        checkpoints.stream().allMatch(checkpoint -> done.entry().offset() > checkpoint.to());
+                if (reused.judge(done.entry(), checkpoints) instanceof LogVerdict.Doubtful suspicion) {
                     reused.warnOfDropped(done.entry().record(), suspicion.evidence());
                 } else if (isAboveCheckpoints && offsetsAreVersions && done.outcome() == Outcome.STALE) {
                     reused.checkStale(

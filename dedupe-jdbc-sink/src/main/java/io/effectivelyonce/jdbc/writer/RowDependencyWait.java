@@ -237,8 +237,8 @@ final class RowDependencyWait {
         }
         if (warning.isDue("")) {
             LOG.warn(
-                    "{} waits for the change of another row, since {}: {}. Other partitions continue. It is rejected once there has"
-                            + " been no progress for {} ({} ms). If the table is a copy and the wait lasts, drop the constraint there.",
+                    "{} waits for the change of another row, since {}: {}. Other partitions continue. It is rejected once no write"
+                            + " has restarted its wait for {} ({} ms). If the table is a copy and the wait lasts, drop the constraint there.",
                     Coordinates.of(record.record()),
                     records.since(record).truncatedTo(ChronoUnit.SECONDS),
                     reason.text(),

@@ -16,7 +16,7 @@ class TopicChangeRecoveryTest {
             new CheckpointPolicy(CheckpointPolicy.Response.READ_AGAIN, true, Optional.empty()), () -> now);
 
     @Test
-    void scansAgainOnlyAfterADayWithoutDoubt() {
+    void scansAgainOnlyAfterADayWithoutSuspicion() {
         assertThat(Stream.of(0, 1, 1).map(this::scansAfterHours)).containsOnly(true);
         assertThat(Stream.of(1, 23, 23, 23).map(this::scansAfterHours)).containsOnly(false);
         assertThat(scansAfterHours(25)).isTrue();

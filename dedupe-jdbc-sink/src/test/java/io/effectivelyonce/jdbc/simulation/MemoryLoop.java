@@ -48,12 +48,12 @@ final class MemoryLoop implements CommitLoop {
 
     @Override
     public void startLoopCounters(Set<TopicPartition> rows, long value) throws DatabaseException {
-        write("starts the progress", rows, before -> value);
+        write("starts the loop counters", rows, before -> value);
     }
 
     @Override
     public Map<TopicPartition, Long> stopLoopCounters(Set<TopicPartition> rows) throws DatabaseException {
-        return write("stops the progress", rows, before -> before | 1);
+        return write("stops the loop counters", rows, before -> before | 1);
     }
 
     private Map<TopicPartition, Long> write(String what, Set<TopicPartition> rows, UnaryOperator<Long> change)
@@ -162,10 +162,10 @@ final class MemoryLoop implements CommitLoop {
         return !(server.read(MemorySession.CUTOFF) instanceof LocalDate cutoff && cutoff.isAfter(day));
     }
 
-    private boolean advance(Client server, LoopCounterStep progress) throws SQLException {
-        server.lock(progress.row(), true);
-        boolean own = valueOf(server, progress.row()) == progress.before();
-        store(server, progress.row(), progress.after());
+    private boolean advance(Client server, LoopCounterStep step) throws SQLException {
+        server.lock(step.row(), true);
+        boolean own = valueOf(server, step.row()) == step.before();
+        store(server, step.row(), step.after());
         return own;
     }
 

@@ -39,7 +39,7 @@ final class Run {
     final MemoryDatabase database;
     final MemoryTable table;
 
-    /** A {@link LogHistory} replaces the connector at each start. */
+    /** A {@link TopicHistory} replaces the connector at each start. */
     SimulatedConnect connect;
 
     private final Scenario scenario;
@@ -299,7 +299,7 @@ final class Run {
                         && asOperator(client -> {
                             client.send("sets an offset", offset, () -> {
                                 client.write(partition, new OffsetUpdates.Row(offset, 0));
-                                clearMark(client, partition);
+                                clearCheckpoint(client, partition);
                                 return null;
                             });
                             client.commit();
@@ -309,7 +309,7 @@ final class Run {
     }
 
     /** As {@code OffsetsTable.alter} does, so that a record which the sink has never seen doesn't look like a move. */
-    private static void clearMark(MemoryDatabase.Client client, TopicPartition partition) throws SQLException {
+    private static void clearCheckpoint(MemoryDatabase.Client client, TopicPartition partition) throws SQLException {
         for (String suffix : List.of(" (newest)", " (read until)")) {
             client.write(new TopicPartition(partition.topic() + suffix, partition.partition()), null);
         }

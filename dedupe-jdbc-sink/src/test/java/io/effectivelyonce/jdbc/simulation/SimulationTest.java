@@ -83,7 +83,7 @@ class SimulationTest {
                         "runs a loop after giving way",
                         "runs a loop",
                         "ends its loop early",
-                        "stops the progress",
+                        "stops the loop counters",
                         "leaves its loop running",
                         "loses what is not flushed",
                         "looks up old claims",

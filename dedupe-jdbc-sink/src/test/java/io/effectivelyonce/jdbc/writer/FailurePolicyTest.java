@@ -159,7 +159,7 @@ class FailurePolicyTest {
         history.add(step);
     }
 
-    private DatabaseException refusal(String step) {
+    private DatabaseException databaseError(String step) {
         note(step + "!");
         return new DatabaseException(cause.orElseThrow(), "XX000", "refused");
     }
@@ -174,7 +174,7 @@ class FailurePolicyTest {
         @Override
         public WriteSession open(boolean connectedBefore) throws DatabaseException {
             if (refused.equals("connect")) {
-                throw refusal("connect");
+                throw databaseError("connect");
             }
             note("connect");
             return session(config);
@@ -220,7 +220,7 @@ class FailurePolicyTest {
                 .map(run -> (String) ((StatementRun) run).arguments().get(0).value())
                 .collect(Collectors.joining());
         if (names.chars().anyMatch(name -> refused.indexOf(name) >= 0)) {
-            throw refusal(names);
+            throw databaseError(names);
         }
         return names;
     }

@@ -65,7 +65,8 @@ public final class MySqlTransactionControl {
     }
 
     /**
-     * Rolls the transaction back. This must follow every error, because most errors undo only their own statement.
+     * Rolls the transaction back. This must follow every error, because most errors undo only the statement that
+     * failed.
      *
      * @throws ConnectException if some changes could not be undone, because each further attempt would repeat them
      */

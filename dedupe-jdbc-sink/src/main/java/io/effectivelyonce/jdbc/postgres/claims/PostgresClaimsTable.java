@@ -203,6 +203,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
         return ClaimsTableCatalog.isPartitionedByDay(connection, name);
     }
 
+    /** Stores the first retention cutoff, once the tables exist. */
     @Override
     protected void complete(Connection connection) throws SQLException {
         if (cutoffTable.isPresent()) {

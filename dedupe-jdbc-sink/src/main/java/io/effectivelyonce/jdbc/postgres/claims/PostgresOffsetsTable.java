@@ -118,7 +118,8 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     }
 
     /**
-     * The rows that only serve to notice lost commits, whose suffixes {@link #ANY_COUNTER} matches, are removed too.
+     * The statement also removes the loop counters, and the counter rows, which only serve to notice lost commits.
+     * {@link #ANY_COUNTER} matches their suffixes.
      */
     @Override
     public String remove() {

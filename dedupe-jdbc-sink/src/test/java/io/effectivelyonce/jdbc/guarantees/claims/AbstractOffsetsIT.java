@@ -173,15 +173,15 @@ public abstract class AbstractOffsetsIT extends SuitePart {
     }
 
     @Test
-    void clearsMarkAtSkip() {
+    void clearsCheckpointAtSkip() {
         runFrom(0, new FakeCluster().append(timedPayment(0, 0), timedPayment(1, 1)));
-        String mark =
+        String checkpoint =
                 "SELECT next_offset FROM processed_offsets WHERE topic IN ('orders (read until)', 'orders (newest)') ORDER BY 1";
-        assertThat(db.rows(mark)).containsExactly("2", "1700000000001");
+        assertThat(db.rows(checkpoint)).containsExactly("2", "1700000000001");
 
         assertThat(logOfSettingOffset(5)).contains("WARN", "set forward from 2 to 5", "translated");
 
-        assertThat(db.rows(mark)).containsExactly("0", "0");
+        assertThat(db.rows(checkpoint)).containsExactly("0", "0");
     }
 
     private String logOfSettingOffset(long offset) {

@@ -94,7 +94,7 @@ public abstract class AbstractRecreatedTopicIT extends SuitePart {
 
     @ParameterizedTest
     @CsvSource({"ids", "versions"})
-    void stopsAtNewEventsBelowTheMark(String use) {
+    void stopsAtNewEventsBelowTheCheckpoint(String use) {
         JdbcSinkProperties setup = offsetsAs(use);
         write(setup, madeAt(EARLIER, 0, 5), 5, 0);
         db.run(
@@ -175,7 +175,7 @@ public abstract class AbstractRecreatedTopicIT extends SuitePart {
 
     @ParameterizedTest
     @CsvSource({"ids", "versions"})
-    void warnsOfNewEventsIfTheTableHasNoMark(String use) {
+    void warnsOfNewEventsIfTheTableHasNoCheckpoint(String use) {
         write(offsetsAs(use), madeAt(EARLIER, 0, 5), 5, 0);
         db.run("DELETE FROM processed_offsets WHERE topic IN ('orders (read until)', 'orders (newest)')");
         db.run("UPDATE processed_offsets SET updated_at = now() - interval '10' second WHERE topic = 'orders'");

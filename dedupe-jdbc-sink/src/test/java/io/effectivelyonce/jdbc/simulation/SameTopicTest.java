@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import static io.effectivelyonce.jdbc.simulation.LogHistory.FIRST;
+import static io.effectivelyonce.jdbc.simulation.TopicHistory.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.jdbc.simulation.LogHistory.Protection;
+import io.effectivelyonce.jdbc.simulation.TopicHistory.Protection;
 import io.effectivelyonce.sink.simulation.WithoutLog;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -11,16 +11,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A sink that never leaves its cluster pays nothing for the detection of another log. These histories run under Kafka's
- * task runtime, with a transform that drops records, markers of transactions, and timestamps out of order.
+ * A sink that never leaves its cluster pays nothing for the detection of another topic of the same name. These
+ * histories run under Kafka's task runtime, with a transform that drops records, markers of transactions, and
+ * timestamps out of order.
  */
 @ExtendWith(WithoutLog.class)
-class SameLogTest {
+class SameTopicTest {
 
     @ParameterizedTest
     @EnumSource
     void readsNothingBelowStoredOffsetAfterRebalance(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.start();
             for (int round = 0; round < 8; round++) {
                 log.produceMixed(log.random.nextInt(16));
@@ -37,7 +38,7 @@ class SameLogTest {
     @ParameterizedTest
     @EnumSource
     void appliesNothingBeforeOperatorsOffset(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.produceMixed(40);
             log.drain();
             log.produceMixed(10);
@@ -60,7 +61,7 @@ class SameLogTest {
     @ParameterizedTest
     @EnumSource
     void recoversLostCommitsAmongDroppedRecords(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.produceMixed(20);
             int start = FIRST + log.random.nextInt(20);
             log.alterOffset(start);

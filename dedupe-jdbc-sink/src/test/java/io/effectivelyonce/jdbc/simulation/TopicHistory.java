@@ -27,7 +27,7 @@ import org.apache.kafka.connect.sink.SinkTask;
  * A simulated JDBC sink whose partition grows, is edited or moves to another cluster. Event n has the offset n in the
  * first log, so that the simulated table also takes offsets as its versions.
  */
-final class LogHistory implements SimulatedSink {
+final class TopicHistory implements SimulatedSink {
 
     static final TopicPartition PARTITION = new TopicPartition(Event.TOPIC, 0);
     static final int FIRST = 60;
@@ -62,7 +62,7 @@ final class LogHistory implements SimulatedSink {
     private final JdbcSinkConfig config;
     private SimulatedConnect connect;
 
-    private LogHistory(Protection protection, long seed) {
+    private TopicHistory(Protection protection, long seed) {
         this.protection = protection;
         this.random = new SplittableRandom(seed);
         Setup.Mode mode = protection == Protection.PRODUCER_IDS ? Setup.Mode.STATEMENTS : Setup.Mode.VERSIONS;
@@ -81,10 +81,10 @@ final class LogHistory implements SimulatedSink {
     }
 
     /** Runs the steps with several seeds, which choose the sink's options and the order of its threads. */
-    static void check(Protection protection, Consumer<LogHistory> steps) {
+    static void check(Protection protection, Consumer<TopicHistory> steps) {
         long first = Long.getLong("seed", SimulationTest.USUAL_SEED) * SimulationTest.SEEDS_APART;
         for (long seed = first; seed < first + Integer.getInteger("histories", 8); seed++) {
-            LogHistory history = new LogHistory(protection, seed);
+            TopicHistory history = new TopicHistory(protection, seed);
             try {
                 history.run.scheduler.run(() -> {
                     history.cluster.beginAt(PARTITION, FIRST);
@@ -174,16 +174,16 @@ final class LogHistory implements SimulatedSink {
     void alterOffset(long offset) {
         run.database.rows().put(PARTITION, new OffsetUpdates.Row(offset, run.scheduler.millis()));
         if (protection != Protection.OFFSET_VERSIONS) {
-            removeMark();
+            removeCheckpoint();
         }
         cluster.commit(PARTITION, offset);
     }
 
-    void removeMark() {
-        run.database.rows().keySet().removeIf(LogHistory::isMark);
+    void removeCheckpoint() {
+        run.database.rows().keySet().removeIf(TopicHistory::isCheckpoint);
     }
 
-    static boolean isMark(Object key) {
+    static boolean isCheckpoint(Object key) {
         return key instanceof TopicPartition row && row.topic().matches(".* [(](read until|newest)[)]");
     }
 

@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import static io.effectivelyonce.jdbc.simulation.LogHistory.FIRST;
-import static io.effectivelyonce.jdbc.simulation.LogHistory.PARTITION;
+import static io.effectivelyonce.jdbc.simulation.TopicHistory.FIRST;
+import static io.effectivelyonce.jdbc.simulation.TopicHistory.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.jdbc.simulation.LogHistory.Protection;
+import io.effectivelyonce.jdbc.simulation.TopicHistory.Protection;
 import io.effectivelyonce.sink.simulation.WithoutLog;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import java.time.Duration;
@@ -24,14 +24,14 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @ExtendWith(WithoutLog.class)
 @Tag("system")
-class LogChangeTest {
+class TopicChangeTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
     @ParameterizedTest
     @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
     void recoversFromFailoverOfKafkaAndDatabase(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.consume(10);
             Map<Object, Object> backup = log.backUp();
             log.produce(log.random.nextInt(3), HOUR.negated());
@@ -49,7 +49,7 @@ class LogChangeTest {
     @ParameterizedTest
     @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
     void recoversFromRestoreAfterMove(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.consume(10);
             Map<Object, Object> backup = log.backUp();
             log.mirror(log.random.nextInt(4) == 0 ? 200 : 0, log.random.nextBoolean());
@@ -77,10 +77,10 @@ class LogChangeTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
-    void recoversWithTableThatHasNoMark(Protection protection) {
-        LogHistory.check(protection, log -> {
+    void recoversWithTableThatHasNoCheckpoint(Protection protection) {
+        TopicHistory.check(protection, log -> {
             log.consume(10);
-            log.removeMark();
+            log.removeCheckpoint();
             Map<Object, Object> backup = log.backUp();
             log.consume(10);
             log.restore(backup);
@@ -94,7 +94,7 @@ class LogChangeTest {
     @ParameterizedTest
     @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
     void scansOnceAndLeavesSkippedRecordsAlone(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.produce(5);
             log.alterOffset(FIRST + 1);
             log.drain();
@@ -109,7 +109,7 @@ class LogChangeTest {
 
     @Test
     void stopsAtNewEventsOfMirror() {
-        LogHistory.check(Protection.OFFSET_VERSIONS, log -> {
+        TopicHistory.check(Protection.OFFSET_VERSIONS, log -> {
             Duration clock = HOUR.multipliedBy(log.random.nextInt(2));
             log.produce(10, clock);
             log.drain();
@@ -132,7 +132,7 @@ class LogChangeTest {
     @ParameterizedTest
     @EnumSource
     void replaysRecordsOfDifferingClocks(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             for (int i = 0; i < 12; i++) {
                 log.produce(1, Duration.ofSeconds(log.random.nextInt(-60, 60)));
             }
@@ -147,7 +147,7 @@ class LogChangeTest {
     @ParameterizedTest
     @EnumSource
     void replaysSkippedRecord(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.consume(3);
             log.produce(1, HOUR);
             log.alterOffset(FIRST + 4);
@@ -159,7 +159,7 @@ class LogChangeTest {
     @ParameterizedTest
     @EnumSource
     void replaysAfterChangeOfFilter(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.produce(3);
             log.produce(1, log.random.nextBoolean() ? HOUR : Duration.ofSeconds(1));
             log.produce(4);
@@ -175,7 +175,7 @@ class LogChangeTest {
     @ParameterizedTest
     @EnumSource
     void replaysUnseenRecordOfFastClock(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.produce(3);
             log.produce(1, Duration.ofSeconds(log.random.nextInt(5, 60)));
             log.produce(2);
@@ -192,7 +192,7 @@ class LogChangeTest {
     @ParameterizedTest
     @EnumSource
     void readsAheadPastUnseenRecords(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.produce(3);
             boolean stale = log.random.nextBoolean();
             log.produce(1, Duration.ofSeconds(stale ? log.random.nextInt(2, 60) : 65));
@@ -210,8 +210,8 @@ class LogChangeTest {
     }
 
     @Test
-    void stopsIfMirrorHasOutgrownMark() {
-        LogHistory.check(Protection.OFFSET_VERSIONS, log -> {
+    void stopsIfMirrorHasOutgrownCheckpoint() {
+        TopicHistory.check(Protection.OFFSET_VERSIONS, log -> {
             log.consume(10);
             log.mirror(FIRST - 20, true);
             log.produce(30);
@@ -223,7 +223,7 @@ class LogChangeTest {
 
     @Test
     void stopsBeforeDroppingEventsJustAfterMove() {
-        LogHistory.check(Protection.OFFSET_VERSIONS, log -> {
+        TopicHistory.check(Protection.OFFSET_VERSIONS, log -> {
             log.consume(10);
             log.mirror(0, true);
             log.produce(5, Duration.ofSeconds(-40)); // The sink has been idle for 70 seconds.
@@ -236,7 +236,7 @@ class LogChangeTest {
     @ParameterizedTest
     @EnumSource
     void recoversLostCommitsOfCompactedTopic(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.consume(6);
             Map<Object, Object> backup = log.backUp();
             log.consume(6);
@@ -255,7 +255,7 @@ class LogChangeTest {
     @ParameterizedTest
     @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
     void acceptsOldRecordsThatAreSentAgain(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.consume(6);
             log.append(log.sent.get(1));
             log.drain();
@@ -267,13 +267,13 @@ class LogChangeTest {
     @ParameterizedTest
     @EnumSource
     void replaysWhatAnEarlierVersionHasWritten(Protection protection) {
-        LogHistory.check(protection, log -> {
+        TopicHistory.check(protection, log -> {
             log.consume(6);
             Map<Object, Object> backup = log.backUp();
             log.consume(6);
-            // An earlier version raises the offset, and leaves the mark as it was.
+            // An earlier version raises the offset, and leaves the checkpoint as it was.
             Map<Object, Object> afterRollback = log.backUp();
-            afterRollback.replaceAll((key, row) -> LogHistory.isMark(key) ? backup.get(key) : row);
+            afterRollback.replaceAll((key, row) -> TopicHistory.isCheckpoint(key) ? backup.get(key) : row);
             log.restore(afterRollback);
             replay(log);
             assertThat(log.rewinds()).isZero();
@@ -282,7 +282,7 @@ class LogChangeTest {
 
     @Test
     void staysNearItsOffsetWhileKafkaIsSilent() {
-        LogHistory.check(Protection.PRODUCER_IDS, log -> {
+        TopicHistory.check(Protection.PRODUCER_IDS, log -> {
             log.produce(1);
             log.alterOffset(FIRST + 1);
             log.consume(19);
@@ -298,7 +298,7 @@ class LogChangeTest {
 
     @Test
     void recoversIfTheMirrorEndsOneOffsetAboveTheStoredOne() {
-        LogHistory.check(Protection.PRODUCER_IDS, log -> {
+        TopicHistory.check(Protection.PRODUCER_IDS, log -> {
             log.consume(10);
             Map<Object, Object> backup = log.backUp();
             log.consume(10);
@@ -310,7 +310,7 @@ class LogChangeTest {
     }
 
     /** Replays through the REST API, or with Kafka's own tool, which leaves the table alone. */
-    private static void replay(LogHistory log) {
+    private static void replay(TopicHistory log) {
         if (log.random.nextBoolean()) {
             log.alterOffset(FIRST);
         } else {
