@@ -27,7 +27,8 @@ final class AcknowledgeCommand extends AbstractRepairCommand {
             }
         }
         if (lost.isEmpty()) {
-            throw CommandException.refused("nothing was changed, because no loss of " + sink.name() + " is open");
+            throw CommandException.refused(
+                    "nothing was changed, because " + sink.name() + " has no unacknowledged loss");
         }
         report.summary("lost", lost.stream().map(AcknowledgeCommand::row).toList(), row -> false);
         if (execute.confirms("stop reporting these offsets as lost, which brings no record back", report)) {

@@ -72,7 +72,7 @@ final class DecideCommand extends AbstractRepairCommand {
         report.field("decided", chosen.size());
         if (!done) {
             report.message("A " + sink.deliveryKind().noun()
-                    + " that the sink has already passed is sent by: effectively-once reapply " + connector
+                    + " that the sink has already committed past is sent by: effectively-once reapply " + connector
                     + " --id ID");
         }
         return ExitCodes.OK;

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class DistinctWarningsStream extends PrintStream {
     private final Set<String> printed = ConcurrentHashMap.newKeySet();
 
-    DistinctWarningsStream(PrintStream target) {
-        super(target, true, StandardCharsets.UTF_8);
+    DistinctWarningsStream(PrintStream out) {
+        super(out, true, StandardCharsets.UTF_8);
     }
 
     @Override

@@ -22,18 +22,35 @@ import java.util.stream.Collectors;
 
 /**
  * The requests to the search cluster by which {@code move-index} copies and replaces an index. The new index has the
- * UUID of the old one in its {@code _meta}, so that a second run recognises the copy.
+ * UUID of the old one in its {@code _meta}, so that a second run recognises the copy. The steps are {@link #create},
+ * {@link #copy} and, if the operator wants it, {@link #replaceOld}.
+ *
+ * @param from the name of the old index, or an alias of it
+ * @param to the name of the new index
  */
 record IndexMove(SearchCluster cluster, String from, String to) {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String MARK = "effectively_once_copy_of";
+
+    /** The entry of the new index's {@code _meta} in which {@link #create} stores the old index's UUID. */
+    private static final String COPY_OF = "effectively_once_copy_of";
+
+    /**
+     * The entry in which only a finished {@link #copy} stores {@link #writesToOld}. It is missing if the copy is
+     * unfinished, or was made by a version of the CLI that wrote neither this entry nor {@link #CHANGES}.
+     */
     private static final String WRITES = "effectively_once_copied_writes";
+
+    /** The entry in which {@link #create} stores the patch from --changes, or an empty text. */
     private static final String CHANGES = "effectively_once_changes";
+
+    /** The entry that a finished {@link #copy} adds if it has read through an alias that hides documents. */
     private static final String THROUGH_FILTER = "effectively_once_copied_through_filter";
+
     private static final String FINAL_PIPELINE = "final_pipeline";
     private static final String SHARDS = "number_of_shards";
 
-    private static final List<String> OWN_SETTINGS =
+    /** These settings describe the old index itself. */
+    private static final List<String> NOT_COPIED_SETTINGS =
             List.of("uuid", "creation_date", "provided_name", "version", "blocks", "resize", "history");
 
     /** Returns whether the old index's name is an alias of the new index. */
@@ -88,8 +105,8 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     }
 
     /**
-     * Refuses a copy that failed or was interrupted. Only copies that have the entry for the changes also get the one
-     * for the writes when they are complete.
+     * Refuses a copy that failed or was interrupted. A copy without {@link #CHANGES} never gets {@link #WRITES}, and so
+     * is accepted.
      */
     void requireFinished() {
         JsonNode meta = meta();
@@ -102,11 +119,11 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     }
 
     /** Returns whether the new index exists, and refuses an existing index that is not a copy of the old one. */
-    boolean hasBegun() {
+    boolean existsAsCopy() {
         JsonNode origin = old().getValue().at("/settings/index/uuid");
         JsonNode existing = request("GET", path(to), null);
         if (!existing.isMissingNode()
-                && !existing.path(to).at("/mappings/_meta").path(MARK).equals(origin)) {
+                && !existing.path(to).at("/mappings/_meta").path(COPY_OF).equals(origin)) {
             throw CommandException.refused(
                     to + " exists, and is not a copy that move-index made of " + from + "; choose another name");
         }
@@ -116,11 +133,11 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     void create(Optional<JsonNode> changes) {
         ObjectNode definition = ((ObjectNode) old().getValue()).retain("mappings", "settings");
         JsonNode origin = definition.at("/settings/index/uuid");
-        definition.withObject("/settings/index").remove(OWN_SETTINGS);
+        definition.withObject("/settings/index").remove(NOT_COPIED_SETTINGS);
         changes.ifPresent(patch -> merge(patch, definition));
         definition
                 .withObject("/mappings/_meta")
-                .put(MARK, origin.asText())
+                .put(COPY_OF, origin.asText())
                 .put(CHANGES, changes.map(JsonNode::toString).orElse(""))
                 .remove(List.of(WRITES, THROUGH_FILTER));
         request("PUT", path(to), definition);
@@ -128,22 +145,22 @@ record IndexMove(SearchCluster cluster, String from, String to) {
 
     /** Refuses to continue if an earlier run created the new index with other changes to the mappings and settings. */
     void requireCreatedWith(JsonNode changes) {
-        if (!newMeta().path(CHANGES).asText().equals(changes.toString())) {
+        if (!existingMeta().path(CHANGES).asText().equals(changes.toString())) {
             throw CommandException.refused(
                     "an earlier run created " + to
                             + ", and not with these --changes; choose another --to, or leave out --changes to keep it as it is");
         }
     }
 
-    /** Applies a JSON merge patch (RFC 7386) to the target. */
-    private static void merge(JsonNode patch, ObjectNode target) {
+    /** Applies a JSON merge patch (RFC 7386) to the definition. */
+    private static void merge(JsonNode patch, ObjectNode definition) {
         patch.forEachEntry((name, value) -> {
             if (value.isNull()) {
-                target.remove(name);
-            } else if (value.isObject() && target.get(name) instanceof ObjectNode inner) {
+                definition.remove(name);
+            } else if (value.isObject() && definition.get(name) instanceof ObjectNode inner) {
                 merge(value, inner);
             } else {
-                target.set(name, value);
+                definition.set(name, value);
             }
         });
     }
@@ -185,7 +202,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
             throw new CommandException(to + " has " + copied + " of " + expected + " documents"
                     + (error.isEmpty() ? "" : " (" + error + ")") + "; delete " + to + " before you try again");
         }
-        ObjectNode finished = newMeta().put(WRITES, writes);
+        ObjectNode finished = existingMeta().put(WRITES, writes);
         if (hidesDocuments()) {
             finished.put(THROUGH_FILTER, from);
         }
@@ -194,12 +211,12 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     }
 
     /**
-     * Returns the final pipeline that the documents have already passed, and that no request can switch off. One that
+     * Returns the final pipeline that has already processed the documents, and that no request can switch off. One that
      * the changes name is meant to transform the copied documents.
      */
     private Optional<String> inheritedFinalPipeline() {
         JsonNode pipeline = old().getValue().at("/settings/index").path(FINAL_PIPELINE);
-        boolean isChosen = newMeta().path(CHANGES).asText().contains(FINAL_PIPELINE + "\":");
+        boolean isChosen = existingMeta().path(CHANGES).asText().contains(FINAL_PIPELINE + "\":");
         return pipeline.isTextual() && !isChosen ? Optional.of(pipeline.asText()) : Optional.empty();
     }
 
@@ -207,16 +224,16 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         request("PUT", path(to) + "/_settings", Map.of("index", Map.of(FINAL_PIPELINE, name)));
     }
 
-    private static boolean lacksReindex(SearchCluster.RefusedException refusal) {
-        return refusal.path().startsWith("/_reindex")
-                && (refusal.status() == 405 || refusal.getMessage().contains("no handler found"));
+    private static boolean lacksReindex(SearchCluster.RefusedException error) {
+        return error.path().startsWith("/_reindex")
+                && (error.status() == 405 || error.getMessage().contains("no handler found"));
     }
 
     /**
      * Refuses to go on if the old index was written after the copy, because deleting the index would lose those writes.
      */
     void requireUnchanged() {
-        JsonNode copied = newMeta().path(WRITES);
+        JsonNode copied = existingMeta().path(WRITES);
         if (copied.isTextual() && !copied.asText().equals(writesToOld())) {
             throw CommandException.refused(from + " is kept, because something has written it since the copy, and " + to
                     + " lacks those changes; find that writer, and delete " + from
@@ -224,7 +241,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         }
     }
 
-    private ObjectNode newMeta() {
+    private ObjectNode existingMeta() {
         return (ObjectNode) meta();
     }
 
@@ -242,7 +259,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         try {
             request("GET", path(from) + "/_stats/docs?level=shards", null)
                     .findPath("shards")
-                    .forEachEntry((shard, copies) -> copies.findValues("max_seq_no")
+                    .forEachEntry((shard, replicas) -> replicas.findValues("max_seq_no")
                             .forEach(last -> shards.merge(shard, last.asLong(), Math::max)));
         } catch (SearchCluster.RefusedException e) {
             if (e.status() != 403) {
@@ -262,7 +279,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         String task = request("POST", "/_reindex?wait_for_completion=false", body)
                 .path("task")
                 .asText();
-        JsonNode result = Polling.until(Duration.ofDays(365), () -> ended(task, expected, report))
+        JsonNode result = Polling.until(Duration.ofDays(365), () -> resultIfEnded(task, expected, report))
                 .orElseThrow();
         // Only the error's type is shown, because its reason quotes the document.
         String error = result.at("/error/type")
@@ -272,7 +289,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
                 : (error.isEmpty() ? "cancelled" : error) + ", see GET /_tasks/" + task;
     }
 
-    private Optional<JsonNode> ended(String task, long expected, Report report) {
+    private Optional<JsonNode> resultIfEnded(String task, long expected, Report report) {
         JsonNode state = request("GET", "/_tasks/" + task, null);
         if (state.isMissingNode()) {
             throw new CommandException("the server has lost the copy's task; run the command again");
@@ -312,6 +329,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         return count(index);
     }
 
+    /** Returns the old index's real name, with its aliases, mappings and settings. Each call asks the server. */
     private Map.Entry<String, JsonNode> old() {
         JsonNode indices = request("GET", path(from), null);
         if (indices.size() != 1 || indices.iterator().next().has("data_stream")) {
@@ -320,6 +338,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         return indices.properties().iterator().next();
     }
 
+    /** Returns the response, or a missing node if the index or task doesn't exist. The body may be null. */
     private JsonNode request(String method, String path, Object body) {
         String json = body == null ? "" : JSON.valueToTree(body).toString();
         return cluster.ask(method, path, json).<JsonNode>map(JSON::valueToTree).orElseGet(JSON::missingNode);

@@ -52,8 +52,9 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
                 report.message("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
                         + evidence.decisions().readError().get() + ".");
             }
-            // With false, the notice is urgent only if Kafka has already removed dead letters.
-            Optional<Notice> removed = DeadLetterRetention.of(sink, false).filter(Notice::urgent);
+            // Without open dead letters, the notice is urgent only if Kafka has already removed dead letters.
+            Optional<Notice> removed = DeadLetterRetention.of(sink, /* hasOpenDeadLetters= */ false)
+                    .filter(Notice::urgent);
             removed.ifPresent(notice -> report.message(notice.text() + "."));
             known &= removed.isEmpty() && evidence.queue().withoutHeaders() == 0;
             for (RecordEvidence open :

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,50 +65,41 @@ final class MoveIndexCommand extends AbstractCommand {
                 .orElseThrow(() -> new CommandException(connector + " writes no index; name an Elasticsearch sink"));
         IndexMove copy = new IndexMove(search, from, to);
         Optional<JsonNode> changes = changesFile.map(ConfigFiles::json);
-        boolean moved = hasMoved(sink);
-        if (moved && copy.isReplaced()) {
+        requireSingleIndex(sink);
+        // An earlier run may have done some of the steps, which are then left out.
+        boolean sinkNamesCopy = sink.option(INDEX).equals(to);
+        if (sinkNamesCopy && copy.isReplaced()) {
             changes.ifPresent(copy::requireCreatedWith);
             report.message("Nothing is left to do: " + from + " names " + to + ".");
             return ExitCodes.OK;
         }
         copy.requireWholeSource();
-        boolean begun = copy.hasBegun();
-        changes.filter(given -> begun).ifPresent(copy::requireCreatedWith);
-        if (moved && !begun) {
+        boolean copyExists = copy.existsAsCopy();
+        if (copyExists) {
+            changes.ifPresent(copy::requireCreatedWith);
+        }
+        if (sinkNamesCopy && !copyExists) {
             throw CommandException.refused(
                     connector + " already names " + to + ", which doesn't exist; set " + INDEX + "=" + from + " first");
         }
-        List<String> others = OtherIndexWriters.of(copy.oldNames(), copy.oldUuid(), connector, cluster);
-        if (!others.isEmpty()) {
-            throw CommandException.refused(
-                    "nothing was changed, because " + String.join(" and ", others) + " may also write " + from
-                            + "; give each connector an index of its own, and read them through an alias");
-        }
-        if (moved) {
-            copy.requireFinished();
-        } else if (sink.option("routing.from").isEmpty()) {
-            copy.requireNoRoutingByAlias(changes);
-        }
-        if (removeOld) {
-            copy.requireNothingHidden();
-        }
-        if (moved && removeOld) {
-            copy.requireUnchanged();
-        }
+        requireNoOtherWriter(copy, cluster);
+        requireNoLoss(sink, copy, changes, sinkNamesCopy);
         report.field("documents", copy.count(from));
         if (copy.hidesDocuments()) {
             report.message(
                     "The alias " + from + " has a filter or routing, and the documents that it hides are not copied."
                             + " To copy them too, first set " + INDEX + " to the index's own name.");
         }
-        if (!execute.confirms(plan(moved, begun), report)) {
+        if (!execute.confirms(plan(sinkNamesCopy, copyExists), report)) {
             return ExitCodes.OK;
         }
-        if (!begun) {
+        if (!copyExists) {
             copy.create(changes);
         }
-        if (!moved) {
-            cluster.connect().stopFor(sink.connector(), () -> move(cluster.connect(), copy, report), () -> true);
+        if (!sinkNamesCopy) {
+            BooleanSupplier mayResumeAfterFailure = () -> true;
+            cluster.connect()
+                    .stopFor(sink.connector(), () -> move(cluster.connect(), copy, report), mayResumeAfterFailure);
         }
         cluster.connect().resume(connector);
         if (removeOld) {
@@ -121,19 +113,42 @@ final class MoveIndexCommand extends AbstractCommand {
         return ExitCodes.OK;
     }
 
-    private boolean hasMoved(Sink sink) {
+    private void requireSingleIndex(Sink sink) {
         if (!List.of(from, to).contains(sink.option(INDEX))
                 || !sink.option("topic.index.map").isEmpty()) {
             throw CommandException.refused(connector + " must write " + from + " alone, with " + INDEX + "=" + from
                     + "; give the index a connector of its own");
         }
-        return sink.option(INDEX).equals(to);
     }
 
-    private String plan(boolean moved, boolean begun) {
-        String copying = (begun ? "keep " + to + " as an earlier run created it" : "create " + to)
+    private void requireNoOtherWriter(IndexMove copy, Cluster cluster) {
+        List<String> others = OtherIndexWriters.of(copy.oldNames(), copy.oldUuid(), connector, cluster);
+        if (!others.isEmpty()) {
+            throw CommandException.refused(
+                    "nothing was changed, because " + String.join(" and ", others) + " may also write " + from
+                            + "; give each connector an index of its own, and read them through an alias");
+        }
+    }
+
+    /** Refuses a move that would lose documents or their changes. */
+    private void requireNoLoss(Sink sink, IndexMove copy, Optional<JsonNode> changes, boolean sinkNamesCopy) {
+        if (sinkNamesCopy) {
+            copy.requireFinished();
+        } else if (sink.option("routing.from").isEmpty()) {
+            copy.requireNoRoutingByAlias(changes);
+        }
+        if (removeOld) {
+            copy.requireNothingHidden();
+        }
+        if (sinkNamesCopy && removeOld) {
+            copy.requireUnchanged();
+        }
+    }
+
+    private String plan(boolean sinkNamesCopy, boolean copyExists) {
+        String copying = (copyExists ? "keep " + to + " as an earlier run created it" : "create " + to)
                 + ", stop the sink, copy the documents, compare the counts, ";
-        return (moved ? "" : copying) + "resume " + connector + " in " + to + ", and "
+        return (sinkNamesCopy ? "" : copying) + "resume " + connector + " in " + to + ", and "
                 + (removeOld ? "DELETE " : "keep ") + from;
     }
 

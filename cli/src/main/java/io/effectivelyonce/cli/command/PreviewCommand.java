@@ -105,7 +105,7 @@ final class PreviewCommand extends AbstractCommand {
                 .or(() -> position.map(sink.reader()::at))
                 .orElseGet(() -> RecordPreview.newest(sink));
         // Validation logs the warnings about the configuration.
-        sink.problems(false);
+        sink.problems(/* withServers= */ false);
         report.field("record", RecordPosition.of(record));
         report.field("id", sink.records().id(record));
         RecordPreview preview = RecordPreview.of(sink, record);
@@ -159,7 +159,7 @@ final class PreviewCommand extends AbstractCommand {
         ConsumerRecord<byte[], byte[]> record =
                 assumed.record(System.currentTimeMillis(), keyBytes, ConfigFiles.bytes(file), List.of());
         headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
-        sink.records().requireFormatOfTopic(file.toString(), record, false);
+        sink.records().requireFormatOfTopic(file.toString(), record, /* mayFail= */ false);
         return record;
     }
 }

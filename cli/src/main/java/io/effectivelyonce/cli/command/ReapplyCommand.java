@@ -33,6 +33,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+/**
+ * Writes chosen events from this machine. An applied event has a claim, which is the row in which the sink has stored
+ * its id. Such an event is repeated by removing its claim. That takes two runs: the first prints the options
+ * --applied-before and --repeat, and the second must give them.
+ */
 @Command(
         name = "reapply",
         description =
@@ -87,28 +92,28 @@ final class ReapplyCommand extends AbstractWriteCommand {
         SinkEvidence evidence = new SinkEvidence(sink, original -> chosen.contains(RecordPosition.of(original)));
         List<RecordEvidence> found = evidence.assess(records);
         report.table("found", ReplayPlan.states(found));
-        List<RecordEvidence> due = due(evidence, found);
-        if (due.isEmpty()) {
-            return ExitCodes.okIf(found.stream().allMatch(each -> each.state().isDone() || wasApplied(each)));
+        List<RecordEvidence> toWrite = selectWritable(evidence, found);
+        if (toWrite.isEmpty()) {
+            return ExitCodes.okIf(found.stream().allMatch(each -> each.state().isDone() || isConfirmedForRepeat(each)));
         }
         Preview preview = new Preview(sink, values);
-        List<ReportRow> rows = due.stream().map(this::row).toList();
+        List<ReportRow> rows = toWrite.stream().map(this::row).toList();
         report.summary("events", rows, row -> row.has("risk"));
         report.summary(
                 "effects",
-                due.stream()
+                toWrite.stream()
                         .flatMap(each -> preview.of(each.recordToWrite()).orElseThrow().stream())
                         .toList(),
                 row -> false);
         refuseRisks(rows);
         List<RecordEvidence> claimed =
-                due.stream().filter(RecordEvidence::isClaimed).toList();
-        if (!claimed.stream().allMatch(this::wasApplied)) {
+                toWrite.stream().filter(RecordEvidence::isClaimed).toList();
+        if (!claimed.stream().allMatch(this::isConfirmedForRepeat)) {
             report.message("Nothing was changed. To run ALL of this a second time, add: " + confirmation(claimed));
             return execute.given ? ExitCodes.USAGE : ExitCodes.OK;
         }
         return execute.confirms("write all of this as " + sink.name() + " from this machine", report)
-                ? write(evidence, due)
+                ? write(evidence, toWrite)
                 : ExitCodes.OK;
     }
 
@@ -124,18 +129,21 @@ final class ReapplyCommand extends AbstractWriteCommand {
                 .cell("at", record.isClaimed() ? record.target().at() : Optional.empty())
                 .below(
                         "risk",
-                        record.isClaimed() || wasApplied(record) ? advice.riskOfRepeating() : advice.riskOfWriting())
+                        record.isClaimed() || isConfirmedForRepeat(record)
+                                ? advice.riskOfRepeating()
+                                : advice.riskOfWriting())
                 .below("correction", record.correction().map(value -> "it is written with its corrected value"));
     }
 
     /**
-     * Returns whether --repeat names the record as applied. The table can't show that if a run was killed after
-     * removing the claim.
+     * Returns whether the operator's options name the record as applied and to be repeated. The sink's table can't show
+     * that if a run was killed after removing the claim.
      */
-    private boolean wasApplied(RecordEvidence record) {
+    private boolean isConfirmedForRepeat(RecordEvidence record) {
         return appliedBefore.isPresent() && repeated.contains(record.position());
     }
 
+    /** Returns the options with which a second run repeats exactly these records. */
     private static String confirmation(List<RecordEvidence> claimed) {
         Instant last = Collections.max(
                 claimed.stream().flatMap(each -> each.target().at().stream()).toList());
@@ -148,27 +156,29 @@ final class ReapplyCommand extends AbstractWriteCommand {
      * Returns the selected records that would have an effect, one for each event, and reports why the others are left
      * out.
      */
-    private List<RecordEvidence> due(SinkEvidence evidence, List<RecordEvidence> found) {
+    private List<RecordEvidence> selectWritable(SinkEvidence evidence, List<RecordEvidence> found) {
         List<RecordEvidence> possible = new ArrayList<>();
         List<ReportRow> leftOut = new ArrayList<>();
         for (RecordEvidence each : found) {
-            obstacle(each)
+            reasonToLeaveOut(each)
                     .ifPresentOrElse(
                             why -> leftOut.add(each.row().below("why", "it is left out: " + why)),
                             () -> possible.add(each));
         }
         report.summary("omitted", leftOut, row -> false);
         evidence.prepareWriting(possible);
-        Map<Object, RecordEvidence> due = new LinkedHashMap<>();
-        possible.forEach(each -> due.putIfAbsent(each.consumerName().isPresent() ? each.id() : each.position(), each));
-        return List.copyOf(due.values());
+        // Records are merged by event id only if the sink stores ids. Otherwise each record counts as an event.
+        Map<Object, RecordEvidence> toWrite = new LinkedHashMap<>();
+        possible.forEach(
+                each -> toWrite.putIfAbsent(each.consumerName().isPresent() ? each.id() : each.position(), each));
+        return List.copyOf(toWrite.values());
     }
 
     /**
      * Returns why the record must be left out. A claim must never be removed for an event that the sink would then not
      * write.
      */
-    private Optional<String> obstacle(RecordEvidence record) {
+    private Optional<String> reasonToLeaveOut(RecordEvidence record) {
         if (!record.state().isDone() && record.dismissal().isPresent() && !search.names(record.raw(), sink.records())) {
             return Optional.of("it was " + record.dismissal().get() + ". To revoke that, name it with --record");
         }
@@ -187,7 +197,9 @@ final class ReapplyCommand extends AbstractWriteCommand {
             }
         }
         try {
-            return new Preview(sink, false).of(record.recordToWrite()).isPresent()
+            return new Preview(sink, /* showsValues= */ false)
+                            .of(record.recordToWrite())
+                            .isPresent()
                     ? Optional.empty()
                     : Optional.of("it is filtered");
         } catch (RecordException e) {
@@ -195,17 +207,17 @@ final class ReapplyCommand extends AbstractWriteCommand {
         }
     }
 
-    private int write(SinkEvidence evidence, List<RecordEvidence> due) {
-        if (due.stream().anyMatch(each -> !each.decisions().isEmpty())) {
+    private int write(SinkEvidence evidence, List<RecordEvidence> toWrite) {
+        if (toWrite.stream().anyMatch(each -> !each.decisions().isEmpty())) {
             steps.requireDecisions();
         }
         // The task may apply records that are too old, because the plan has already refused those without a claim
         // unless they are forced.
-        steps.startTask(true);
+        steps.startTask(/* appliesTooOld= */ true);
         Repairs repairs = repairs(evidence);
         return writeEach(
-                due,
-                each -> wasApplied(each)
+                toWrite,
+                each -> isConfirmedForRepeat(each)
                         ? repairs.repeat(each, appliedBefore.orElseThrow().toInstant())
                         : repairs.write(each, Decision.Kind.REAPPLIED, force));
     }

@@ -49,23 +49,26 @@ final class RedriveCommand extends AbstractWriteCommand {
         if (open.isEmpty()) {
             return selection.noneIsOpen(chosen, RecordState::isDone, report);
         }
-        List<RecordEvidence> due =
-                value.map(bytes -> corrected(evidence, open, bytes)).orElse(open);
-        evidence.prepareWriting(due);
-        List<ReportRow> rows = due.stream().map(this::row).toList();
+        List<RecordEvidence> toWrite =
+                value.map(bytes -> correctAll(evidence, open, bytes)).orElse(open);
+        evidence.prepareWriting(toWrite);
+        List<ReportRow> rows = toWrite.stream().map(this::row).toList();
         report.json(
-                "found", ReplayPlan.states(due).stream().map(ReportRow::json).toList());
+                "found",
+                ReplayPlan.states(toWrite).stream().map(ReportRow::json).toList());
         report.summary("events", rows, row -> row.has("risk"));
-        refuseTimestampsOfQueue(due);
-        if (value.isPresent() && due.get(0).invalid().isEmpty()) {
+        refuseTimestampsOfQueue(toWrite);
+        if (value.isPresent() && toWrite.get(0).invalid().isEmpty()) {
             report.table(
                     "effects",
-                    new Preview(sink, true).of(due.get(0).recordToWrite()).orElse(List.of()));
+                    new Preview(sink, /* showsValues= */ true)
+                            .of(toWrite.get(0).recordToWrite())
+                            .orElse(List.of()));
         }
         refuseRisks(rows);
         String what = valueFile
                 .map(file -> "this record with the value in " + file)
-                .orElse(due.size() == 1 ? "this record" : "these " + due.size() + " records");
+                .orElse(toWrite.size() == 1 ? "this record" : "these " + toWrite.size() + " records");
         String plan = "apply " + what + ". The CLI writes from this machine with the configuration of " + sink.name()
                 + ", after any later events of the same key";
         if (!execute.confirms(plan, report)) {
@@ -74,16 +77,16 @@ final class RedriveCommand extends AbstractWriteCommand {
         steps.requireDecisions();
         steps.startTask(force);
         Decision.Kind kind = value.isPresent() ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN;
-        return writeEach(due, each -> repairs(evidence).write(each, kind, force));
+        return writeEach(toWrite, each -> repairs(evidence).write(each, kind, force));
     }
 
-    /** --force doesn't lift this refusal, because the sink would write a wrong version, day or name for certain. */
-    private void refuseTimestampsOfQueue(List<RecordEvidence> due) {
-        List<RecordEvidence> refused = due.stream()
+    /** This refuses even with --force, because the sink would write a wrong version, day or name for certain. */
+    private void refuseTimestampsOfQueue(List<RecordEvidence> toWrite) {
+        List<RecordEvidence> refused = toWrite.stream()
                 .filter(each -> sink.records().refusesTimestampOf(each.recordToWrite()))
                 .toList();
         if (!refused.isEmpty()) {
-            throw CommandException.refused("nothing was changed, because " + refused.size() + " of " + due.size()
+            throw CommandException.refused("nothing was changed, because " + refused.size() + " of " + toWrite.size()
                     + " dead letters may have the timestamp of a queue, and the sink needs the record's own. Write each"
                     + " of them from its topic, and dismiss it if it is superseded: effectively-once reapply "
                     + sink.name() + " --record " + refused.get(0).position() + " --execute");
@@ -97,21 +100,22 @@ final class RedriveCommand extends AbstractWriteCommand {
                 .below("correction", record.correction().map(value -> "it is written with a corrected value"));
     }
 
-    private List<RecordEvidence> corrected(SinkEvidence evidence, List<RecordEvidence> open, byte[] value) {
+    /** Gives the corrected value to the open dead letters, which must all be duplicates of one event. */
+    private List<RecordEvidence> correctAll(SinkEvidence evidence, List<RecordEvidence> open, byte[] value) {
         ConsumerRecord<byte[], byte[]> first =
                 RecordPosition.withValue(open.get(0).raw(), value);
-        sink.records().requireFormatOfTopic(valueFile.orElseThrow().toString(), first, false);
-        if (!open.stream().skip(1).allMatch(other -> areCopies(open.get(0), other, value))) {
+        sink.records().requireFormatOfTopic(valueFile.orElseThrow().toString(), first, /* mayFail= */ false);
+        if (!open.stream().skip(1).allMatch(other -> areDuplicates(open.get(0), other, value))) {
             throw CommandException.usage(
                     "--value-file corrects one event, and " + open.size() + " dead letters are chosen; use --record");
         }
         List<RecordEvidence> corrected =
-                open.stream().map(each -> corrected(evidence, each, value)).toList();
+                open.stream().map(each -> correctOne(evidence, each, value)).toList();
         corrected.forEach(this::refuseIfBodyIsStored);
         return corrected;
     }
 
-    /** --force doesn't lift this refusal, because the sink would send the stored body for certain. */
+    /** This refuses even with --force, because the sink would send the stored body for certain. */
     private void refuseIfBodyIsStored(RecordEvidence record) {
         if (record.hasAttemptWithoutResult() && sink.deliveryKind() == DeliveryKind.REQUEST) {
             throw CommandException.refused("nothing was changed: the request of " + record.position()
@@ -122,21 +126,22 @@ final class RedriveCommand extends AbstractWriteCommand {
     }
 
     /** Returns whether two records are equal, and the sink would give only one of their corrections an effect. */
-    private boolean areCopies(RecordEvidence one, RecordEvidence other, byte[] value) {
-        Optional<Long> version = versionedIdentity(one, value);
+    private boolean areDuplicates(RecordEvidence one, RecordEvidence other, byte[] value) {
+        Optional<Long> hash = rowAndVersionHash(one, value);
+        // A sink with a consumer name drops a duplicate by its event id, and any other sink by its version.
         boolean hasOneEffect = one.consumerName().isPresent()
                 ? one.id().equals(other.id())
-                : version.isPresent() && version.equals(versionedIdentity(other, value));
+                : hash.isPresent() && hash.equals(rowAndVersionHash(other, value));
         return hasOneEffect && DeadLetter.checksum(one.raw()).equals(DeadLetter.checksum(other.raw()));
     }
 
-    private Optional<Long> versionedIdentity(RecordEvidence record, byte[] value) {
+    private Optional<Long> rowAndVersionHash(RecordEvidence record, byte[] value) {
         return sink.records()
                 .versionedWrite(RecordPosition.withValue(record.raw(), value))
                 .map(VersionedWrite::identity);
     }
 
-    private RecordEvidence corrected(SinkEvidence evidence, RecordEvidence original, byte[] value) {
+    private RecordEvidence correctOne(SinkEvidence evidence, RecordEvidence original, byte[] value) {
         RecordEvidence corrected = evidence.withCorrection(original, value);
         if (original.id().isPresent()
                 && corrected.invalid().isEmpty()

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -36,7 +37,12 @@ final class Replay {
     private final Instant from;
     private final boolean force;
 
-    /** @param outdated the decisions that mark the dead letters and earlier decisions which the replay outdates */
+    /**
+     * The result of checking the records that the sink would read.
+     *
+     * @param outdated a decision {@code REPLAYED} for each record whose dead letter or earlier decision the replay
+     *     outdates
+     */
     private record Reading(ReplayPlan plan, List<Decision> outdated, long oldestTimestamp) {}
 
     Replay(AbstractRepairCommand command, Instant from, boolean force) {
@@ -53,6 +59,7 @@ final class Replay {
         ReplayRanges ranges =
                 ReplayRanges.of(evidence.offsets(), sink.ranges(), sink.reader().ranges(sink.topics(), from));
         List<OffsetRange> moved = ranges.moved();
+        // A connector that stands still is resumed, and then also reads all that it hasn't read yet.
         Reading reading = plan(evidence, sink.connector().isStandingStill() ? ranges.toTheEnd() : moved);
         reading.plan().print(report);
         printEdits(reading.oldestTimestamp());
@@ -74,7 +81,8 @@ final class Replay {
             command.restartFailedTasks();
         } else {
             sink.connect().requireAccessToOffsets(sink.connector());
-            sink.connect().stopFor(sink.connector(), () -> move(moved, reading.outdated()), () -> true);
+            BooleanSupplier mayResumeAfterFailure = () -> true;
+            sink.connect().stopFor(sink.connector(), () -> move(moved, reading.outdated()), mayResumeAfterFailure);
         }
         report.message(
                 sink.connect().restore(sink.connector())
@@ -94,7 +102,10 @@ final class Replay {
         return new Reading(plan, outdated, timestamps.getMin());
     }
 
-    /** Few people may read the config topic, so only a sink that has nothing but versions gets the warning. */
+    /**
+     * Prints the harmful edits of the configuration since the oldest record. Most logins can't read the config topic,
+     * so this warns of that only if versions are the sink's sole protection.
+     */
     private void printEdits(long oldestTimestamp) {
         Optional<List<String>> edits = evidence.editsSince(oldestTimestamp);
         edits.ifPresent(lines -> report.lines("changed", lines));
@@ -135,6 +146,7 @@ final class Replay {
     }
 
     private void move(List<OffsetRange> moved, List<Decision> outdated) {
+        // A restarted task forgets that Kafka has removed unread records, so such losses are stored first.
         new RemovedRecords(sink.cluster().deployedSink(connector)).keep().ifPresent(report::message);
         command.steps.store(
                 Stream.concat(outdated.stream(), checkAgain(moved).stream()).toList());
@@ -152,6 +164,16 @@ final class Replay {
             report.caption("The sink's committed offsets, and the new ones from which it would read:");
         }
         report.summary("offsets", rows, row -> false);
+        reportRemovedStart(moved);
+        if (sink.connector().isStandingStill() && offsets.committed().isEmpty() && moved.isEmpty()) {
+            report.message(
+                    connector + " has no committed offsets: it is new, or they have expired. Kafka lets it begin at "
+                            + offsets.reset() + " (auto.offset.reset), whatever --from says.");
+        }
+    }
+
+    /** Says so if a partition is replayed from its first remaining record, because Kafka has removed earlier ones. */
+    private void reportRemovedStart(List<OffsetRange> moved) {
         List<OffsetRange> all = sink.ranges();
         moved.stream()
                 .filter(range -> from.isAfter(Instant.EPOCH)
@@ -162,11 +184,6 @@ final class Replay {
                 .ifPresent(first -> report.message("Kafka has removed the records before " + RecordPosition.of(first)
                         + " of " + Instant.ofEpochMilli(first.timestamp())
                         + ", so the replay begins later than --from."));
-        if (sink.connector().isStandingStill() && offsets.committed().isEmpty() && moved.isEmpty()) {
-            report.message(
-                    connector + " has no committed offsets: it is new, or they have expired. Kafka lets it begin at "
-                            + offsets.reset() + " (auto.offset.reset), whatever --from says.");
-        }
     }
 
     private String describe(List<OffsetRange> moved, boolean paused) {

@@ -21,7 +21,7 @@ final class ScrollCopy {
     private ScrollCopy() {}
 
     /** Returns the type of the first error, or an empty text if there was none. */
-    static String copy(SearchCluster cluster, String fromPath, String toPath, LongConsumer progress) {
+    static String copy(SearchCluster cluster, String fromPath, String toPath, LongConsumer onCopied) {
         Map<String, Object> page = post(
                 cluster,
                 fromPath + "/_search?scroll=" + KEPT,
@@ -39,7 +39,7 @@ final class ScrollCopy {
                 }
             }
             done += hits.size();
-            progress.accept(done);
+            onCopied.accept(done);
             page = post(
                     cluster,
                     "/_search/scroll",

@@ -62,26 +62,43 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
             rows.add(values ? sink.records().addValues(row, each.raw()) : row);
             each.id().ifPresent(otherIds::remove);
         }
-        Set<RecordPosition> described = new HashSet<>(records.keySet());
+        rows.addAll(rowsOfExpiredEvents(evidence, records.keySet(), otherIds));
+        return rows;
+    }
+
+    /**
+     * Returns the rows of the selected events whose records Kafka has removed: first those with a decision, and then
+     * those that only the sink's table knows.
+     *
+     * @param found the records that have their rows already
+     * @param otherIds the selected ids that none of those records has
+     */
+    private List<ReportRow> rowsOfExpiredEvents(
+            SinkEvidence evidence, Set<RecordPosition> found, Set<String> otherIds) {
+        List<ReportRow> rows = new ArrayList<>();
+        Set<RecordPosition> described = new HashSet<>(found);
+        Set<String> idsLeft = new LinkedHashSet<>(otherIds);
         for (Decision decision : evidence.decisions().all()) {
             Optional<RecordPosition> position = decision.position();
-            if (position.isPresent()
-                    && decision.kind() != Decision.Kind.REJECTED
-                    && (search.recordPositions().contains(position.get())
-                            || decision.eventId().filter(otherIds::contains).isPresent())
-                    && described.add(position.get())) {
+            if (position.isEmpty() || decision.kind() == Decision.Kind.REJECTED) {
+                continue;
+            }
+            boolean isSelected = search.recordPositions().contains(position.get())
+                    || decision.eventId().filter(idsLeft::contains).isPresent();
+            if (isSelected && described.add(position.get())) {
                 evidence.expired(decision.recordFingerprint(), decision.eventId())
                         .ifPresent(record -> rows.add(row(position, record)));
-                decision.eventId().ifPresent(otherIds::remove);
+                decision.eventId().ifPresent(idsLeft::remove);
             }
         }
-        otherIds.forEach(id -> evidence.expired(Optional.empty(), Optional.of(id))
+        idsLeft.forEach(id -> evidence.expired(Optional.empty(), Optional.of(id))
                 .ifPresent(record -> rows.add(row(Optional.empty(), record))));
         return rows;
     }
 
     /**
-     * A claim doesn't say which record has made it, so the selected records are judged with all others of their ids.
+     * A claim, which is the sink's row for an event id, doesn't say which record has made it. So the selected records
+     * are judged with all others of their ids.
      */
     private List<RecordEvidence> assess(
             SinkEvidence evidence, Map<RecordPosition, ConsumerRecord<byte[], byte[]>> selected) {
@@ -93,18 +110,21 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
         }
         Set<String> ids = new HashSet<>();
         claimed.forEach(record -> record.id().ifPresent(ids::add));
+        // If a claim is older than --since, the record that has made it may be older too.
         Instant since = claimed.stream().anyMatch(record -> record.isClaimedBefore(search.since()))
                 ? Instant.EPOCH
                 : search.since();
-        boolean hasAll =
+        boolean searchFoundAll =
                 since.equals(search.since()) && search.ids(sink.records()).containsAll(ids);
         Map<RecordPosition, ConsumerRecord<byte[], byte[]>> related = new TreeMap<>(READING_ORDER);
-        sink.reader().forEach(hasAll ? List.of() : sink.reader().ranges(sink.topics(), since), record -> {
-            if (related.size() < MOST_RELATED
-                    && sink.records().id(record).filter(ids::contains).isPresent()) {
-                related.put(RecordPosition.of(record), record);
-            }
-        });
+        if (!searchFoundAll) {
+            sink.reader().forEach(sink.reader().ranges(sink.topics(), since), record -> {
+                if (related.size() < MOST_RELATED
+                        && sink.records().id(record).filter(ids::contains).isPresent()) {
+                    related.put(RecordPosition.of(record), record);
+                }
+            });
+        }
         related.putAll(selected);
         Map<RecordPosition, RecordEvidence> judged = new HashMap<>();
         evidence.assess(List.copyOf(related.values())).forEach(record -> judged.put(record.position(), record));

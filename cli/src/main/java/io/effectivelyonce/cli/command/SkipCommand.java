@@ -27,6 +27,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+/**
+ * Moves a sink's offset past one record. The new offset also lies past the uncommitted records before that one, so the
+ * CLI first writes those itself. An earlier record that can't be written is an obstacle, and must be skipped first.
+ */
 @Command(
         name = "skip",
         description = "Skips the record that has stopped a task, and no other record.",
@@ -42,7 +46,7 @@ final class SkipCommand extends AbstractRepairCommand {
             paramLabel = "RECORD",
             description =
                     "TOPIC:PARTITION:OFFSET. Required with --execute, so that a second run skips no second record.")
-    Optional<RecordPosition> given = Optional.empty();
+    Optional<RecordPosition> givenRecord = Optional.empty();
 
     @Option(
             names = "--force",
@@ -62,58 +66,78 @@ final class SkipCommand extends AbstractRepairCommand {
 
     @Override
     int repair() {
-        if (sink.connector().failedWith(MessageParts.COLLIDING_TOPICS)) {
-            throw CommandException.refused("nothing was changed: " + connector + " has stopped because two topics"
-                    + " have the same ids, so a skip would lose a new event; follow " + MessageParts.COLLIDING_TOPICS);
-        }
+        refuseIfTopicsCollide();
         SinkEvidence evidence = new SinkEvidence(sink);
         committed = evidence.offsets();
         List<OffsetRange> all = sink.ranges();
         List<RecordPosition> failedRecords = FailedRecords.of(sink, committed, all);
         RecordEvidence record = choose(evidence, failedRecords);
         RecordPosition position = record.position();
+        // If an earlier run has moved the offset and the sink runs, no task restarts, so there is nothing to check.
         boolean keepsRunning = committed.of(position) == ReadProgress.PASSED
                 && !sink.connector().isStandingStill();
         SinkOffsets offsets = keepsRunning ? committed : withStoredOffsets(committed, all);
-        boolean passed = offsets.of(position) == ReadProgress.PASSED;
-        if (!passed) {
-            offsets = checkUnpassed(record, failedRecords, offsets, rangeOf(position, all));
+        boolean isCommittedPast = offsets.of(position) == ReadProgress.PASSED;
+        if (!isCommittedPast) {
+            offsets = checkUncommitted(record, failedRecords, offsets, rangeOf(position, all));
         }
         ReplayPlan plan = plan(evidence.withOffsets(offsets), position, keepsRunning ? List.of() : all);
-        boolean unsafe = !plan.isSafe() && !force;
-        if (given.isEmpty()) {
-            report.message("Nothing was changed. To skip it"
-                    + (unsafe ? ", if you have checked that the above does no harm" : "")
-                    + ": effectively-once skip " + connector + " --record " + position
-                    + (plan.isSafe() ? "" : " --force") + " --execute");
-            return execute.given ? ExitCodes.USAGE : ExitCodes.okIf(!unsafe);
+        if (givenRecord.isEmpty()) {
+            return printCommandToSkip(position, plan);
         }
-        if (unsafe) {
-            throw CommandException.refused(
-                    "nothing was changed, because the sink would also read the records above; only if you have checked"
-                            + " that they do no harm, add --force");
-        }
-        String action = passed
+        requireSafe(plan);
+        String action = isCommittedPast
                 ? "only resume " + connector + ", which is past it"
                 : "stop " + connector
                         + ", write the uncommitted records before it from this machine, and resume after it";
         if (execute.confirms(action, report)) {
-            new RemovedRecords(sink).keep().ifPresent(report::message);
-            if (passed) {
-                restartFailedTasks();
-            } else {
-                steps.startTaskForSkip();
-                sink.connect().requireAccessToOffsets(sink.connector());
-                sink.connect().stopFor(sink.connector(), () -> pass(record, all), () -> !hasWritten);
-            }
-            report.message((sink.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + position
-                    + ". A replay would meet the record again.");
+            carryOut(record, all, isCommittedPast);
         }
         return ExitCodes.OK;
     }
 
+    private void refuseIfTopicsCollide() {
+        if (sink.connector().failedWith(MessageParts.COLLIDING_TOPICS)) {
+            throw CommandException.refused("nothing was changed: " + connector + " has stopped because two topics"
+                    + " have the same ids, so a skip would lose a new event; follow " + MessageParts.COLLIDING_TOPICS);
+        }
+    }
+
+    /** Without --record, the command only names the record. Returns the exit code. */
+    private int printCommandToSkip(RecordPosition position, ReplayPlan plan) {
+        boolean unsafe = !plan.isSafe() && !force;
+        report.message("Nothing was changed. To skip it"
+                + (unsafe ? ", if you have checked that the above does no harm" : "")
+                + ": effectively-once skip " + connector + " --record " + position
+                + (plan.isSafe() ? "" : " --force") + " --execute");
+        return execute.given ? ExitCodes.USAGE : ExitCodes.okIf(!unsafe);
+    }
+
+    private void requireSafe(ReplayPlan plan) {
+        if (!plan.isSafe() && !force) {
+            throw CommandException.refused(
+                    "nothing was changed, because the sink would also read the records above; only if you have checked"
+                            + " that they do no harm, add --force");
+        }
+    }
+
+    private void carryOut(RecordEvidence record, List<OffsetRange> all, boolean isCommittedPast) {
+        // A restarted task forgets that Kafka has removed unread records, so such losses are stored first.
+        new RemovedRecords(sink).keep().ifPresent(report::message);
+        if (isCommittedPast) {
+            restartFailedTasks();
+        } else {
+            steps.startTaskForSkip();
+            sink.connect().requireAccessToOffsets(sink.connector());
+            sink.connect().stopFor(sink.connector(), () -> writeEarlierAndMoveOffset(record, all), () -> !hasWritten);
+        }
+        report.message((sink.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + record.position()
+                + ". A replay would meet the record again.");
+    }
+
     private RecordEvidence choose(SinkEvidence evidence, List<RecordPosition> failedRecords) {
-        RecordPosition position = given.or(() -> failedRecords.stream().findFirst())
+        RecordPosition position = givenRecord
+                .or(() -> failedRecords.stream().findFirst())
                 .orElseThrow(() -> new CommandException(
                         "no task of " + connector + " has stopped at a record; see status, or give --record"));
         if (!sink.topics().contains(position.partition().topic())) {
@@ -126,15 +150,21 @@ final class SkipCommand extends AbstractRepairCommand {
         return record;
     }
 
-    /** Checks that a record which the sink hasn't passed may be skipped, and returns where the sink's tasks stand. */
-    private SinkOffsets checkUnpassed(
-            RecordEvidence record, List<RecordPosition> failedRecords, SinkOffsets offsets, OffsetRange own) {
+    /**
+     * Checks that a record which the sink hasn't committed past may be skipped, and returns where the sink's tasks
+     * stand.
+     */
+    private SinkOffsets checkUncommitted(
+            RecordEvidence record,
+            List<RecordPosition> failedRecords,
+            SinkOffsets offsets,
+            OffsetRange partitionRange) {
         RecordPosition position = record.position();
-        if (!isObstacleToSkip(record, failedRecords)) {
+        if (!blocksSkipOfFailedRecord(record, failedRecords)) {
             requireAmong(failedRecords, position);
         }
-        SinkOffsets assumed = offsets.usesOffsetReset(own)
-                ? withoutOffset(offsets, own, position, failedRecords.contains(position))
+        SinkOffsets assumed = offsets.usesOffsetReset(partitionRange)
+                ? withoutOffset(offsets, partitionRange, position, failedRecords.contains(position))
                 : offsets;
         if (failedRecords.isEmpty() && !force) {
             refuseIfOffsetMayBeReused(record);
@@ -142,8 +172,11 @@ final class SkipCommand extends AbstractRepairCommand {
         return assumed;
     }
 
-    /** A converter can fail on a later record of a batch before the task has seen the record that it would refuse. */
-    private boolean isObstacleToSkip(RecordEvidence record, List<RecordPosition> failedRecords) {
+    /**
+     * Returns whether the record precedes a failed one, and would stop the task too. A converter can fail on a later
+     * record of a batch before the task has seen the record that it would reject.
+     */
+    private boolean blocksSkipOfFailedRecord(RecordEvidence record, List<RecordPosition> failedRecords) {
         return failedRecords.stream().anyMatch(failed -> isBefore(record.position(), failed))
                 && EarlierRecord.of(record, sink.settings()).isRejectedByWorker();
     }
@@ -152,7 +185,10 @@ final class SkipCommand extends AbstractRepairCommand {
         return one.partition().equals(other.partition()) && one.offset() < other.offset();
     }
 
-    /** The skip replaces the offset in the database, after which no task would notice that a restore has lowered it. */
+    /**
+     * Returns Kafka's offsets, lowered to those that the sink has stored in its database. The skip replaces the offset
+     * in the database, after which no task would notice that a restore has lowered it.
+     */
     private SinkOffsets withStoredOffsets(SinkOffsets inKafka, List<OffsetRange> all) {
         return inKafka.notAfter(
                 sink.inspector()
@@ -172,6 +208,7 @@ final class SkipCommand extends AbstractRepairCommand {
         AtomicReference<RecordEvidence> obstacle = new AtomicReference<>();
         Predicate<RecordEvidence> isLeftOpen = each -> isBefore(each.position(), position) && each.isOpen();
         ReplayPlan plan = evidence.planReading(around(position, evidence.offsets(), all), isLeftOpen, each -> {
+            // The obstacle with the lowest offset is named, and records may arrive out of order.
             RecordPosition limit =
                     obstacle.get() == null ? position : obstacle.get().position();
             if (isBefore(each.position(), limit) && stepFor(each).isObstacle()) {
@@ -179,15 +216,16 @@ final class SkipCommand extends AbstractRepairCommand {
             }
         });
         if (obstacle.get() != null) {
-            throw refusal(obstacle.get(), stepFor(obstacle.get()).obstacle());
+            throw blockedBy(obstacle.get(), stepFor(obstacle.get()).obstacle());
         }
         plan.print(report);
         return plan;
     }
 
     /**
-     * The database's offset stays behind Kafka's at the unreadable records that the worker has dropped. It would drop
-     * them again, and the plan asks for --force in case they are unreadable only on this machine.
+     * Returns what the skip does with an earlier record. An unreadable one that the worker has already dropped is no
+     * obstacle: it only looks uncommitted, because the database's offset stays behind Kafka's there. The worker would
+     * drop it again, and the plan asks for --force in case it is unreadable only on this machine.
      */
     private EarlierRecord stepFor(RecordEvidence record) {
         EarlierRecord step = EarlierRecord.of(record, sink.settings());
@@ -197,7 +235,7 @@ final class SkipCommand extends AbstractRepairCommand {
         return wasDropped ? EarlierRecord.NOTHING_TO_WRITE : step;
     }
 
-    private CommandException refusal(RecordEvidence earlier, String obstacle) {
+    private CommandException blockedBy(RecordEvidence earlier, String obstacle) {
         return CommandException.refused("the earlier record " + earlier.position() + " can't be written either: "
                 + obstacle + ": effectively-once skip " + connector + " --record " + earlier.position());
     }
@@ -207,12 +245,12 @@ final class SkipCommand extends AbstractRepairCommand {
      * topic, the CLI can't know which earlier records the task was meant to read, so it assumes none.
      */
     private SinkOffsets withoutOffset(
-            SinkOffsets offsets, OffsetRange own, RecordPosition position, boolean failedThere) {
+            SinkOffsets offsets, OffsetRange partitionRange, RecordPosition position, boolean failedThere) {
         if (sink.offsetReset().isEmpty()) {
             throw CommandException.usage(connector + " has no offset in " + position.partition()
                     + ", so the worker's auto.offset.reset says where it begins; give --worker-config");
         }
-        if (!offsets.skipsRecords(own)) {
+        if (!offsets.skipsRecords(partitionRange)) {
             return offsets;
         }
         String situation = connector + " has no offset in " + position.partition() + ", and auto.offset.reset is "
@@ -262,10 +300,10 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     /**
-     * Writes the uncommitted records before the skipped one, which the new offset would pass too, and then moves the
+     * Writes the uncommitted records before the skipped one, which the new offset would skip too, and then moves the
      * offset.
      */
-    private void pass(RecordEvidence record, List<OffsetRange> all) {
+    private void writeEarlierAndMoveOffset(RecordEvidence record, List<OffsetRange> all) {
         RecordPosition position = record.position();
         SinkEvidence stopped = new SinkEvidence(sink);
         SinkOffsets offsets = withStoredOffsets(stopped.offsets(), all);
@@ -273,11 +311,12 @@ final class SkipCommand extends AbstractRepairCommand {
             return;
         }
         SinkEvidence evidence = stopped.withOffsets(offsets);
-        OffsetRange own = rangeOf(position, all);
-        long first = offsets.skipsRecords(own) ? position.offset() : offsets.start(own);
+        OffsetRange partitionRange = rangeOf(position, all);
+        long first = offsets.skipsRecords(partitionRange) ? position.offset() : offsets.start(partitionRange);
         for (long from = first; from < position.offset(); from += WRITTEN_AT_ONCE) {
             List<ConsumerRecord<byte[], byte[]>> earlier = new ArrayList<>();
-            OffsetRange part = own.notBefore(from).before(Math.min(from + WRITTEN_AT_ONCE, position.offset()));
+            OffsetRange part =
+                    partitionRange.notBefore(from).before(Math.min(from + WRITTEN_AT_ONCE, position.offset()));
             sink.reader().read(List.of(part), earlier::addAll);
             evidence.assess(earlier).forEach(this::write);
         }
@@ -288,12 +327,12 @@ final class SkipCommand extends AbstractRepairCommand {
     private void write(RecordEvidence record) {
         EarlierRecord step = stepFor(record);
         if (step.isObstacle()) {
-            throw refusal(record, step.obstacle());
+            throw blockedBy(record, step.obstacle());
         }
         if (step == EarlierRecord.WRITE) {
             hasWritten = true;
             if (steps.write(record.recordToWrite(), Optional.empty()).outcome() == Outcome.REJECTED) {
-                throw refusal(record, "it was rejected; skip that first");
+                throw blockedBy(record, "it was rejected; skip that first");
             }
         }
     }

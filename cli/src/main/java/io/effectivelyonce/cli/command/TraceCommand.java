@@ -32,7 +32,7 @@ import picocli.CommandLine.Mixin;
             "  effectively-once trace sink-emails \\%n    --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --since 2d"
         })
 final class TraceCommand extends AbstractQueryCommand {
-    private record Source(TopicReader reader, String topic) {}
+    private record TopicToRead(TopicReader reader, String name) {}
 
     @Mixin
     EventSearch search = new EventSearch();
@@ -61,22 +61,13 @@ final class TraceCommand extends AbstractQueryCommand {
         if (!outboxes.isEmpty()) {
             report.table("outbox", outboxRows);
         }
-        Map<Source, List<RecordInspector>> readers = new HashMap<>();
-        for (Sink sink : sinks) {
-            List<Source> sources = sources(sink);
-            ask(
-                    sink,
-                    () -> sources.forEach(source -> readers.computeIfAbsent(source, absent -> new ArrayList<>())
-                            .add(sink.records())));
-        }
-        Map<Source, List<ConsumerRecord<byte[], byte[]>>> found = new HashMap<>();
-        readers.forEach((source, events) -> found.put(source, search.in(source.topic(), source.reader(), events)));
+        Map<TopicToRead, List<ConsumerRecord<byte[], byte[]>>> found = searchTopics(sinks);
         for (Sink sink : sinks) {
             ask(
                     sink,
                     () -> rows.addAll(new SinkTrace(sink, search, values)
-                            .rows(sources(sink).stream()
-                                    .flatMap(source -> found.getOrDefault(source, List.of()).stream())
+                            .rows(topicsToRead(sink).stream()
+                                    .flatMap(topic -> found.getOrDefault(topic, List.of()).stream())
                                     .toList())));
         }
         report.table("events", rows);
@@ -87,25 +78,44 @@ final class TraceCommand extends AbstractQueryCommand {
             return ExitCodes.FAILED; // The outboxes have found nothing, so their rows say why they could not be asked.
         }
         if (rows.isEmpty()) {
-            List<String> topics =
-                    found.keySet().stream().map(Source::topic).sorted().toList();
-            sinks.stream()
-                    .filter(sink -> !failed.contains(sink))
-                    .flatMap(sink -> new KafkaTransactions(sink.admin()).open(sink.ranges()).stream())
-                    .findFirst()
-                    .ifPresent(open -> report.message("An open transaction in "
-                            + open.heldBack().partition().topic() + " may hide the newest records."));
-            report.message("No such event is in " + (sinks.isEmpty() ? "the outbox" : topics)
-                    + ". Its key or id may be spelt otherwise, it may have expired, or the source may not have"
-                    + " published it: see status.");
+            explainNothingFound(sinks, found.keySet(), report);
         }
         // Each failed sink has exactly one row, so further rows are records that were found.
         return rows.size() > failed.size() || failed.isEmpty() ? ExitCodes.okIf(!rows.isEmpty()) : ExitCodes.FAILED;
     }
 
-    private static List<Source> sources(Sink sink) {
+    /** Reads each topic once, however many sinks read it, and returns its chosen records. */
+    private Map<TopicToRead, List<ConsumerRecord<byte[], byte[]>>> searchTopics(List<Sink> sinks) {
+        Map<TopicToRead, List<RecordInspector>> inspectors = new HashMap<>();
+        for (Sink sink : sinks) {
+            List<TopicToRead> ofSink = topicsToRead(sink);
+            ask(
+                    sink,
+                    () -> ofSink.forEach(topic -> inspectors
+                            .computeIfAbsent(topic, absent -> new ArrayList<>())
+                            .add(sink.records())));
+        }
+        Map<TopicToRead, List<ConsumerRecord<byte[], byte[]>>> found = new HashMap<>();
+        inspectors.forEach((topic, ofSinks) -> found.put(topic, search.in(topic.name(), topic.reader(), ofSinks)));
+        return found;
+    }
+
+    private void explainNothingFound(List<Sink> sinks, Set<TopicToRead> searched, Report report) {
+        List<String> topics = searched.stream().map(TopicToRead::name).sorted().toList();
+        sinks.stream()
+                .filter(sink -> !failed.contains(sink))
+                .flatMap(sink -> new KafkaTransactions(sink.admin()).open(sink.ranges()).stream())
+                .findFirst()
+                .ifPresent(open -> report.message("An open transaction in "
+                        + open.heldBack().partition().topic() + " may hide the newest records."));
+        report.message("No such event is in " + (sinks.isEmpty() ? "the outbox" : topics)
+                + ". Its key or id may be spelt otherwise, it may have expired, or the source may not have"
+                + " published it: see status.");
+    }
+
+    private static List<TopicToRead> topicsToRead(Sink sink) {
         return sink.topics().stream()
-                .map(topic -> new Source(sink.reader(), topic))
+                .map(topic -> new TopicToRead(sink.reader(), topic))
                 .toList();
     }
 

@@ -31,6 +31,8 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
     static final String FAILS_WITH = " fails with ";
 
     private static final String PREFIX = "__connect.errors.";
+
+    /** Matches the beginning of a sink's error message that names an event id, which is group 1. */
     private static final Pattern EVENT =
             Pattern.compile("^" + MessageParts.EVENT + "(?!" + MessageParts.WITHOUT_ID + ": )(.*?): ");
 
@@ -52,6 +54,7 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
             RecordPosition position, ConsumerRecord<byte[], byte[]> queued) {
         ConsumerRecord<byte[], byte[]> original =
                 position.record(queued.timestamp(), queued.key(), queued.value(), originalHeaders(queued));
+        // A queue can replace a record's timestamp with the time at which the dead letter was written.
         boolean restamped = queued.timestampType() == TimestampType.LOG_APPEND_TIME
                 || RestampedRecord.mayBeFromEarlierQueue(
                         headers(queued, "stage"), headers(queued, "exception.message"));
@@ -83,8 +86,8 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
     }
 
     /**
-     * Returns the record's own headers. Connect appends its error headers after them, beginning with the one for the
-     * topic.
+     * Returns the original record's headers. Connect appends its error headers after them, beginning with the one for
+     * the topic.
      */
     private static List<Header> originalHeaders(ConsumerRecord<byte[], byte[]> queued) {
         List<Header> all = List.of(queued.headers().toArray());

@@ -15,16 +15,20 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /** The dead letters of a connector. A record that has failed several times counts once, with its last reason. */
 public final class DeadLetterQueue {
 
-    /**
-     * At most this many dead letters are kept in memory with their contents. Of further ones only a {@link Rejection}
-     * is kept.
-     */
-    private static final int MOST = 100_000;
+    /** The wanted dead letters are kept in memory with their contents. More than this many fail the command. */
+    private static final int MOST_WITH_CONTENTS = 100_000;
 
+    /**
+     * Of the other dead letters only a {@link Rejection} is kept, and beyond this many nothing; see
+     * {@link #requireWhole}.
+     */
     private static final int MOST_REJECTIONS = 250_000;
 
     private final String connector;
+
+    /** The wanted dead letters. This map and the next have the original record's fingerprint as their key. */
     private final Map<String, DeadLetter> deadLetters = new LinkedHashMap<>();
+
     private final Map<String, Rejection> rejections = new HashMap<>();
     private final Map<String, Long> ends = new HashMap<>();
     private long withoutHeaders;
@@ -69,18 +73,19 @@ public final class DeadLetterQueue {
     }
 
     public void add(DeadLetter deadLetter, RecordPosition queuedAt, boolean wanted) {
-        String identity = DeadLetter.fingerprint(deadLetter.original());
+        String fingerprint = DeadLetter.fingerprint(deadLetter.original());
         if (wanted) {
-            deadLetters.put(identity, deadLetter);
+            deadLetters.put(fingerprint, deadLetter);
         }
-        if (deadLetters.size() > MOST) {
-            throw new CommandException(connector + " has more than " + MOST + " dead letters; begin at a later time");
+        if (deadLetters.size() > MOST_WITH_CONTENTS) {
+            throw new CommandException(
+                    connector + " has more than " + MOST_WITH_CONTENTS + " dead letters; begin at a later time");
         }
-        if (wanted || rejections.size() < MOST_REJECTIONS || rejections.containsKey(identity)) {
+        if (wanted || rejections.size() < MOST_REJECTIONS || rejections.containsKey(fingerprint)) {
             Rejection.Doubt doubt = Rejection.Doubt.in(deadLetter.message());
             // Most dead letters have the same few reasons, which are kept in memory only once.
             Rejection last = new Rejection(queuedAt, deadLetter.reason().intern(), deadLetter.eventId(), 1, doubt);
-            rejections.merge(identity, last, Rejection::followedBy);
+            rejections.merge(fingerprint, last, Rejection::followedBy);
         } else {
             whole = false;
         }
@@ -97,8 +102,8 @@ public final class DeadLetterQueue {
     }
 
     /** Returns what the dead letters say of the record with this {@link DeadLetter#fingerprint}. */
-    public Optional<Rejection> rejection(String identity) {
-        return Optional.ofNullable(rejections.get(identity));
+    public Optional<Rejection> rejection(String fingerprint) {
+        return Optional.ofNullable(rejections.get(fingerprint));
     }
 
     public boolean isEmpty() {

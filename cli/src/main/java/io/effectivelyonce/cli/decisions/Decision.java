@@ -71,7 +71,7 @@ public record Decision(
     /** Returns a new decision that is yet to be carried out. */
     public static Decision intended(
             Kind kind,
-            Optional<String> record,
+            Optional<String> recordFingerprint,
             Optional<String> eventId,
             Instant at,
             Author author,
@@ -79,8 +79,8 @@ public record Decision(
         return new Decision(
                 UUID.randomUUID().toString(),
                 kind,
-                false,
-                record,
+                /* finished= */ false,
+                recordFingerprint,
                 eventId,
                 at,
                 Optional.of(author),
@@ -105,11 +105,11 @@ public record Decision(
      */
     public static Decision aboutLoss(Kind kind, OffsetRange gap, Author author) {
         return intended(kind, Optional.empty(), Optional.empty(), Instant.now(), author, Map.of())
-                .finished(kind, Optional.of(gap), Optional.empty());
+                .asFinished(kind, Optional.of(gap), Optional.empty());
     }
 
     public Decision done() {
-        return finished(kind, removed, reason);
+        return asFinished(kind, removed, reason);
     }
 
     /**
@@ -117,10 +117,10 @@ public record Decision(
      */
     public Decision rejected(String why) {
         return with(Optional.empty(), Optional.empty(), Optional.empty())
-                .finished(Kind.REJECTED, removed, Optional.of(why));
+                .asFinished(Kind.REJECTED, removed, Optional.of(why));
     }
 
-    private Decision finished(Kind as, Optional<OffsetRange> gap, Optional<String> why) {
+    private Decision asFinished(Kind as, Optional<OffsetRange> gap, Optional<String> why) {
         return new Decision(
                 key,
                 as,
@@ -171,9 +171,10 @@ public record Decision(
         return author.isEmpty();
     }
 
+    /** Returns the position in the fingerprint, which has the form {@code TOPIC:PARTITION:OFFSET:CHECKSUM}. */
     public Optional<RecordPosition> position() {
         return recordFingerprint.flatMap(
-                identity -> RecordPosition.parse(identity.substring(0, identity.lastIndexOf(':'))));
+                fingerprint -> RecordPosition.parse(fingerprint.substring(0, fingerprint.lastIndexOf(':'))));
     }
 
     /**

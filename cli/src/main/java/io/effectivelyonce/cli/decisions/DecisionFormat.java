@@ -30,6 +30,8 @@ final class DecisionFormat {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String VALUE = "value";
+
+    /** The key that version 0.2.0 wrote: the record's fingerprint (group 1), and the connector's name (group 2). */
     private static final Pattern OLD_KEY = Pattern.compile("(?s)([\\w.-]+:\\d+:\\d+:\\p{XDigit}+):(.*)");
 
     private DecisionFormat() {}
@@ -71,14 +73,14 @@ final class DecisionFormat {
             JsonNode json =
                     old.matches() ? upgraded(old.group(1), old.group(2), record) : JSON.readTree(record.value());
             return json.required("connector").asText().equals(connector)
-                    ? Optional.of(object(key, json, record))
+                    ? Optional.of(decisionOf(key, json, record))
                     : Optional.empty();
         } catch (IOException | DateTimeException e) {
             throw new IllegalArgumentException(e);
         }
     }
 
-    private static Decision object(String key, JsonNode json, ConsumerRecord<byte[], byte[]> record) {
+    private static Decision decisionOf(String key, JsonNode json, ConsumerRecord<byte[], byte[]> record) {
         Map<String, Long> ends = new HashMap<>();
         json.path("queue").forEachEntry((partition, end) -> ends.put(partition, end.asLong()));
         String kind = json.path("decision").asText().toUpperCase(Locale.ROOT).replace('-', '_');
@@ -107,7 +109,7 @@ final class DecisionFormat {
     }
 
     /** Returns the JSON form of a decision that version 0.2.0 stored as one word. */
-    private static JsonNode upgraded(String identity, String connector, ConsumerRecord<byte[], byte[]> record) {
+    private static JsonNode upgraded(String fingerprint, String connector, ConsumerRecord<byte[], byte[]> record) {
         String word = Texts.of(record.value());
         String kind = switch (word) {
             case "redriven" -> word;
@@ -119,7 +121,7 @@ final class DecisionFormat {
                 .put("connector", connector)
                 .put("decision", kind)
                 .put("finished", !word.endsWith("ing"))
-                .put("record", identity)
+                .put("record", fingerprint)
                 .put("at", Instant.ofEpochMilli(record.timestamp()).toString());
     }
 }

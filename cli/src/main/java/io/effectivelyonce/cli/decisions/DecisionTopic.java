@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -59,18 +58,22 @@ public final class DecisionTopic implements AutoCloseable {
     public static Decisions read(Sink sink) {
         Set<String> existing = sink.admin().topics();
         Map<String, Decision> byKey = new LinkedHashMap<>();
-        Function<String, Optional<String>> reading = topic -> {
-            if (existing.contains(topic)) {
-                return read(sink, topic, byKey);
-            }
-            return sink.admin().mayDescribe(topic) ? Optional.empty() : Optional.of(forbidden(sink, topic));
-        };
+
         Optional<String> skipsReadError = ofQueue(sink).isEmpty() || existing.contains(withoutQueue(sink))
-                ? reading.apply(withoutQueue(sink))
+                ? readIfExists(sink, withoutQueue(sink), existing, byKey)
                 : Optional.empty();
         skipsReadError.ifPresent(sink.cluster().report()::warn);
-        Optional<String> readError = ofQueue(sink).flatMap(reading);
+        Optional<String> readError = ofQueue(sink).flatMap(topic -> readIfExists(sink, topic, existing, byKey));
         return new Decisions(byKey.values(), readError, skipsReadError);
+    }
+
+    /** Kafka doesn't list a topic that the principal may not describe, so such a topic counts as unreadable. */
+    private static Optional<String> readIfExists(
+            Sink sink, String topic, Set<String> existing, Map<String, Decision> byKey) {
+        if (existing.contains(topic)) {
+            return read(sink, topic, byKey);
+        }
+        return sink.admin().mayDescribe(topic) ? Optional.empty() : Optional.of(forbidden(sink, topic));
     }
 
     /** Adds the topic's decisions to the map, and returns the error if some of them can't be read. */
@@ -81,6 +84,7 @@ public final class DecisionTopic implements AutoCloseable {
         try {
             ranges = sink.reader().ranges(List.of(topic));
             sink.reader().forEach(ranges, record -> {
+                // A later record of a key replaces the decision or withdraws it, and takes the later place.
                 found.remove(Texts.of(record.key()));
                 try {
                     DecisionFormat.parse(record, sink.name()).ifPresent(each -> found.put(each.key(), each));

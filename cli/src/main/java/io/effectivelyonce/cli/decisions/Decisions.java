@@ -12,14 +12,26 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** The decisions about the records of one connector, the oldest first. */
+/**
+ * The decisions about the records of one connector, the oldest first. A fingerprint names a record by its position and
+ * a checksum; see {@link DeadLetter#fingerprint}.
+ */
 public final class Decisions {
 
     private final List<Decision> all;
+
+    /** Why the decisions about dead letters can't all be read, if they can't. */
     private final Optional<String> readError;
+
+    /** The same for the topic in which a sink without a dead letter queue keeps its skips and losses. */
     private final Optional<String> skipsReadError;
+
+    /** The indices into {@link #all}, by the record's fingerprint and by event id, without the rejected writes. */
     private final Map<String, List<Integer>> byRecord = new HashMap<>();
+
     private final Map<String, List<Integer>> byId = new HashMap<>();
+
+    /** The CLI's last write of each record that the sink has rejected, by the record's fingerprint. */
     private final Map<String, Decision> rejected = new HashMap<>();
 
     /** Takes the decisions that could be read, and the error if further decisions may exist that could not be read. */
@@ -27,7 +39,6 @@ public final class Decisions {
         this(all, readError, Optional.empty());
     }
 
-    /** @param skipsReadError the error of the topic that the sink has, or had, in place of its queue's */
     Decisions(Collection<Decision> all, Optional<String> readError, Optional<String> skipsReadError) {
         this.all = List.copyOf(all);
         this.skipsReadError = skipsReadError;
@@ -74,25 +85,33 @@ public final class Decisions {
 
     /**
      * Returns the record's dead letter, with the reason of a later write by the CLI that was rejected too. Such a write
-     * leaves none.
+     * leaves no dead letter.
      */
-    public Optional<Rejection> latestRejection(String identity, DeadLetterQueue queue) {
-        return queue.rejection(identity)
-                .map(queued -> Optional.ofNullable(rejected.get(identity))
-                        .filter(attempt -> !attempt.precedes(queued) && !queued.inDoubt())
-                        .flatMap(Decision::reason)
-                        .map(queued::because)
-                        .orElse(queued));
+    public Optional<Rejection> latestRejection(String fingerprint, DeadLetterQueue queue) {
+        Optional<Rejection> queued = queue.rejection(fingerprint);
+        Decision write = rejected.get(fingerprint);
+        // A dead letter in doubt keeps its reason, which says that the service may have carried out the request.
+        if (queued.isEmpty()
+                || write == null
+                || !isNewerThanDeadLetter(write, queued)
+                || queued.get().inDoubt()) {
+            return queued;
+        }
+        return write.reason().map(queued.get()::because).or(() -> queued);
     }
 
     /** Returns whether an operator has dismissed the record's event, or written it since its last dead letter. */
-    public boolean closes(String identity, DeadLetterQueue queue) {
-        Optional<Rejection> rejection = queue.rejection(identity);
-        return about(Optional.of(identity), rejection.flatMap(Rejection::eventId)).stream()
+    public boolean closes(String fingerprint, DeadLetterQueue queue) {
+        Optional<Rejection> rejection = queue.rejection(fingerprint);
+        return about(Optional.of(fingerprint), rejection.flatMap(Rejection::eventId)).stream()
                 .filter(Decision::finished)
                 .anyMatch(decision -> decision.kind() == Decision.Kind.DISMISSED
-                        || (decision.kind().writes()
-                                && rejection.filter(decision::precedes).isEmpty()));
+                        || (decision.kind().writes() && isNewerThanDeadLetter(decision, rejection)));
+    }
+
+    /** Returns true if there is no dead letter. */
+    private static boolean isNewerThanDeadLetter(Decision decision, Optional<Rejection> rejection) {
+        return rejection.isEmpty() || !decision.precedes(rejection.get());
     }
 
     /**
@@ -123,9 +142,8 @@ public final class Decisions {
      * Returns the decisions about a record or about another record of its event. Rejected writes are left out, as they
      * changed nothing.
      */
-    public List<Decision> about(Optional<String> record, Optional<String> eventId) {
-
-        return Stream.concat(record.map(byRecord::get).stream(), eventId.map(byId::get).stream())
+    public List<Decision> about(Optional<String> fingerprint, Optional<String> eventId) {
+        return Stream.concat(fingerprint.map(byRecord::get).stream(), eventId.map(byId::get).stream())
                 .flatMap(List::stream)
                 .distinct()
                 .sorted()

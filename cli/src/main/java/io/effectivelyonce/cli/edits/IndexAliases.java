@@ -14,7 +14,9 @@ import java.util.Set;
 final class IndexAliases {
     private IndexAliases() {}
 
-    /** Returns the later sink, with the earlier one's names if each of its own names leads to the same index. */
+    /**
+     * Returns the later sink, with the earlier one's names if each of the later one's names leads to the same index.
+     */
     static Sink withEarlierNames(Sink before, Sink after) {
         boolean mayBeAlias =
                 before.writesIndex() && Targets.showAllNames(before, after) && Targets.differ(before, after);

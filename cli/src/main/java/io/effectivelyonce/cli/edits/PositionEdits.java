@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The edits after which a sink reads a past, or leaves records unread. They are found by comparing the offsets at which
- * both sinks would continue, so an edit stops being harmful when the operator has set the offsets.
+ * The edits after which a sink reads past records, or leaves records unread. They are found by comparing the offsets at
+ * which both sinks would continue, so an edit stops being harmful when the operator has set the offsets.
  */
 record PositionEdits(Sink before, Sink after) {
 
@@ -44,10 +44,10 @@ record PositionEdits(Sink before, Sink after) {
         if (comparesOffsetsOfOtherTopics(added, removed)) {
             found.add(HarmfulEdit.of(Harm.OTHER_VERSIONS, options, ", whose offsets are the versions"));
         }
-        return found.isEmpty() ? doubtAbout(options) : found;
+        return found.isEmpty() ? uncheckedIfTopicsAreHidden(options) : found;
     }
 
-    private List<HarmfulEdit> doubtAbout(List<String> options) {
+    private List<HarmfulEdit> uncheckedIfTopicsAreHidden(List<String> options) {
         String reason =
                 "Kafka hides the topics of a pattern that your login may not describe; leave out --command-config";
         return before.mayHaveHiddenTopics() || after.mayHaveHiddenTopics()
@@ -116,7 +116,7 @@ record PositionEdits(Sink before, Sink after) {
         Section section = options.contains(BROKERS) ? Section.KAFKA_CLUSTER : Section.GROUP;
         return movedOffsets()
                 .map(moved -> List.of(new HarmfulEdit(options, moved, section)))
-                .orElseGet(() -> doubtAbout(options));
+                .orElseGet(() -> uncheckedIfTopicsAreHidden(options));
     }
 
     /** Says what the later sink reads again or skips in the topics that both read; empty if it does neither. */

@@ -27,10 +27,14 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * The edits that are mostly harmless, so that only records can show a harmful one: those of converters and transforms,
- * and another address of the sink's server. They are tried on the latest records of each partition.
+ * and another address of the sink's server. They are tried on the latest records of each partition. Each method
+ * {@code optionsOf…} returns the edited options of one kind. Only if there are any does the caller ask the matching
+ * method {@code of…} for the harmful edits.
  */
 record RecordEdits(Sink before, Sink after) {
     private static final int OFFSETS_PER_PARTITION = 20;
+
+    /** Matches the options of converters, transforms and predicates. Group 1 is the option without its suffix. */
     private static final String DECODING = "((?:key|value|header)\\.converter|transforms|predicates)(\\..*)?";
 
     /** Returns the converters, transforms and predicates that have an edited option. */
@@ -45,7 +49,11 @@ record RecordEdits(Sink before, Sink after) {
                 .toList();
     }
 
-    /** @param given records that the operator has supplied, which are tried too */
+    /**
+     * Returns the edits that give a record another event id, key or version.
+     *
+     * @param given records that the operator has supplied, which are tried too
+     */
     List<HarmfulEdit> ofDecoding(List<ConsumerRecord<byte[], byte[]>> given) {
         boolean writesByKey = Targets.areNamedBy(before, after);
         if (!before.traits().comparesIds() && !writesByKey) {
@@ -79,7 +87,10 @@ record RecordEdits(Sink before, Sink after) {
         return (sink, record) -> sink.writeSet(record).map(part);
     }
 
-    /** A record that one of the sinks filters or rejects has nothing to compare. */
+    /**
+     * Returns the edit if a record gets another reading, or that it is unchecked if no record can be compared. A record
+     * that one of the sinks filters or rejects has nothing to compare.
+     */
     private List<HarmfulEdit> compare(
             Harm harm, String part, List<ConsumerRecord<byte[], byte[]>> records, Reading reading) {
         boolean compared = false;
@@ -94,25 +105,26 @@ record RecordEdits(Sink before, Sink after) {
         }
         return compared || repairsNewSink(records, reading)
                 ? List.of()
-                : doubtAbout(
+                : uncheckedIfUsed(
                         optionsOfDecoding(),
                         "no recent record is accepted both before and after it; give one with --value-file");
     }
 
     /**
-     * A sink that was deployed with the wrong converter has written nothing, and no record would suit both converters.
-     * The topics' first records tell that from a sink whose producer has changed its format.
+     * Returns whether the edit only repairs a sink that has never accepted a record. A sink that was deployed with the
+     * wrong converter has written nothing, and no record would suit both converters. The topics' first records tell
+     * that from a sink whose producer has changed its format.
      */
     private boolean repairsNewSink(List<ConsumerRecord<byte[], byte[]>> recent, Reading reading) {
         return reading.acceptsAny(after, recent)
                 && !reading.acceptsAny(before, recent)
                 && !before.mayHaveHiddenTopics()
                 && before.ranges().stream().allMatch(all -> all.from() == 0)
-                && !reading.acceptsAny(before, lastBefore(all -> OFFSETS_PER_PARTITION));
+                && !reading.acceptsAny(before, firstRecords());
     }
 
-    /** Without evidence, an edit is harmless only if the sink's topics have never had a record. */
-    private List<HarmfulEdit> doubtAbout(List<String> options, String reason) {
+    /** Returns that the edit can't be checked, or nothing if the sink's topics have never had a record. */
+    private List<HarmfulEdit> uncheckedIfUsed(List<String> options, String reason) {
         boolean mayHaveWritten =
                 before.mayHaveHiddenTopics() || before.ranges().stream().anyMatch(all -> all.until() > 0);
         return mayHaveWritten ? List.of(HarmfulEdit.unchecked(options, reason)) : List.of();
@@ -129,41 +141,44 @@ record RecordEdits(Sink before, Sink after) {
     }
 
     /**
-     * Another name of the same server, a pooler and a promoted standby all have the events that the sink has passed. A
-     * backup has only the older ones, which can be all those of a quiet partition.
+     * Returns the edit if the new address lacks the sink's latest events. Another name of the same server, a pooler and
+     * a promoted standby all have the events that the sink has committed past. A backup has only the older ones, which
+     * can be all those of a quiet partition.
      */
     List<HarmfulEdit> ofServer() {
         SinkOffsets offsets = before.offsets();
-        List<ConsumerRecord<byte[], byte[]>> passed = lastBefore(offsets::start);
+        List<ConsumerRecord<byte[], byte[]>> committed = lastBefore(offsets::start);
         List<InspectedRecord> onNew =
-                passed.isEmpty() ? List.of() : after.records().lookUp(passed);
-        Set<RecordPosition> known = knownAmong(onNew);
-        if (!passed.isEmpty() && known.size() == passed.size()) {
+                committed.isEmpty() ? List.of() : after.records().lookUp(committed);
+        Set<RecordPosition> knownToNew = knownAmong(onNew);
+        if (!committed.isEmpty() && knownToNew.size() == committed.size()) {
             return List.of();
         }
-        Optional<Set<RecordPosition>> onOld = before.check(
-                "the old server", () -> Optional.of(knownAmong(before.records().lookUp(passed))), Optional.empty());
-        if (known.isEmpty()) {
+        // This is empty if the old server doesn't answer.
+        Optional<Set<RecordPosition>> knownToOld = before.check(
+                "the old server", () -> Optional.of(knownAmong(before.records().lookUp(committed))), Optional.empty());
+        if (knownToNew.isEmpty()) {
             // After a failover the old server doesn't answer, and is then assumed to have had the events.
-            return passed.isEmpty() || onOld.equals(Optional.of(Set.of()))
-                    ? doubtAboutServer("no recent record has had an effect that the new address could show")
+            return committed.isEmpty() || knownToOld.equals(Optional.of(Set.of()))
+                    ? uncheckedServer("no recent record has had an effect that the new address could show")
                     : List.of(HarmfulEdit.of(Harm.OTHER_SERVER, optionsOfServer(), ""));
         }
-        if (onOld.isEmpty()) {
+        if (knownToOld.isEmpty()) {
             return knowsEndOfEachPartition(onNew)
                     ? List.of()
-                    : doubtAboutServer("the old server doesn't answer, and the new one doesn't show the latest event of"
+                    : uncheckedServer("the old server doesn't answer, and the new one doesn't show the latest event of"
                             + " each partition");
         }
-        long lacking =
-                onOld.get().stream().filter(each -> !known.contains(each)).count();
+        long lacking = knownToOld.get().stream()
+                .filter(each -> !knownToNew.contains(each))
+                .count();
         String consequence = "the new address lacks " + lacking + " of the sink's latest events, as a backup or a"
                 + " lagging standby does, so their effects are missing there, or can happen a second time";
         return lacking == 0 ? List.of() : List.of(new HarmfulEdit(optionsOfServer(), consequence, Section.STORED));
     }
 
-    private List<HarmfulEdit> doubtAboutServer(String reason) {
-        return doubtAbout(
+    private List<HarmfulEdit> uncheckedServer(String reason) {
+        return uncheckedIfUsed(
                 optionsOfServer(),
                 reason + "; if you are sure that it has the same data, make this edit by hand, after which the file"
                         + " passes");
@@ -176,7 +191,7 @@ record RecordEdits(Sink before, Sink after) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether the target knows a record of each partition, after which none can have left a trace. */
+    /** Returns whether the target knows the last record of each partition, not counting those that leave no trace. */
     private boolean knowsEndOfEachPartition(List<InspectedRecord> records) {
         DeadLetterQueue queue = DeadLetterQueue.read(before, original -> false);
         Map<TopicPartition, Boolean> knowsEnd = new HashMap<>();
@@ -191,6 +206,12 @@ record RecordEdits(Sink before, Sink after) {
         return !knowsEnd.containsValue(false);
     }
 
+    /** Returns the first records of each partition, provided that Kafka has removed none. */
+    private List<ConsumerRecord<byte[], byte[]>> firstRecords() {
+        return lastBefore(all -> OFFSETS_PER_PARTITION);
+    }
+
+    /** Returns the last records of each partition before the offset that the function gives for that partition. */
     private List<ConsumerRecord<byte[], byte[]>> lastBefore(ToLongFunction<OffsetRange> end) {
         List<OffsetRange> tails = before.ranges().stream()
                 .map(all -> all.before(end.applyAsLong(all)))

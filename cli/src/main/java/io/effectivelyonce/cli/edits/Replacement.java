@@ -48,26 +48,27 @@ public record Replacement(Connector deployed, Sink file) {
         List<HarmfulEdit> edits = new ArrayList<>();
         if (deployed.name().equals(file.name())) {
             edits.addAll(ofOptions);
-            edits.addAll(ask(positions.optionsOfOffsets(), positions::ofOffsets));
+            edits.addAll(compareIfEdited(positions.optionsOfOffsets(), positions::ofOffsets));
         } else {
             edits.add(ofName(positions));
             String consumer =
                     before.traits().idTable().map(IdTable::consumerOption).orElse("");
-            // If the edit begins with another option, the ids change too, which the steps of a renaming don't cover.
+            // A new consumer name belongs to the renaming, and links to the manual's section on it. If an edit begins
+            // with another option, the ids change too, which that section doesn't cover.
             ofOptions.forEach(edit -> edits.add(edit.options().get(0).equals(consumer) ? edit.in(Section.NAME) : edit));
         }
-        edits.addAll(ask(positions.optionsOfTopics(), positions::ofTopics));
+        edits.addAll(compareIfEdited(positions.optionsOfTopics(), positions::ofTopics));
         edits.addAll(ofAddedKey(before, after));
         // Records would only show again what an option has shown, and under the wrong option.
-        ask(records.optionsOfDecoding(), () -> records.ofDecoding(given)).stream()
+        compareIfEdited(records.optionsOfDecoding(), () -> records.ofDecoding(given)).stream()
                 .filter(edit -> ofOptions.stream().noneMatch(edit::hasConsequenceOf))
                 .forEach(edits::add);
         // After a harmful edit of an option, the old server may not show the events either.
         if (ofOptions.isEmpty()) {
-            edits.addAll(ask(records.optionsOfServer(), records::ofServer));
+            edits.addAll(compareIfEdited(records.optionsOfServer(), records::ofServer));
         }
         if (before.settings().has(QUEUE)) {
-            edits.addAll(ask(before.differences(after, List.of(QUEUE)), () -> ofQueue(before, after)));
+            edits.addAll(compareIfEdited(before.differences(after, List.of(QUEUE)), () -> ofQueue(before, after)));
         }
         return edits;
     }
@@ -83,7 +84,10 @@ public record Replacement(Connector deployed, Sink file) {
                 Section.NAME);
     }
 
-    /** A row of the delivery table doesn't show whether its request had a key, so the sink would assume that it had. */
+    /**
+     * Returns the edit that adds an idempotency key while requests are in doubt. A row of the delivery table doesn't
+     * show whether its request had a key, so the sink would assume that it had.
+     */
     private static List<HarmfulEdit> ofAddedKey(Sink before, Sink after) {
         if (before.traits().idTable().isEmpty()) {
             return List.of();
@@ -94,7 +98,7 @@ public record Replacement(Connector deployed, Sink file) {
         } catch (ConfigException e) {
             return List.of(HarmfulEdit.unchecked(List.of("credentials.file"), e.getMessage()));
         }
-        return ask(
+        return compareIfEdited(
                 options,
                 () -> before.inspector().requestsInDoubt().orElseThrow().list().isEmpty()
                         ? List.of()
@@ -108,8 +112,9 @@ public record Replacement(Connector deployed, Sink file) {
                 : List.of();
     }
 
-    /** A comparison that fails must neither end the preview nor pass for one that has found nothing. */
-    private static List<HarmfulEdit> ask(List<String> editedOptions, Supplier<List<HarmfulEdit>> comparison) {
+    /** A comparison that fails must neither end the preview nor look like one that has found nothing. */
+    private static List<HarmfulEdit> compareIfEdited(
+            List<String> editedOptions, Supplier<List<HarmfulEdit>> comparison) {
         try {
             return editedOptions.isEmpty() ? List.of() : comparison.get();
         } catch (CommandException | KafkaException e) {

@@ -26,12 +26,12 @@ record Candidate(
         return record.raw().offset();
     }
 
-    /** Returns the offset before which a partition has no later record. */
+    /** Returns the offset before which a partition has no later record. With versions, any record may be later. */
     long firstOffsetIn(TopicPartition searched) {
         return searched.equals(partition) && version.isEmpty() ? offset() : 0;
     }
 
-    /** A record of unknown order settles the search, except that a later one of the same partition tells more. */
+    /** A record of unknown order finishes the search, except that a later one of the same partition tells more. */
     boolean isFinishedIn(TopicPartition searched) {
         return record.context()
                 .later
@@ -61,13 +61,13 @@ record Candidate(
     Order orderByVersion(RecordEvidence other, WriteSet writes) {
         int comparison = Long.compare(writes.version().orElse(Long.MIN_VALUE), version.orElseThrow());
         if (comparison == 0) {
-            return isCopyOf(other) ? Order.NOT_LATER : orderByOffset(other);
+            return isDuplicateOf(other) ? Order.NOT_LATER : orderByOffset(other);
         }
         return comparison > 0 ? Order.LATER : Order.NOT_LATER;
     }
 
     /** A delete may have the value of the event before it, but the target then shows something else for it. */
-    private boolean isCopyOf(RecordEvidence other) {
+    private boolean isDuplicateOf(RecordEvidence other) {
         return record.inspected().content().matches(other.inspected().content())
                 && other.shows(record.target().finding());
     }

@@ -47,11 +47,16 @@ final class ConfigHistory {
     /** The differences of each of these configurations from today's, which are found at their first use. */
     private final Map<Long, OptionEdits> edits = new HashMap<>();
 
+    /** The sink with today's configuration. It is null only in a history that wasn't read, and so has no entries. */
     private Sink present;
+
     private boolean isReadable = true;
+
+    /** Since when the options {@code delivery.*} have been today's; {@code Long.MAX_VALUE} if that is unknown. */
     private long deliveryTableSince = Long.MAX_VALUE;
 
-    private Runnable warning = () -> {};
+    /** Says why the config topic can't be read. */
+    private Optional<String> warning = Optional.empty();
 
     /**
      * Returns an empty history if the config topic can't be read, because without a history the verdicts only become
@@ -87,10 +92,12 @@ final class ConfigHistory {
                 + "), so it is unknown whether an earlier configuration of " + sink.name()
                 + " filtered a record; " + remedy;
         empty.isReadable = false;
-        empty.warning = () -> sink.cluster().report().warn(text);
+        empty.present = sink;
+        empty.warning = Optional.of(text);
         return empty;
     }
 
+    /** @param stored the connector's records in the config topic, the oldest first; the last one is today's */
     private static ConfigHistory of(List<ConsumerRecord<byte[], byte[]>> stored, Sink sink) throws IOException {
         ConfigHistory history = new ConfigHistory();
         history.present = sink;
@@ -101,6 +108,7 @@ final class ConfigHistory {
         for (int i = 0; i < stored.size(); i++) {
             Map<String, String> options = ConfigFiles.options(
                     new ObjectMapper().readTree(stored.get(i).value()).path("properties"));
+            // The first configuration has replaced none, so it was in force at once.
             long inForce = stored.get(i).timestamp() + (i == 0 ? 0 : RESTART.toMillis());
             history.deliveryTableSince = ConfigFiles.under("delivery.", options).equals(today)
                     ? Math.min(history.deliveryTableSince, inForce)
@@ -149,14 +157,22 @@ final class ConfigHistory {
         return edits.computeIfAbsent(end, first -> new OptionEdits(replaced.get(end), present));
     }
 
-    /** Few people may read the config topic, so the warning waits for a passed record without an effect. */
+    /**
+     * Most logins can't read the config topic, so this warns only if the history matters, that is, if the sink has
+     * committed past a record without an effect.
+     *
+     * @param finding what the target shows of a record that the sink has committed past
+     */
     void warnIfUnreadable(Finding finding) {
         if (UNWRITTEN.contains(finding)) {
-            warning.run();
+            warning.ifPresent(text -> present.cluster().report().warn(text));
         }
     }
 
-    /** Returns what the earlier configurations say about a passed record whose effect the target lacks. */
+    /**
+     * Returns what the earlier configurations say about a record that the sink has committed past, if the target lacks
+     * its effect.
+     */
     Optional<Judgement> judge(InspectedRecord record, SinkOffsets offsets) {
         if (RecordPosition.isRestamped(record.raw())) {
             // A queue's timestamp doesn't show which configuration was in force for the record.
@@ -166,12 +182,14 @@ final class ConfigHistory {
         if (UNWRITTEN.contains(finding) && filtered(record.raw())) {
             return Judgement.is(RecordState.FILTERED, "the configuration of its time excluded it");
         }
-        // A sink that begins at the end of its topics passes the records that arrive while it starts.
+        // UNCOVERED means that all rows of the delivery table are newer than the record.
+        // A sink that begins at the end of its topics skips the records that arrive while it starts.
         if (finding == Finding.UNCOVERED
                 && offsets.reset().equals(SinkOffsets.EARLIEST)
                 && record.raw().timestamp() > deliveryTableSince) {
-            String doubt = ", but the sink had the table by then; it was passed without an effect, or rows were lost";
-            return Optional.of(Judgement.cannotKnow(record.evidence().reason() + doubt, Judgement.Gap.MISSING));
+            String contradiction =
+                    ", but the sink had the table by then; it was read without an effect, or rows were lost";
+            return Optional.of(Judgement.cannotKnow(record.evidence().reason() + contradiction, Judgement.Gap.MISSING));
         }
         return Optional.empty();
     }
@@ -180,6 +198,7 @@ final class ConfigHistory {
     private boolean filtered(ConsumerRecord<byte[], byte[]> raw) {
         Map.Entry<Long, Sink> then = replaced.higherEntry(raw.timestamp());
         try {
+            // A record that a transform drops is decoded as empty, and counts as filtered.
             return then != null
                     && then.getValue()
                             .records()

@@ -56,6 +56,6 @@ interface EvidenceSource {
         return DeliveryKind.REQUEST;
     }
 
-    /** Tells the operator how many offsets an activity has passed. */
+    /** Tells the operator how many offsets an activity has read. */
     default void progress(String activity, long done, long total) {}
 }

@@ -40,7 +40,7 @@ public final class FirstRecordSearch {
 
     /** Gives the action the evidence for each record in the ranges. The action must not read from Kafka. */
     public void read(List<OffsetRange> period, Consumer<RecordEvidence> action) {
-        evidence.read(period, this::postpone, action);
+        evidence.readPostponing(period, this::postpone, action);
         if (postponed.isEmpty()) {
             return;
         }

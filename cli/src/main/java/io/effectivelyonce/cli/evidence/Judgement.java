@@ -8,14 +8,18 @@ import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
 
 /**
- * The conclusion about what became of a record, with its reason. The first rule that applies decides: the target's own
- * state counts most, then dead letters and decisions, then offsets.
+ * The conclusion about what became of a record, with its reason. The first rule that applies decides: what the target
+ * shows counts most, then dead letters and decisions, then offsets. Each method {@code by…} is a group of rules, and
+ * returns empty if none of them applies.
+ *
+ * <p>A claim is the row in which the sink has stored an event's id. A decision is an operator's write, dismissal, skip
+ * or replay of a record, which the CLI has stored.
  *
  * @param why contains no value of the record, and is empty if the state needs no explanation
  */
 public record Judgement(RecordState state, String why, Gap gap) {
 
-    /** Says why the target shows nothing of a record that the sink has passed. */
+    /** Says why the target shows nothing of a record that the sink has committed past. */
     public enum Gap {
         NONE,
         /** The target should have a claim, a delivery or a document for the record. */
@@ -30,15 +34,14 @@ public record Judgement(RecordState state, String why, Gap gap) {
                 .or(() -> byTarget(record))
                 .or(() -> byDecisions(record))
                 .or(() -> byOffsets(record))
-                .orElseGet(() -> ofPassed(record));
+                .orElseGet(() -> ofCommittedPast(record));
     }
 
     private static Optional<Judgement> byTarget(RecordEvidence record) {
         String shown = record.target().reason();
         Optional<String> readError = record.sink().decisions().readError();
-        if (readError.isPresent()
-                && !record.shows(Finding.IN_DOUBT)
-                && !(record.target().finding().isDone() && record.consumerName().isEmpty())) {
+        // A claim may stand for a dismissal, which only the decisions show. A version or a request in doubt can't.
+        if (readError.isPresent() && !record.shows(Finding.IN_DOUBT) && !isDoneByVersion(record)) {
             return is(RecordState.CANNOT_KNOW, readError.get());
         }
         return switch (record.target().finding()) {
@@ -50,19 +53,28 @@ public record Judgement(RecordState state, String why, Gap gap) {
         };
     }
 
+    private static boolean isDoneByVersion(RecordEvidence record) {
+        return record.target().finding().isDone() && record.consumerName().isEmpty();
+    }
+
     /**
      * The claim or version that the target has may come from a dismissal, from another record with the same id, or from
      * this record.
      */
     private static Optional<Judgement> byClaim(RecordEvidence record) {
+        Optional<Decision> dismissal = record.dismissalOfClaim();
+        if (dismissal.isPresent()) {
+            return is(RecordState.DISMISSED, dismissal.get().toString());
+        }
+        Optional<Decision> nearDismissal = record.dismissalWithin(RecordEvidence.CLOCK_SKEW);
+        if (nearDismissal.isPresent()) {
+            return is(RecordState.CANNOT_KNOW, "its claim may stand for the record that was " + nearDismissal.get());
+        }
+        if (record.context().bySharedId.isPresent()) {
+            return record.context().bySharedId;
+        }
         Evidence target = record.target();
-        return record.dismissalOfClaim()
-                .flatMap(dismissal -> is(RecordState.DISMISSED, dismissal.toString()))
-                .or(() -> record.dismissalWithin(RecordEvidence.CLOCK_SKEW)
-                        .flatMap(near ->
-                                is(RecordState.CANNOT_KNOW, "its claim may stand for the record that was " + near)))
-                .or(() -> record.context().bySharedId)
-                .or(() -> is(RecordState.APPLIED, target.at().isPresent() ? "" : target.reason()));
+        return is(RecordState.APPLIED, target.at().isPresent() ? "" : target.reason());
     }
 
     private static Optional<Judgement> unknown(RecordEvidence record, String evidence) {
@@ -70,25 +82,36 @@ public record Judgement(RecordState state, String why, Gap gap) {
     }
 
     private static Optional<Judgement> byDecisions(RecordEvidence record) {
-        Optional<String> rejected =
-                record.rejection().filter(any -> record.isRejected()).map(Rejection::reason);
+        Optional<String> rejected = record.isRejected() ? record.rejection().map(Rejection::reason) : Optional.empty();
         if (rejected.isPresent() && record.mayBeDelivered()) {
             return unknown(record, rejected.get());
         }
-        String shown = record.target().reason();
-        return record.unresolvedWrite()
-                .flatMap(write -> is(RecordState.CANNOT_KNOW, write + "; run that command again"))
-                .or(() -> rejected.flatMap(reason -> is(RecordState.REJECTED, reason)))
-                .or(() -> record.last(Decision::finished)
-                        .filter(last -> last.kind() == Kind.REPLAYED && !record.targetCovers(last))
-                        .flatMap(replay -> is(RecordState.CANNOT_KNOW, "it was " + replay + ", and " + shown)))
-                .or(() -> record.dismissal().flatMap(dismissal -> is(RecordState.DISMISSED, dismissal.toString())))
-                .or(() -> record.lastWriteOrDismissal()
-                        .filter(write -> record.targetIsSilent())
-                        .flatMap(write -> is(RecordState.APPLIED, write.toString())));
+        Optional<Decision> interrupted = record.unresolvedWrite();
+        if (interrupted.isPresent()) {
+            return is(RecordState.CANNOT_KNOW, interrupted.get() + "; run that command again");
+        }
+        if (rejected.isPresent()) {
+            return is(RecordState.REJECTED, rejected.get());
+        }
+        Optional<Decision> replay = record.last(Decision::finished).filter(last -> last.kind() == Kind.REPLAYED);
+        if (replay.isPresent() && !record.targetCovers(replay.get())) {
+            return is(
+                    RecordState.CANNOT_KNOW,
+                    "it was " + replay.get() + ", and " + record.target().reason());
+        }
+        Optional<Decision> dismissal = record.dismissal();
+        if (dismissal.isPresent()) {
+            return is(RecordState.DISMISSED, dismissal.get().toString());
+        }
+        // A dismissal has returned above, so this decision is a write.
+        Optional<Decision> write = record.lastWriteOrDismissal();
+        if (write.isPresent() && record.targetIsSilent()) {
+            return is(RecordState.APPLIED, write.get().toString());
+        }
+        return Optional.empty();
     }
 
-    /** Judges a record that the sink has not passed yet. */
+    /** Judges a record that the sink has not committed past yet. */
     private static Optional<Judgement> byOffsets(RecordEvidence record) {
         if (record.isCommittedPast()) {
             return Optional.empty();
@@ -98,7 +121,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
         if (failure.isPresent()) {
             return is(RecordState.FAILED, "it stops its task: " + failure.get());
         }
-        // Whoever wrote such a record alone would replace the later one, which counts as applied and isn't written.
+        // The target has this record's version from a later record, which writing only this one would replace.
         Optional<LaterRecord> later = record.context().later.filter(LaterRecord::isRead);
         if (record.shows(Finding.REPLACEABLE) && later.isPresent()) {
             return is(RecordState.SUPERSEDED, shown + ", and " + later.get());
@@ -110,8 +133,10 @@ public record Judgement(RecordState state, String why, Gap gap) {
                         Gap.UNRECORDED));
     }
 
-    /** Judges a record that the sink has passed, and that has left no claim, dead letter or write by the CLI. */
-    private static Judgement ofPassed(RecordEvidence record) {
+    /**
+     * Judges a record that the sink has committed past, and that has left no claim, dead letter or write by the CLI.
+     */
+    private static Judgement ofCommittedPast(RecordEvidence record) {
         String shown = record.target().reason();
         Optional<Decision> skip = record.skipWithoutEffect();
         if (skip.isPresent()) {
@@ -132,15 +157,21 @@ public record Judgement(RecordState state, String why, Gap gap) {
             case NOT_APPLIED ->
                 cannotKnow(
                         shown
-                                + "; it was passed without an effect, or applied under another id, or the record of its effect was deleted",
+                                + "; it was read without an effect, or applied under another id, or the record of its effect was deleted",
                         Gap.MISSING);
             case INVALID -> cannotKnow("it has no dead letter, and can't be read here: " + shown, Gap.MISSING);
-            default ->
-                record.last(any -> true)
-                        .filter(last -> last.kind() == Kind.SKIPPED)
-                        .map(last -> cannotKnow("it was " + last + ", and " + shown, Gap.MISSING))
-                        .orElse(cannotKnow("it was read and has no dead letter, but " + shown, Gap.UNRECORDED));
+            default -> withoutTrace(record);
         };
+    }
+
+    /** Judges a record of which the target shows neither an effect nor that the effect is absent. */
+    private static Judgement withoutTrace(RecordEvidence record) {
+        String shown = record.target().reason();
+        Optional<Decision> last = record.lastDecision();
+        if (last.isPresent() && last.get().kind() == Kind.SKIPPED) {
+            return cannotKnow("it was " + last.get() + ", and " + shown, Gap.MISSING);
+        }
+        return cannotKnow("it was read and has no dead letter, but " + shown, Gap.UNRECORDED);
     }
 
     static Optional<Judgement> is(RecordState state, String why) {

@@ -30,6 +30,11 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Finds, for each record that overwrites, a record that writes the same row, document or resource, and may be later. It
  * keeps only these candidates in memory, and reads each partition of the sink's topics once at most.
+ *
+ * <p>Call {@link #add} for each record, and then {@link #finish}, which sets {@code context().later} in the candidates'
+ * evidence. This can be repeated. A <i>name</i> is an object that stands for one row, document, resource or record key.
+ * A candidate without a version is searched from its offset on. One with a version is searched from offset 0, because
+ * any record may have a higher version. A claim is the row in which the sink has stored an event's id.
  */
 final class LaterRecordSearch {
     /**
@@ -66,19 +71,30 @@ final class LaterRecordSearch {
                 .collect(Collectors.toSet());
     }
 
-    /** Includes the record in the next search if the record overwrites something, and returns whether it does. */
+    /** Returns a search for a command that only judges records, and writes none. */
+    static LaterRecordSearch withoutWriting(SinkEvidence sink) {
+        return new LaterRecordSearch(sink, record -> false);
+    }
+
+    /**
+     * Includes the record in the next search if the record overwrites something, and returns whether it was included.
+     *
+     * @param among whether any record can be the later one, or only one with a claim
+     */
     boolean add(RecordEvidence record, Among among) {
         if (among == Among.CLAIMED && !hasClaims.orElse(true)) {
             return false;
         }
         Optional<WriteSet> writes = sink.source().writeSet(record.recordToWrite());
-        boolean overwrites = writes.filter(known -> !known.overwrites().isEmpty())
-                .filter(known -> known.version().isEmpty() || record.mayPassVersionCheck())
-                .isPresent();
+        // A version keeps a record from overwriting, unless the target would take the record in spite of it.
+        boolean overwrites = writes.isPresent()
+                && !writes.get().overwrites().isEmpty()
+                && (writes.get().version().isEmpty() || record.mayPassVersionCheck());
         if (!overwrites && record.context().unversionedRow.isEmpty()) {
             return false;
         }
-        // An unversioned row gets a version from the record, so earlier records can't undo that record.
+        // This stays false for a record whose row merely lacks a version: the record gives it one, so that earlier
+        // records can't undo it.
         record.context().overwrites = overwrites;
         Set<Object> overwritten =
                 overwrites ? writes.get().overwrites() : writes.orElseThrow().touches();
@@ -108,12 +124,15 @@ final class LaterRecordSearch {
     /** Searches like {@link #finish}, but only the partitions that the predicate accepts. */
     List<RecordEvidence> finishIn(Predicate<TopicPartition> isSearched) {
         if (!candidates.isEmpty()) {
-            Set<TopicPartition> own =
+            Set<TopicPartition> ofCandidates =
                     candidates.stream().map(Candidate::partition).collect(Collectors.toSet());
             // Most later records are in their candidate's partition, and then the others needn't be read.
-            search(sink.source().ranges(own.stream().map(TopicPartition::topic).toList()).stream()
+            search(sink
+                    .source()
+                    .ranges(ofCandidates.stream().map(TopicPartition::topic).toList())
+                    .stream()
                     .filter(range -> isSearched.test(range.partition()))
-                    .sorted(Comparator.comparing(range -> !own.contains(range.partition())))
+                    .sorted(Comparator.comparing(range -> !ofCandidates.contains(range.partition())))
                     .toList());
         }
         List<RecordEvidence> finished =
@@ -126,7 +145,8 @@ final class LaterRecordSearch {
         Map<TopicPartition, Long> starts = OffsetRange.starts(ranges);
         for (Candidate each : candidates) {
             long firstKept = starts.getOrDefault(each.partition(), Long.MAX_VALUE);
-            if (each.offset() + 1 < firstKept && each.record().mayUndoRemovedRecord()) {
+            boolean followingRecordsExpired = each.offset() + 1 < firstKept;
+            if (followingRecordsExpired && each.record().mayUndoRemovedRecord()) {
                 each.recordAsLater(LaterRecord.EXPIRED);
             }
         }
@@ -156,20 +176,20 @@ final class LaterRecordSearch {
         return found.get();
     }
 
-    /** @param progress gets the offset that the search has reached */
-    private void searchPartition(OffsetRange range, LongConsumer progress) {
+    /** @param reached gets the offset that the search has reached */
+    private void searchPartition(OffsetRange range, LongConsumer reached) {
         TopicPartition partition = range.partition();
-        List<Candidate> open = candidates.stream()
+        List<Candidate> unfinished = candidates.stream()
                 .filter(each -> !each.isFinishedIn(partition) && (each.among() == Among.ALL || hasClaims.orElseThrow()))
                 .sorted(Comparator.comparingLong(each -> each.firstOffsetIn(partition)))
                 .toList();
-        if (open.isEmpty()) {
+        if (unfinished.isEmpty()) {
             return;
         }
-        Map<Object, Queue<Candidate>> amongAll = byName(open, Among.ALL);
-        Map<Object, Queue<Candidate>> amongClaimed = byName(open, Among.CLAIMED);
+        Map<Object, Queue<Candidate>> amongAll = byName(unfinished, Among.ALL);
+        Map<Object, Queue<Candidate>> amongClaimed = byName(unfinished, Among.CLAIMED);
         Predicate<Object> isSought = name -> amongAll.containsKey(name) || amongClaimed.containsKey(name);
-        sink.source().read(List.of(range.notBefore(open.get(0).firstOffsetIn(partition))), batch -> {
+        sink.source().read(List.of(range.notBefore(unfinished.get(0).firstOffsetIn(partition))), batch -> {
             List<ConsumerRecord<byte[], byte[]>> related = batch.stream()
                     .filter(record -> corrected.contains(RecordPosition.of(record))
                             || writeSetOf(record).touches().stream().anyMatch(isSought))
@@ -180,13 +200,13 @@ final class LaterRecordSearch {
                     compare(other, amongClaimed);
                 }
             }
-            progress.accept(batch.get(batch.size() - 1).offset());
+            reached.accept(batch.get(batch.size() - 1).offset());
         });
     }
 
-    private static Map<Object, Queue<Candidate>> byName(List<Candidate> open, Among among) {
+    private static Map<Object, Queue<Candidate>> byName(List<Candidate> unfinished, Among among) {
         Map<Object, Queue<Candidate>> byName = new HashMap<>();
-        for (Candidate candidate : open) {
+        for (Candidate candidate : unfinished) {
             if (candidate.among() == among) {
                 candidate
                         .names()
@@ -206,25 +226,26 @@ final class LaterRecordSearch {
         boolean unread = other.state() == RecordState.NOT_READ_YET;
         WriteSet writes = writeSetOf(other.recordToWrite());
         for (Object name : writes.touches()) {
-            Iterator<Candidate> listed =
+            Iterator<Candidate> waiting =
                     byName.containsKey(name) ? byName.get(name).iterator() : Collections.emptyIterator();
-            while (listed.hasNext()) {
-                Candidate candidate = listed.next();
+            while (waiting.hasNext()) {
+                Candidate candidate = waiting.next();
                 if (candidate.firstOffsetIn(position.partition()) > position.offset()) {
                     break;
                 }
                 Order order = order(candidate, other, writes);
-                if (counts(candidate, other, order)) {
+                if (countsAsLater(candidate, other, order)) {
                     candidate.recordAsLater(new LaterRecord(Optional.of(position), order, unread));
                 }
                 if (candidate.isFinishedIn(position.partition())) {
-                    listed.remove();
+                    waiting.remove();
                 }
             }
             byName.computeIfPresent(name, (same, left) -> left.isEmpty() ? null : left);
         }
     }
 
+    /** Returns whether the other record, which has these writes, is later than the candidate. */
     private Order order(Candidate candidate, RecordEvidence other, WriteSet writes) {
         if (candidate.leavesAlone(other, writes)) {
             return Order.NOT_LATER;
@@ -240,14 +261,17 @@ final class LaterRecordSearch {
      * A record that the repair writes after the candidate mends whatever the candidate has undone. One of unknown order
      * counts even if it has had no effect yet, because the repair may write the two in the wrong order.
      */
-    private boolean counts(Candidate candidate, RecordEvidence other, Order order) {
+    private boolean countsAsLater(Candidate candidate, RecordEvidence other, Order order) {
         if (order == Order.LATER && isWritten.test(other)) {
             return candidate.orderByOffset(other) != Order.LATER && !hadNoEffect(other);
         }
         return order != Order.NOT_LATER;
     }
 
-    /** A soft delete whose mark is missing may have removed the document while the sink still deleted hard. */
+    /**
+     * A delete whose document is absent may have had its effect even if the sink keeps deleted documents today, because
+     * the sink may still have removed them then.
+     */
     private boolean hadNoEffect(RecordEvidence record) {
         return record.certainlyHadNoEffect()
                 && !(record.shows(Finding.ABSENT_OR_DELETED)
@@ -260,6 +284,8 @@ final class LaterRecordSearch {
      * for its rows.
      */
     private WriteSet writeSetOf(ConsumerRecord<byte[], byte[]> record) {
-        return sink.source().writeSet(record).orElseGet(() -> WriteSet.of(Set.of(RawKey.of(record)), false));
+        return sink.source()
+                .writeSet(record)
+                .orElseGet(() -> WriteSet.of(Set.of(RawKey.of(record)), /* overwrites= */ false));
     }
 }

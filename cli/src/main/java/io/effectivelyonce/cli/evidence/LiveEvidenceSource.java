@@ -30,7 +30,10 @@ final class LiveEvidenceSource implements EvidenceSource {
     private final boolean failedBeforeTheSink;
     private final boolean toleratesErrors;
     private final boolean hasOffsetsAsVersions;
+
+    /** Null until its first use. */
     private ConfigHistory configHistory;
+
     private boolean cannotReadVersions;
 
     LiveEvidenceSource(Sink sink) {

@@ -13,7 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The offsets that Kafka removed before a sink had processed them. A loss stays open until an operator acknowledges it.
+ * The offsets that Kafka removed before a sink had processed them. A loss is reported until an operator acknowledges
+ * it.
  */
 public final class LostOffsets {
 
@@ -69,7 +70,7 @@ public final class LostOffsets {
         return acknowledged.stream().anyMatch(range -> range.contains(record));
     }
 
-    /** Returns the open losses in offset order, with adjacent ranges joined. */
+    /** Returns the unacknowledged losses in offset order, with adjacent ranges joined. */
     public List<OffsetRange> unacknowledged() {
         unacknowledged.sort(
                 Comparator.comparing((OffsetRange gap) -> gap.partition().toString())

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Finds the records that a sink has passed without an effect, because it has or had the wrong options. */
+/** Finds the records that a sink has committed past without an effect, because it has or had the wrong options. */
 public final class MissedRecords {
     /** A mistake in a sink's first options shows in its first records, so a long run needn't be read to its end. */
     private static final int CHECKED_OFFSETS = 1_000;
@@ -19,8 +19,8 @@ public final class MissedRecords {
      * Returns the records at the beginning of these ranges that today's options would apply, and that have left neither
      * an effect, nor a dead letter, nor a decision.
      */
-    public static List<RecordPosition> in(List<OffsetRange> passed, Sink sink) {
-        List<OffsetRange> checked = passed.stream()
+    public static List<RecordPosition> in(List<OffsetRange> committedPast, Sink sink) {
+        List<OffsetRange> checked = committedPast.stream()
                 .map(range -> range.before(range.from() + CHECKED_OFFSETS))
                 .toList();
         List<RecordPosition> found = new ArrayList<>();

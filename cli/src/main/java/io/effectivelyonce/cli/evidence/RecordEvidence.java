@@ -23,11 +23,18 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * about it, and whether its offset is committed. {@link Judgement}, {@link ReplayEffect} and {@link RepairAdvice} draw
  * the conclusions.
  *
+ * <p>A claim is the row in which a sink stores the id of an applied event, under the sink's consumer name. A dismissal
+ * writes a claim too, but has no effect. The CLI stores each decision before it acts, and again as finished afterwards,
+ * so an unfinished decision was interrupted. A decision that {@code lacksDetails} was stored by version 0.2.0, without
+ * an event id, a consumer name or the time of a claim.
+ *
  * @param inKafka is empty if only the id of the event is left, because Kafka has removed its record. The methods that
  *     need it then throw
- * @param correction the value that an operator has given the record in place of its own
+ * @param correction the value that an operator has given the record in place of the topic's
  * @param target what the target shows of the record, with its corrected value if it has one
  * @param decisions the decisions about the record or its event, the oldest first
+ * @param rejection the summary of the record's dead letters, if it has any
+ * @param readState where the record stands in relation to the sink's committed offset
  */
 public record RecordEvidence(
         SinkEvidence sink,
@@ -70,24 +77,28 @@ public record RecordEvidence(
     /** The database's clock may differ this much from the clock of the operator who dismissed a record. */
     static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
+    /** A claim that follows a dismissal within this time is taken to be that dismissal's. */
     private static final Duration SAME_MOMENT = Duration.ofSeconds(2);
 
-    /** Collects the evidence for a record, with the value that an operator has given it in place of its own. */
+    /** An interrupted dismissal may have written its claim up to this long after the decision was stored. */
+    private static final Duration LONGEST_DISMISSAL = CLOCK_SKEW.multipliedBy(10);
+
+    /** Collects the evidence for a record, with the value that an operator has given it in place of the topic's. */
     static RecordEvidence of(SinkEvidence sink, InspectedRecord record, Optional<byte[]> correction) {
         InspectedRecord corrected = correction
                 .map(value -> RecordPosition.withValue(record.raw(), value))
                 .map(raw -> sink.source().lookUp(List.of(raw)).get(0))
                 .orElse(record);
-        // The identity is a checksum of the record, which most sinks have nothing to compare with.
-        boolean needsIdentity =
+        // The fingerprint costs a checksum, and serves only to find decisions and dead letters, which most sinks lack.
+        boolean needsFingerprint =
                 !sink.decisions().all().isEmpty() || !sink.queue().isEmpty();
-        Optional<String> identity =
-                needsIdentity ? Optional.of(DeadLetter.fingerprint(record.raw())) : Optional.empty();
+        Optional<String> fingerprint =
+                needsFingerprint ? Optional.of(DeadLetter.fingerprint(record.raw())) : Optional.empty();
         Optional<String> id = record.id().or(corrected::id);
         Context context = new Context();
         context.byConfigHistory = sink.source().configHistory().judge(record, sink.offsets());
         if (sink.offsets().of(record.position()) == ReadProgress.PASSED
-                && identity.flatMap(sink.queue()::rejection).isEmpty()) {
+                && fingerprint.flatMap(sink.queue()::rejection).isEmpty()) {
             sink.source().configHistory().warnIfUnreadable(record.evidence().finding());
         }
         return new RecordEvidence(
@@ -102,8 +113,8 @@ public record RecordEvidence(
                 id,
                 correction,
                 corrected.evidence(),
-                sink.decisions().about(identity, id),
-                identity.flatMap(known -> sink.decisions().latestRejection(known, sink.queue())),
+                sink.decisions().about(fingerprint, id),
+                fingerprint.flatMap(known -> sink.decisions().latestRejection(known, sink.queue())),
                 sink.offsets().of(record.position()),
                 context);
     }
@@ -132,8 +143,8 @@ public record RecordEvidence(
     }
 
     /**
-     * Returns the evidence without the memory of the value, unless the decision that a replay stores will need the
-     * value's checksum.
+     * Returns the evidence without the record's value, to save memory, unless the decision that a replay stores will
+     * need the value's checksum.
      */
     RecordEvidence withoutValue() {
         Optional<InspectedRecord> small = inKafka.map(InspectedRecord::withoutValue);
@@ -172,8 +183,8 @@ public record RecordEvidence(
     }
 
     /**
-     * Returns whether the sink has passed the record, and the target lacks the claim, delivery or document that it
-     * should have.
+     * Returns whether the sink has committed past the record, and the target lacks the claim, delivery or document that
+     * it should have.
      */
     public boolean isMissing() {
         return judgement().gap() == Judgement.Gap.MISSING;
@@ -186,11 +197,15 @@ public record RecordEvidence(
 
     /** Returns when the target recorded the event, or else when an operator dismissed or wrote the record. */
     public Optional<Instant> at() {
-        return target.at()
-                .filter(time -> !shows(Finding.UNCOVERED))
-                .or(() -> lastWriteOrDismissal()
-                        .map(Decision::at)
-                        .filter(time -> state() == RecordState.DISMISSED || state() == RecordState.APPLIED));
+        // With UNCOVERED, the target's time is that of the table's first row, and not that of this event.
+        if (target.at().isPresent() && !shows(Finding.UNCOVERED)) {
+            return target.at();
+        }
+        Optional<Decision> decision = lastWriteOrDismissal();
+        if (decision.isPresent() && (state() == RecordState.DISMISSED || state() == RecordState.APPLIED)) {
+            return Optional.of(decision.get().at());
+        }
+        return Optional.empty();
     }
 
     boolean shows(Finding finding) {
@@ -227,9 +242,9 @@ public record RecordEvidence(
         return shows(Finding.SUPERSEDED) && state() == RecordState.SUPERSEDED;
     }
 
-    /** Returns the error with which the sink would refuse the {@link #recordToWrite} record as invalid. */
+    /** Returns the error with which the sink would reject {@link #recordToWrite} as invalid. */
     public Optional<String> invalid() {
-        return Optional.of(target.reason()).filter(reason -> shows(Finding.INVALID));
+        return shows(Finding.INVALID) ? Optional.of(target.reason()) : Optional.empty();
     }
 
     /** Returns whether the target would take the record although a later one has written or deleted its document. */
@@ -246,19 +261,19 @@ public record RecordEvidence(
 
     /** Returns whether the record's row has no version, or was deleted by a later record that has left none. */
     boolean lacksVersionInTarget() {
-        return context.unversionedRow
-                .filter(row -> row == UnversionedRow.OVERWRITTEN || context.later.isPresent())
-                .isPresent();
+        return context.unversionedRow.isPresent()
+                && (context.unversionedRow.get() == UnversionedRow.OVERWRITTEN || context.later.isPresent());
     }
 
     /**
-     * Returns whether the record may undo a later one that Kafka has removed. Our sink remembers its own deletes, so an
-     * absent row counts only if another sink has rejected the record. A converter's error doesn't show which sink was
-     * running, and is taken for ours.
+     * Returns whether the record may undo a later one that Kafka has removed. Our sink remembers the deletes that it
+     * has made, so an absent row counts only if another sink has rejected the record. A converter's error doesn't show
+     * which sink was running, and is taken for ours.
      */
     boolean mayUndoRemovedRecord() {
+        boolean rowIsAbsent = context.unversionedRow.equals(Optional.of(UnversionedRow.INSERTED));
         return context.overwrites
-                || !context.unversionedRow.equals(Optional.of(UnversionedRow.INSERTED))
+                || !rowIsAbsent
                 || rejection.filter(Rejection::isByAnotherSink).isPresent();
     }
 
@@ -312,17 +327,22 @@ public record RecordEvidence(
         if (consumerName().isEmpty()) {
             return false;
         }
-        String prefix = id.orElseThrow() + ": ";
-        return rejection
-                        .flatMap(Rejection::eventId)
-                        .filter(then -> !prefix.startsWith(then + ": "))
-                        .isPresent()
-                || hasDecision(each -> each.kind().writes()
-                        && !each.lacksDetails()
-                        && !each.eventId().equals(id));
+        // A dead letter's message gives an id only up to its first ": ", so the beginnings are compared.
+        String today = id.orElseThrow() + ": ";
+        boolean wasRejectedUnderAnotherId = rejection
+                .flatMap(Rejection::eventId)
+                .filter(then -> !today.startsWith(then + ": "))
+                .isPresent();
+        return wasRejectedUnderAnotherId || hasDecision(this::wroteUnderAnotherId);
     }
 
-    /** Returns whether the sink has committed an offset behind the record, or Kafka has removed the record. */
+    private boolean wroteUnderAnotherId(Decision decision) {
+        return decision.kind().writes()
+                && !decision.lacksDetails()
+                && !decision.eventId().equals(id);
+    }
+
+    /** Returns whether the sink has committed past the record, or Kafka has removed the record. */
     public boolean isCommittedPast() {
         return readState == ReadProgress.PASSED || readState == ReadProgress.EXPIRED;
     }
@@ -332,14 +352,17 @@ public record RecordEvidence(
      * committing.
      */
     boolean isUnread() {
-        // Rows that are younger than the record show that the sink has run before and has lost its offsets.
-        return readState == ReadProgress.UNCOMMITTED
-                || (readState == ReadProgress.STARTING
-                        && !(shows(Finding.UNCOVERED) && target.at().isPresent()));
+        // If the sink's table has rows, but only younger ones than the record, the sink has run and lost its offsets.
+        boolean hasRunBefore = shows(Finding.UNCOVERED) && target.at().isPresent();
+        return readState == ReadProgress.UNCOMMITTED || (readState == ReadProgress.STARTING && !hasRunBefore);
     }
 
     Optional<Decision> last(Predicate<Decision> condition) {
         return decisions.stream().filter(condition).reduce((first, second) -> second);
+    }
+
+    Optional<Decision> lastDecision() {
+        return last(decision -> true);
     }
 
     boolean hasDecision(Predicate<Decision> condition) {
@@ -363,8 +386,12 @@ public record RecordEvidence(
     Optional<Decision> unresolvedWrite() {
         return last(decision -> decision.kind().writes() || decision.isFinishedWriteOrDismissal())
                 .filter(write -> !write.finished())
-                .filter(write -> !targetCovers(write)
-                        || (write.kind() == Kind.REAPPLIED && (write.claimedAt().isPresent() || write.lacksDetails())));
+                .filter(write -> !targetCovers(write) || mayHaveRemovedClaim(write));
+    }
+
+    /** If {@code reapply} has removed the claim, a missing claim doesn't show that the event has had no effect. */
+    private static boolean mayHaveRemovedClaim(Decision write) {
+        return write.kind() == Kind.REAPPLIED && (write.claimedAt().isPresent() || write.lacksDetails());
     }
 
     /**
@@ -383,9 +410,12 @@ public record RecordEvidence(
     boolean isRejected() {
         return rejection.isPresent()
                 && decisions.stream()
-                        .filter(each ->
-                                each.kind() == Kind.REPLAYED ? !targetCovers(each) : each.isFinishedWriteOrDismissal())
+                        .filter(this::mayOutdateDeadLetter)
                         .allMatch(each -> each.precedes(rejection.get()));
+    }
+
+    private boolean mayOutdateDeadLetter(Decision decision) {
+        return decision.kind() == Kind.REPLAYED ? !targetCovers(decision) : decision.isFinishedWriteOrDismissal();
     }
 
     /**
@@ -394,13 +424,14 @@ public record RecordEvidence(
      */
     boolean certainlyHadNoEffect() {
         return state().hadNoEffect()
-                && (shows(Finding.INVALID) || !(targetIsSilent() || hadAnotherId()))
+                && (shows(Finding.INVALID) || (!targetIsSilent() && !hadAnotherId()))
                 && !hasDecision(decision -> decision.kind().writes());
     }
 
     /**
      * Returns whether a dead letter says that the service may have carried out the request, and the delivery table
-     * doesn't deny it. A rejected row doesn't deny that the service knows the key from a request that has left no row.
+     * doesn't deny it. A row that shows only a rejected attempt doesn't deny it if the service knows the idempotency
+     * key, because an earlier request may have left no row.
      */
     boolean mayBeDelivered() {
         return switch (rejection.map(Rejection::doubt).orElse(Rejection.Doubt.NONE)) {
@@ -415,25 +446,31 @@ public record RecordEvidence(
      * record is invalid.
      */
     Optional<Decision> skipWithoutEffect() {
-        return last(decision -> decision.kind() == Kind.SKIPPED)
-                .filter(skip -> shows(Finding.INVALID)
-                        || shows(Finding.ABSENT)
-                        || ((shows(Finding.NOT_APPLIED) || shows(Finding.UNCOVERED)) && hasIdAndConsumerOf(skip)))
-                .filter(skip -> lastWriteOrDismissal().isEmpty());
+        if (lastWriteOrDismissal().isPresent()) {
+            return Optional.empty();
+        }
+        return last(decision -> decision.kind() == Kind.SKIPPED).filter(this::showsNoEffectAfter);
+    }
+
+    /** A missing row shows that only if the event id and the consumer name are still those of the skip. */
+    private boolean showsNoEffectAfter(Decision skip) {
+        boolean lacksRow = shows(Finding.NOT_APPLIED) || shows(Finding.UNCOVERED);
+        return shows(Finding.INVALID) || shows(Finding.ABSENT) || (lacksRow && hasIdAndConsumerOf(skip));
     }
 
     /**
      * Returns the dismissal that wrote the event's claim, if the claim stands for a dismissal and not for an effect.
      */
     public Optional<Decision> dismissalOfClaim() {
+        // Once the record has expired, a dismissal without an event id may be about another event.
         return dismissalWithin(SAME_MOMENT)
                 .filter(decision -> readState != ReadProgress.EXPIRED || !decision.lacksDetails());
     }
 
     /**
      * Returns the dismissal that may have written the event's claim. A finished dismissal stores the exact time of its
-     * claim. Of an interrupted dismissal, or one by version 0.2.0, only its own time is known, which the claim may
-     * follow by the tolerance.
+     * claim. Of an interrupted dismissal, or one by version 0.2.0, only the decision's time is known, which the claim
+     * may follow by the tolerance.
      */
     Optional<Decision> dismissalWithin(Duration tolerance) {
         return Stream.concat(interruptedDismissal().stream(), dismissal().stream())
@@ -448,7 +485,7 @@ public record RecordEvidence(
         if (dismissal.finished() && !dismissal.lacksDetails()) {
             return dismissal.claimedAt().equals(target.at());
         }
-        Instant latest = dismissal.at().plus(dismissal.finished() ? tolerance : CLOCK_SKEW.multipliedBy(10));
+        Instant latest = dismissal.at().plus(dismissal.finished() ? tolerance : LONGEST_DISMISSAL);
         return target.at().filter(latest::isBefore).isEmpty();
     }
 }

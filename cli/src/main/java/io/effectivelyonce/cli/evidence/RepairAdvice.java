@@ -8,7 +8,18 @@ import java.util.stream.Stream;
 
 /**
  * Says which subcommand repairs a record, and which risk of writing the record from the CLI the operator must accept
- * with --force.
+ * with --force. Each risk is a text for the operator, and is empty if there is none.
+ *
+ * <p>The rules use these terms of {@link RecordEvidence}:
+ *
+ * <ul>
+ *   <li>A record is <i>open</i> if it has a dead letter, and has since neither had its effect nor been dismissed.
+ *   <li>It is <i>missing</i> if the sink has committed past it, and the target lacks the row or document that it should
+ *       have.
+ *   <li>It has a <i>consumer name</i> if the sink would store its event id in a table, as a claim or a delivery. That
+ *       table lacks the id if the record shows {@code NOT_APPLIED} or {@code UNCOVERED}. The latter means that all of
+ *       its rows are newer than the record.
+ * </ul>
  */
 public record RepairAdvice(RecordEvidence record) {
     private static final String MAY_REPEAT = "it may have had its effect: ";
@@ -56,32 +67,39 @@ public record RepairAdvice(RecordEvidence record) {
         boolean unread = record.state() == RecordState.NOT_READ_YET;
         if (record.context().overwrites && !record.isCommittedPast()) {
             return Optional.of(
-                    "earlier records of its key may undo it: its offset is not committed; wait until the sink has passed it");
+                    "earlier records of its key may undo it: its offset is not committed; wait until the sink has committed it");
         }
-        if (record.sink().decisions().readError().isPresent()
-                || (unread && record.readState() == ReadProgress.STARTING)) {
+        // A sink that has committed nothing yet may have lost its offsets, and so may have written the record before.
+        boolean mayHaveLostOffsets = unread && record.readState() == ReadProgress.STARTING;
+        if (record.sink().decisions().readError().isPresent() || mayHaveLostOffsets) {
             return Optional.of(MAY_REPEAT + record.why());
         }
         // A missing claim proves nothing if the event ids have changed since a task wrote the record without committing
         // it.
-        return Optional.of("the sink has yet to read it; wait until it has passed it")
-                .filter(risk -> unread && record.consumerName().isPresent());
+        if (unread && record.consumerName().isPresent()) {
+            return Optional.of("the sink has yet to read it; wait until the sink has committed its offset");
+        }
+        return Optional.empty();
     }
 
     private Optional<String> riskOfSecondEffect() {
         if (record.shows(Finding.NOT_APPLIED) || record.shows(Finding.UNCOVERED)) {
-            return Optional.of(ReplayEffect.ifTargetLacksIt(record))
-                    .filter(effect -> effect.verdict != ReplayEffect.Verdict.SAFE)
-                    .map(effect -> MAY_REPEAT
-                            + (effect == ReplayEffect.REPEAT ? record.target().reason() : effect.why(record)));
+            ReplayEffect effect = ReplayEffect.ifTargetLacksIt(record);
+            if (effect.verdict == ReplayEffect.Verdict.SAFE) {
+                return Optional.empty();
+            }
+            return Optional.of(MAY_REPEAT
+                    + (effect == ReplayEffect.REPEAT ? record.target().reason() : effect.why(record)));
         }
         // That the sink sends idempotency keys today doesn't show that an earlier request had one, unless the CLI
         // itself sent it.
-        return record.target()
-                .protectedUntil()
-                .filter(end -> !record.state().hadNoEffect()
-                        && record.unresolvedWrite().isEmpty())
-                .map(end -> MAY_REPEAT + record.why());
+        boolean hasIdempotencyKey = record.target().protectedUntil().isPresent();
+        if (hasIdempotencyKey
+                && !record.state().hadNoEffect()
+                && record.unresolvedWrite().isEmpty()) {
+            return Optional.of(MAY_REPEAT + record.why());
+        }
+        return Optional.empty();
     }
 
     /**
@@ -94,19 +112,23 @@ public record RepairAdvice(RecordEvidence record) {
 
     /** Returns the risk of removing the record's claim and writing the record a second time on purpose. */
     public Optional<String> riskOfRepeating() {
-        return record.sink()
-                .decisions()
-                .readError()
-                .or(this::riskOfUndoing)
-                .or(() -> record.rejection()
-                        .filter(any -> record.decisions().isEmpty())
-                        .map(any -> "it has a dead letter, so its claim may be that of a repaired record with its id"))
-                .or(() -> record.lastWriteOrDismissal()
-                        .filter(write -> write.lacksDetails() && write.kind().writes())
-                        .map(write -> "it was " + write + ", perhaps with a corrected value, which was not kept"));
+        Optional<String> risk = record.sink().decisions().readError().or(this::riskOfUndoing);
+        if (risk.isPresent()) {
+            return risk;
+        }
+        if (record.rejection().isPresent() && record.decisions().isEmpty()) {
+            return Optional.of("it has a dead letter, so its claim may be that of a repaired record with its id");
+        }
+        // A decision that lacks details is one of version 0.2.0.
+        return record.lastWriteOrDismissal()
+                .filter(write -> write.lacksDetails() && write.kind().writes())
+                .map(write -> "it was " + write + ", perhaps with a corrected value, which was not kept");
     }
 
-    /** No task stops for a reused offset at a record that is invalid, or whose effect is absent or in doubt. */
+    /**
+     * Returns whether a task may have stopped at the record because an earlier record had the same offset, as in a
+     * recreated topic. No task stops for that at a record that is invalid, or whose effect is absent or in doubt.
+     */
     public boolean mayHaveReusedOffset() {
         return !record.shows(Finding.INVALID) && !record.shows(Finding.ABSENT) && !record.shows(Finding.IN_DOUBT);
     }
@@ -134,16 +156,19 @@ public record RepairAdvice(RecordEvidence record) {
                     "it would be rejected again. Correct the connector, or write the corrected value to a file"
                             + " and add --value-file FILE");
         }
-        return riskOfRedriving()
-                .filter(risk -> (record.isOpen() || record.isMissing()) && !record.shows(Finding.IN_DOUBT))
-                .map(risk -> "look at the target. Only if the effect is absent and still wanted, add --force to "
-                        + (record.isOpen() ? "redrive" : "reapply")
-                        + ". Otherwise run only this: effectively-once dead-letters dismiss " + connector + " --record "
-                        + record.position());
+        if (riskOfRedriving().isPresent()
+                && (record.isOpen() || record.isMissing())
+                && !record.shows(Finding.IN_DOUBT)) {
+            return Optional.of("look at the target. Only if the effect is absent and still wanted, add --force to "
+                    + (record.isOpen() ? "redrive" : "reapply")
+                    + ". Otherwise run only this: effectively-once dead-letters dismiss " + connector + " --record "
+                    + record.position());
+        }
+        return Optional.empty();
     }
 
     /**
-     * Returns the command line that settles the record or shows more. It never has --force, so it refuses to do
+     * Returns the command line that repairs the record or shows more. It never has --force, so it refuses to do
      * anything unsafe.
      */
     public Optional<String> remedy(String connector) {
@@ -174,7 +199,10 @@ public record RepairAdvice(RecordEvidence record) {
                 + " --record " + record.position());
     }
 
-    /** Returns whether an index lacks a write that the sink has passed, as it does after a restore from a snapshot. */
+    /**
+     * Returns whether an index lacks a write that the sink has committed past, as it does after a restore from a
+     * snapshot.
+     */
     private boolean isLostByIndex() {
         return record.state() == RecordState.NOT_APPLIED
                 && (record.shows(Finding.ABSENT) || record.shows(Finding.ABSENT_OR_DELETED))

@@ -6,6 +6,10 @@ import java.util.Set;
 /**
  * The effect that a record would have if the connector's tasks read it from its topic now, together with the records
  * that follow it.
+ *
+ * <p>A {@link Finding} says what the sink's target shows of a record. {@code record.asRead()} has it for the value in
+ * the topic, which a task would read, and {@code record.shows} for the value with an operator's correction. A record
+ * has a consumer name if the sink stores its event id, which is called a claim.
  */
 public enum ReplayEffect {
     DUPLICATE(Verdict.SAFE, "have no second effect"),
@@ -14,7 +18,7 @@ public enum ReplayEffect {
     FIRST(Verdict.SAFE, "be written for the first time"),
     TRIED_AGAIN(Verdict.SAFE, "be tried again, as they were rejected"),
     /** Only {@code skip} has this effect, because it moves the offset past such a record without writing it. */
-    LEFT_OPEN(Verdict.SAFE, "be passed, and remain open dead letters"),
+    LEFT_OPEN(Verdict.SAFE, "be skipped, and remain open dead letters", "be passed, and remain open dead letters"),
     INVALID(Verdict.SAFE, "be refused, as they would be anyway"),
     /** The sink has no claim for the record, but may have applied it under another event id or consumer name. */
     MAY_REPEAT(
@@ -68,7 +72,10 @@ public enum ReplayEffect {
         this.jsonText = jsonText;
     }
 
-    /** An effect that is a risk by itself is returned as it is, so a plan must also ask {@link #undoesLater}. */
+    /**
+     * Returns the record's effect. {@link #UNDO} replaces only a safe effect, so a plan that counts every record that
+     * undoes a later one must also ask {@link #undoesLater}.
+     */
     public static ReplayEffect of(RecordEvidence record) {
         ReplayEffect effect = byItself(record);
         return effect.verdict == Verdict.SAFE && undoesLater(record) ? UNDO : effect;
@@ -94,6 +101,7 @@ public enum ReplayEffect {
         return record.rejection().isPresent() || !record.decisions().isEmpty() ? TRIED_AGAIN : UNREADABLE;
     }
 
+    /** Returns the effect of a record that a task would write to the target. */
     private static ReplayEffect ofWritten(RecordEvidence record) {
         if (record.dismissal().isPresent()) {
             return DISMISSED;
@@ -106,7 +114,8 @@ public enum ReplayEffect {
         }
         return switch (record.asRead().finding()) {
             case UNPROTECTED -> record.isCommittedPast() ? REPEAT : UNCOMMITTED;
-            // Nothing bounds how long the sink takes, so the key window may end before the request is sent.
+            // Nothing bounds how long the sink takes, so the service may forget the idempotency key before the request
+            // is sent.
             case REPEATABLE -> record.asRead().protectedUntil().isPresent() ? RESENT_WITH_KEY : ofVersioned(record);
             case OVERWRITES, ABSENT_OR_DELETED, REPLACEABLE -> record.isUnread() ? FIRST : OVERWRITE;
             default -> ifTargetLacksIt(record);
@@ -119,7 +128,9 @@ public enum ReplayEffect {
 
     /** Returns the effect of a record that the sink would record in its target, and that the target doesn't show. */
     static ReplayEffect ifTargetLacksIt(RecordEvidence record) {
-        // The delivery table has a row for each request that was rejected while the table was in use.
+        // The delivery table has a row for each request that was rejected while the table was in use. So a request that
+        // is older than all rows was rejected before that, and nothing shows whether it was sent again since. An
+        // invalid record has made no request, unless the CLI has written it.
         boolean rejectedBeforeTheTable = record.shows(Finding.UNCOVERED)
                 && record.rejection().isPresent()
                 && (record.asRead().finding() != Finding.INVALID
@@ -129,6 +140,7 @@ public enum ReplayEffect {
         }
         return switch (record.state()) {
             case REJECTED -> TRIED_AGAIN;
+            // If the delivery table shows a rejected attempt, the sink would send the request again.
             case UNKNOWN -> record.target().rejected() ? RESENT_WITH_KEY : IN_DOUBT;
             case NOT_READ_YET, FAILED, NOT_APPLIED, DISMISSED -> FIRST;
             case APPLIED -> REPEAT;
@@ -141,6 +153,7 @@ public enum ReplayEffect {
      * Tasks write in order, so only then can they undo an event.
      */
     static boolean isWrittenLate(RecordEvidence record) {
+        // Even an unread record comes late if an operator has acted on it, for example before the offsets moved back.
         return record.consumerName().isPresent()
                 && UNCLAIMED.contains(record.asRead().finding())
                 && record.invalid().isEmpty()
@@ -153,8 +166,14 @@ public enum ReplayEffect {
         return byItself(record).verdict == Verdict.SAFE && record.state() != RecordState.CANNOT_KNOW;
     }
 
+    /** Returns whether the record would overwrite what a later record of its key has written, for good. */
     static boolean undoesLater(RecordEvidence record) {
-        return record.context().later.filter(later -> !later.unread()).isPresent() && isWrittenLate(record);
+        return hasLaterRecordThatWasRead(record) && isWrittenLate(record);
+    }
+
+    /** A later record that Kafka has removed counts as read. */
+    private static boolean hasLaterRecordThatWasRead(RecordEvidence record) {
+        return record.context().later.filter(later -> !later.unread()).isPresent();
     }
 
     /**

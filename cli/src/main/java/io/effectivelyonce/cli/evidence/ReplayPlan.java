@@ -17,7 +17,7 @@ public final class ReplayPlan {
     private final Map<ReplayEffect, Long> effects = new EnumMap<>(ReplayEffect.class);
     private final Map<ReplayEffect, RecordEvidence> examples = new EnumMap<>(ReplayEffect.class);
 
-    /** @param isLeftOpen accepts the open dead letters that the repair passes without writing them */
+    /** @param isLeftOpen accepts the open dead letters that the repair moves the offset past without writing them */
     void add(RecordEvidence record, Predicate<RecordEvidence> isLeftOpen) {
         ReplayEffect effect = ReplayEffect.of(record);
         if (effect.trustsOtherVersions(record)) {

@@ -23,13 +23,13 @@ public record ReplayRanges(List<OffsetRange> moved, List<OffsetRange> toTheEnd) 
      * @param wanted the part of those offsets that the operator wants to be read
      */
     public static ReplayRanges of(SinkOffsets offsets, List<OffsetRange> all, List<OffsetRange> wanted) {
-        Map<TopicPartition, Long> targets =
+        Map<TopicPartition, Long> newOffsets =
                 wanted.stream().collect(Collectors.toMap(OffsetRange::partition, OffsetRange::from));
         List<OffsetRange> moved = new ArrayList<>();
         List<OffsetRange> toTheEnd = new ArrayList<>();
         for (OffsetRange range : all) {
             long start = offsets.start(range);
-            OffsetRange back = range.notBefore(targets.getOrDefault(range.partition(), range.until()))
+            OffsetRange back = range.notBefore(newOffsets.getOrDefault(range.partition(), range.until()))
                     .before(offsets.skipsRecords(range) ? range.until() : start);
             if (back.size() > 0) {
                 moved.add(back);

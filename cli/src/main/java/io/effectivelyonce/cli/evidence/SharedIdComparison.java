@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Compares the records that share one claim. The first record that can have made the claim counts as applied, and the
- * others as dropped.
+ * Compares the records that share one claim, which is the row in which the sink has stored their event id. The first
+ * record that can have made the claim counts as applied, and the others as dropped.
  */
 final class SharedIdComparison {
     /** Only this many event ids are remembered, so records that are further apart are not compared. */
@@ -24,6 +24,10 @@ final class SharedIdComparison {
     /**
      * Two records are equal if either hash is: producers may format a value differently, and a transform may add the
      * offset to it.
+     *
+     * @param written the hash of the bytes in Kafka
+     * @param converted the hash of the value after converters and transforms
+     * @param followsClaim whether the record is newer than its claim, and so can't have made it
      */
     private record Content(EventContent written, EventContent converted, boolean followsClaim) {
         Content completedBy(EventContent otherWritten, EventContent otherConverted) {
@@ -31,6 +35,7 @@ final class SharedIdComparison {
         }
     }
 
+    /** The contents of the first record of each event id, the oldest id first. */
     private final Map<String, Content> contents = new LinkedHashMap<>();
 
     /**
@@ -38,12 +43,12 @@ final class SharedIdComparison {
      * records.
      */
     static boolean comesLast(RecordEvidence record) {
-        List<Decision> own = record.decisions().stream()
+        List<Decision> ofRecord = record.decisions().stream()
                 .filter(each -> each.position().equals(Optional.of(record.position())))
                 .toList();
         return record.isClaimed()
-                && (record.rejection().isPresent() || !own.isEmpty())
-                && own.stream().noneMatch(each -> each.kind().writes());
+                && (record.rejection().isPresent() || !ofRecord.isEmpty())
+                && ofRecord.stream().noneMatch(each -> each.kind().writes());
     }
 
     /** Returns whether the record was produced after its claim was made, which must then be that of another record. */

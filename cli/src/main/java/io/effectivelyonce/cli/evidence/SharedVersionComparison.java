@@ -19,8 +19,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Compares the records that give one row the same version. The JDBC sink claims all of them and writes only the first,
- * so only the records themselves show that a change was dropped.
+ * Compares the records that give one row the same version. The JDBC sink stores the ids of all of them and writes only
+ * the first, so only the records themselves show that a change was dropped.
  */
 public final class SharedVersionComparison {
     /** This many offsets before the records in question are read too. */
@@ -32,7 +32,11 @@ public final class SharedVersionComparison {
 
     private final Sink sink;
     private final SinkEvidence evidence;
-    private final Map<Long, First> firstByIdentity = new LinkedHashMap<>();
+
+    /** The key is a hash of the row and the version. */
+    private final Map<Long, First> firstByRowAndVersion = new LinkedHashMap<>();
+
+    /** The highest version of each row. The key is a hash of the row. */
     private final Map<Long, Long> highestByRow = new LinkedHashMap<>();
 
     public SharedVersionComparison(Sink sink, SinkEvidence evidence) {
@@ -56,20 +60,20 @@ public final class SharedVersionComparison {
 
     /** Compares a few chosen records with each other, and with the records that precede them. */
     public void compareWithEarlier(List<RecordEvidence> chosen) {
-        Set<Long> identities = new HashSet<>();
+        Set<Long> rowsAndVersions = new HashSet<>();
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (RecordEvidence record : chosen) {
             writeOf(record).ifPresent(write -> {
-                identities.add(write.identity());
+                rowsAndVersions.add(write.identity());
                 ends.merge(record.position().partition(), record.position().offset(), Math::min);
             });
         }
-        if (identities.isEmpty()) {
+        if (rowsAndVersions.isEmpty()) {
             return;
         }
         Predicate<ConsumerRecord<byte[], byte[]>> related = raw -> sink.records()
                 .versionedWrite(raw)
-                .filter(write -> identities.contains(write.identity()))
+                .filter(write -> rowsAndVersions.contains(write.identity()))
                 .isPresent();
         evidence.source()
                 .read(
@@ -81,6 +85,7 @@ public final class SharedVersionComparison {
                 .forEach(this::compare);
     }
 
+    /** Returns the ranges that precede these offsets. The partitions share {@link #EARLIER_OFFSETS} equally. */
     private List<OffsetRange> before(Map<TopicPartition, Long> ends) {
         List<OffsetRange> ranges = new ArrayList<>();
         for (OffsetRange whole : sink.ranges()) {
@@ -100,9 +105,9 @@ public final class SharedVersionComparison {
         }
         VersionedWrite write = found.get();
         WrittenContents contents = WrittenContents.of(record.raw(), write);
-        First first = firstByIdentity.putIfAbsent(write.identity(), new First(record.position(), contents));
+        First first = firstByRowAndVersion.putIfAbsent(write.identity(), new First(record.position(), contents));
         highestByRow.merge(write.target(), write.version(), Math::max);
-        forgetOldest(firstByIdentity);
+        forgetOldest(firstByRowAndVersion);
         forgetOldest(highestByRow);
         if (first != null && !first.contents().matches(contents)) {
             record.context().bySharedVersion = Judgement.is(

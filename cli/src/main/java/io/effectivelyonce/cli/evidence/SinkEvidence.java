@@ -32,10 +32,12 @@ import org.apache.kafka.common.TopicPartition;
  * Gathers the {@link RecordEvidence} for records of one sink. The sink's offsets, decisions and dead letters are read
  * once, in this order and before the target is queried, so every record below those offsets has its claim or its dead
  * letter by then. Not thread-safe.
+ *
+ * <p>A claim is the row in which the sink has stored an event's id. {@link #gather} looks each record up by itself. The
+ * other methods then compare records: with those that share their id, and with later ones that write the same row or
+ * document.
  */
 public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions decisions, DeadLetterQueue queue) {
-    /** After this many offsets, a read checks whether too many records wait for the search for later records. */
-    private static final int SLICE = 50_000;
 
     /** Prepares for checking any records of the sink. */
     public SinkEvidence(Sink sink) {
@@ -97,11 +99,12 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
             List<ConsumerRecord<byte[], byte[]>> records, Predicate<TopicPartition> isSearched) {
         List<RecordEvidence> all = gather(records);
         SharedIdComparison ids = new SharedIdComparison();
+        // The record that has made a claim must be compared first, so those that can't have made it go to the end.
         all.stream()
                 .sorted(Comparator.comparing(SharedIdComparison::comesLast)
                         .thenComparing(SharedIdComparison::followsItsClaim))
                 .forEach(ids::compare);
-        LaterRecordSearch search = new LaterRecordSearch(this, record -> false);
+        LaterRecordSearch search = LaterRecordSearch.withoutWriting(this);
         all.stream().filter(RecordEvidence::dependsOnLaterRecord).forEach(record -> search.add(record, Among.ALL));
         search.finishIn(isSearched);
         return all;
@@ -129,7 +132,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * Returns the evidence that is left of an event whose records Kafka has removed, or empty if there is no row and no
      * decision.
      */
-    public Optional<RecordEvidence> expired(Optional<String> identity, Optional<String> id) {
+    public Optional<RecordEvidence> expired(Optional<String> fingerprint, Optional<String> id) {
         Optional<Evidence> stored = id.flatMap(source::stored);
         List<Decision> related = new ArrayList<>();
         // The dismissals of version 0.2.0 have no event id, so only their time connects them with a claim.
@@ -138,7 +141,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
                         .filter(old -> old.lacksDetails() && old.kind() == Decision.Kind.DISMISSED)
                         .filter(old -> Duration.between(old.at(), at).abs().compareTo(RecordEvidence.CLOCK_SKEW) <= 0)
                         .forEach(related::add));
-        related.addAll(decisions.about(identity, id));
+        related.addAll(decisions.about(fingerprint, id));
         if (stored.isEmpty() && related.isEmpty()) {
             return Optional.empty();
         }
@@ -177,12 +180,12 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         LostOffsets losses = new LostOffsets(decisions);
         return decisions.all().stream()
                 .filter(skip -> skip.kind() == Decision.Kind.SKIPPED && decisions.isLast(skip))
-                .filter(skip -> !losses.isAcknowledged(skip.position().orElseThrow()) && !isSettled(skip, reader))
+                .filter(skip -> !losses.isAcknowledged(skip.position().orElseThrow()) && !hasFinalOutcome(skip, reader))
                 .map(skip -> skip.position().orElseThrow())
                 .toList();
     }
 
-    private boolean isSettled(Decision skip, TopicReader reader) {
+    private boolean hasFinalOutcome(Decision skip, TopicReader reader) {
         RecordState state = reader.find(skip.position().orElseThrow())
                 .map(record -> assess(List.of(record)).get(0))
                 .or(() -> expired(skip.recordFingerprint(), skip.eventId()))
@@ -196,7 +199,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * later records comes out of order, and without its value. The action must not read from Kafka.
      */
     public void read(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
-        read(ranges, record -> false, action);
+        readPostponing(ranges, record -> false, action);
     }
 
     /**
@@ -207,7 +210,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         return planReading(ranges, record -> false, action);
     }
 
-    /** Returns the same plan for a repair that passes some open dead letters without writing them. */
+    /** Returns the same plan for a repair that moves the offset past some open dead letters without writing them. */
     public ReplayPlan planReading(
             List<OffsetRange> ranges, Predicate<RecordEvidence> isLeftOpen, Consumer<RecordEvidence> action) {
         ReplayPlan plan = new ReplayPlan();
@@ -215,18 +218,14 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         Set<UnversionedRow> harmful = source.consumerName().isPresent()
                 ? Set.of(UnversionedRow.OVERWRITTEN, UnversionedRow.INSERTED)
                 : Set.of(UnversionedRow.OVERWRITTEN);
-        LaterRecordSearch search = new LaterRecordSearch(
-                this,
-                record -> ReplayEffect.isWrittenLate(record)
-                        && ReplayEffect.isCertainlyFirst(record)
-                        && ranges.stream().anyMatch(range -> range.contains(record.position())));
-        read(
-                ranges,
-                batch -> UnversionedRow.lookUp(batch, source, harmful),
-                search,
-                record -> addToReplaySearch(record, search),
-                record -> false,
-                action.andThen(record -> plan.add(record, isLeftOpen)));
+        Predicate<RecordEvidence> isWrittenByReplay = record -> ReplayEffect.isWrittenLate(record)
+                && ReplayEffect.isCertainlyFirst(record)
+                && ranges.stream().anyMatch(range -> range.contains(record.position()));
+        LaterRecordSearch search = new LaterRecordSearch(this, isWrittenByReplay);
+        new RangeReader(this, search, action.andThen(record -> plan.add(record, isLeftOpen)))
+                .beforeJudging(batch -> UnversionedRow.lookUp(batch, source, harmful))
+                .addingToSearch(record -> addToReplaySearch(record, search))
+                .read(ranges);
         return plan;
     }
 
@@ -242,85 +241,34 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     }
 
     /** @param postpone gets each record whose id is new to this read, and returns true if the caller judges it later */
-    void read(List<OffsetRange> ranges, Predicate<RecordEvidence> postpone, Consumer<RecordEvidence> action) {
-        LaterRecordSearch search = new LaterRecordSearch(this, record -> false);
-        read(
-                ranges,
-                batch -> {},
-                search,
-                record -> record.dependsOnLaterRecord() && search.add(record, Among.ALL),
-                postpone,
-                action);
-    }
-
-    /**
-     * @param complete adds to the evidence of a batch of records, before any of them is judged
-     * @param addToSearch returns true if it has added the record to the search
-     */
-    private void read(
-            List<OffsetRange> ranges,
-            Consumer<List<RecordEvidence>> complete,
-            LaterRecordSearch search,
-            Predicate<RecordEvidence> addToSearch,
-            Predicate<RecordEvidence> postpone,
-            Consumer<RecordEvidence> action) {
-        SharedIdComparison ids = new SharedIdComparison();
-        List<RecordEvidence> last = new ArrayList<>();
-        Consumer<RecordEvidence> step = record -> {
-            if (SharedIdComparison.comesLast(record)) {
-                last.add(record);
-                return;
-            }
-            if (!ids.knowsIdOf(record) && postpone.test(record)) {
-                return;
-            }
-            ids.compare(record);
-            if (!addToSearch.test(record)) {
-                action.accept(record);
-            }
-        };
-        long total = ranges.stream().mapToLong(OffsetRange::size).sum();
-        long done = 0;
-        for (OffsetRange range : ranges) {
-            for (long from = range.from(); from < range.until(); from += SLICE) {
-                OffsetRange slice = range.notBefore(from).before(from + SLICE);
-                source.read(List.of(slice), batch -> {
-                    List<RecordEvidence> gathered = gather(batch);
-                    complete.accept(gathered);
-                    gathered.forEach(step);
-                });
-                if (search.isFull()) {
-                    search.finish().forEach(action);
-                }
-                done += slice.size();
-                source.progress("Checking", done, total);
-            }
-        }
-        search.finish().forEach(action);
-        last.forEach(ids::compare);
-        last.forEach(action);
+    void readPostponing(List<OffsetRange> ranges, Predicate<RecordEvidence> postpone, Consumer<RecordEvidence> action) {
+        LaterRecordSearch search = LaterRecordSearch.withoutWriting(this);
+        new RangeReader(this, search, action)
+                .addingToSearch(record -> record.dependsOnLaterRecord() && search.add(record, Among.ALL))
+                .postponing(postpone)
+                .read(ranges);
     }
 
     /** Returns the evidence that each record has by itself, before it is compared with other records. */
     List<RecordEvidence> gather(List<ConsumerRecord<byte[], byte[]>> records) {
         return source.lookUp(records).stream()
                 .map(record -> RecordEvidence.of(this, record, decisions.correction(record.raw(), record.id())))
-                .map(this::withCorrectionOfCopy)
+                .map(this::withCorrectionOfDuplicate)
                 .toList();
     }
 
     /**
-     * An index has no event ids that connect the copies of an event. So the correction of an equal record counts for a
-     * record if the index has exactly that correction under the record's version.
+     * An index has no event ids that connect the duplicates of an event. So the correction of an equal record counts
+     * for a record if the index has exactly that correction under the record's version.
      */
-    private RecordEvidence withCorrectionOfCopy(RecordEvidence record) {
+    private RecordEvidence withCorrectionOfDuplicate(RecordEvidence record) {
         if (!record.shows(Finding.OTHER_CONTENT) && !record.shows(Finding.REPLACEABLE)) {
             return record;
         }
         return decisions
                 .correctionOfEqual(record.raw())
                 .map(value -> withCorrection(record, value))
-                .filter(copy -> copy.shows(Finding.APPLIED))
+                .filter(corrected -> corrected.shows(Finding.APPLIED))
                 .orElse(record);
     }
 }

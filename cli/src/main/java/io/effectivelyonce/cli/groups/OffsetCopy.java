@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * The plan to copy offsets between a sink and a group, in all partitions of the sink's topics. It never lowers an
- * offset, so it can be repeated at any time.
+ * offset, so it can be repeated at any time. The destination is the one of the two that gets the offsets.
  */
 final class OffsetCopy {
     enum Direction {
@@ -28,8 +28,8 @@ final class OffsetCopy {
     private final Direction direction;
     private final SinkOffsets ofSink;
     private final Map<TopicPartition, Long> ofGroup;
-    private final Map<TopicPartition, Long> source;
-    private final Map<TopicPartition, Long> target;
+    private final Map<TopicPartition, Long> copiedFrom;
+    private final Map<TopicPartition, Long> copiedTo;
     private final List<OffsetRange> partitions;
     /** These ends include open transactions, into which the group may have read although the sink wouldn't. */
     private final Map<TopicPartition, Long> ends;
@@ -40,8 +40,8 @@ final class OffsetCopy {
         this.direction = direction;
         this.ofSink = sink.offsets();
         this.ofGroup = group.offsets();
-        this.source = direction == Direction.FROM_GROUP ? ofGroup : ofSink.committed();
-        this.target = direction == Direction.FROM_GROUP ? ofSink.committed() : ofGroup;
+        this.copiedFrom = direction == Direction.FROM_GROUP ? ofGroup : ofSink.committed();
+        this.copiedTo = direction == Direction.FROM_GROUP ? ofSink.committed() : ofGroup;
         this.partitions = sink.ranges();
         this.ends = OffsetRange.ends(sink.cluster()
                 .reader(sink.consumerSettings().with("isolation.level", "read_uncommitted"))
@@ -52,15 +52,18 @@ final class OffsetCopy {
         }
     }
 
-    /** Returns the offsets that the target gets. An empty partition gets one too, so that no reset can skip records. */
+    /**
+     * Returns the offsets that the destination gets. An empty partition gets one too, so that no reset can skip
+     * records.
+     */
     List<RecordPosition> changes() {
         return partitions.stream()
-                .filter(range -> newOffset(range) > target.getOrDefault(range.partition(), -1L))
+                .filter(range -> newOffset(range) > copiedTo.getOrDefault(range.partition(), -1L))
                 .map(range -> new RecordPosition(range.partition(), newOffset(range)))
                 .toList();
     }
 
-    /** Returns the offsets that the target has yet to read after the copy. */
+    /** Returns the offsets that the destination has yet to read after the copy. */
     List<OffsetRange> unread() {
         return partitions.stream()
                 .map(range -> range.notBefore(newOffset(range)))
@@ -75,7 +78,7 @@ final class OffsetCopy {
     }
 
     /** Returns the offsets from the group's to the sink's, where both have one and the sink is ahead. */
-    List<OffsetRange> passedOnlyBySink() {
+    List<OffsetRange> committedOnlyBySink() {
         return unreadByGroup().stream()
                 .filter(range -> ofGroup.containsKey(range.partition()))
                 .map(range -> range.before(ofSink.committed().getOrDefault(range.partition(), 0L)))
@@ -84,12 +87,12 @@ final class OffsetCopy {
     }
 
     /**
-     * Returns the partitions that have records, but no offset to copy. An offset of the target is no substitute,
+     * Returns the partitions that have records, but no offset to copy. An offset of the destination is no substitute,
      * because it may date from an earlier switch.
      */
     List<TopicPartition> withoutOffset() {
         List<OffsetRange> unknown = partitions.stream()
-                .filter(range -> sourceOffset(range).isEmpty())
+                .filter(range -> offsetToCopy(range).isEmpty())
                 .toList();
         return sink.reader().firstOfEach(unknown).stream()
                 .map(record -> RecordPosition.of(record).partition())
@@ -106,7 +109,8 @@ final class OffsetCopy {
      * all records then. A sink keeps such an offset, by which it reports the removed records.
      */
     private long newOffset(OffsetRange range) {
-        long highest = Math.max(sourceOffset(range).orElse(-1L), target.getOrDefault(range.partition(), -1L));
+        // -1 stands for no offset.
+        long highest = Math.max(offsetToCopy(range).orElse(-1L), copiedTo.getOrDefault(range.partition(), -1L));
         if (highest < 0) {
             return ofSink.start(range);
         }
@@ -114,8 +118,8 @@ final class OffsetCopy {
     }
 
     /** An offset beyond the end doesn't count, because a consumer that got it could read the whole partition again. */
-    private Optional<Long> sourceOffset(OffsetRange range) {
-        return Optional.ofNullable(source.get(range.partition()))
+    private Optional<Long> offsetToCopy(OffsetRange range) {
+        return Optional.ofNullable(copiedFrom.get(range.partition()))
                 .filter(offset -> offset <= ends.get(range.partition()));
     }
 

@@ -17,7 +17,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Checks the records that a sink has passed and a group hasn't, because after a switch neither of them reads those.
+ * Checks the records that a sink has committed past and a group hasn't, because after a switch neither of them reads
+ * those.
  *
  * @param onRisk gets each risk with its remedy, and throws unless the operator has accepted risks
  */
@@ -26,39 +27,40 @@ record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, Str
 
     /** Connect keeps the offsets of a deleted connector, so a sink that was just created can be ahead too. */
     void beforeResume(OffsetCopy copy) {
-        if (hasRecords(copy.passedOnlyBySink())) {
+        if (hasRecords(copy.committedOnlyBySink())) {
             riskSkips(sink.name() + " has run before and is ahead of " + group
                     + ", so it won't read the records between them again");
         }
     }
 
     void afterResume(OffsetCopy copy) {
-        if (hasRecords(copy.passedOnlyBySink())) {
+        if (hasRecords(copy.committedOnlyBySink())) {
             checkEffects(copy);
         }
     }
 
     void beforeCopyToGroup(OffsetCopy copy) {
-        if (!hasRecords(copy.passedOnlyBySink())) {
+        if (!hasRecords(copy.committedOnlyBySink())) {
             return;
         }
+        boolean ifCheckFails = tasksHaveFilteredAll(copy);
         // The records beyond the sink's offsets count too, because it may have applied one without committing it.
-        if (sink.check(
-                "the filter",
-                () -> MissedRecords.areAllFiltered(copy.unreadByGroup(), sink),
-                tasksHaveFilteredAll(copy))) {
+        if (sink.check("the filter", () -> MissedRecords.areAllFiltered(copy.unreadByGroup(), sink), ifCheckFails)) {
             onRisk.accept(
-                    sink.name() + " filters every record, and " + group + " would skip those that it has passed",
+                    sink.name() + " filters every record, and " + group + " would skip those that it has read",
                     "if it has had no effect since the switch, delete it and start the group's consumers without this command ("
                             + PAGE + ")");
         }
         checkEffects(copy);
     }
 
-    /** The tasks' notes need neither secrets nor the target, but they cover only the time since the tasks started. */
+    /**
+     * The tasks' commit metadata needs neither secrets nor the target, but it covers only the time since the tasks
+     * started.
+     */
     private boolean tasksHaveFilteredAll(OffsetCopy copy) {
         Map<TopicPartition, OffsetAndMetadata> commits = sink.commits();
-        return copy.passedOnlyBySink().stream()
+        return copy.committedOnlyBySink().stream()
                 .map(range -> TaskNote.parse(commits.get(range.partition()).metadata())
                         .map(TaskNote::state))
                 .allMatch(Optional.of(TaskNote.State.ALL_FILTERED)::equals);
@@ -66,12 +68,12 @@ record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, Str
 
     private void checkEffects(OffsetCopy copy) {
         List<RecordPosition> missed = new ArrayList<>();
-        if (CommandException.fails(() -> missed.addAll(MissedRecords.in(copy.passedOnlyBySink(), sink)))) {
+        if (CommandException.fails(() -> missed.addAll(MissedRecords.in(copy.committedOnlyBySink(), sink)))) {
             report.message("The effects of " + sink.name()
                     + " can't be checked here; for the reason, see: effectively-once verify " + sink.name());
         } else if (!missed.isEmpty()) {
             riskSkips("the target shows no effect of " + missed.get(0) + ", which " + sink.name()
-                    + " has passed and won't read again");
+                    + " has committed past and won't read again");
         }
     }
 

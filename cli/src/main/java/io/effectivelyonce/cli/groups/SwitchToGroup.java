@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 
@@ -49,11 +50,8 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
             return;
         }
         // After a failure, the sink must not run beside a consumer that has started meanwhile.
-        sink.connect()
-                .stopFor(
-                        sink.connector(),
-                        () -> copyAfterStop(planned),
-                        () -> !CommandException.fails(this::requireNoMembers));
+        BooleanSupplier mayResume = () -> !CommandException.fails(this::requireNoMembers);
+        sink.connect().stopFor(sink.connector(), () -> copyAfterStop(planned), mayResume);
         printNextStep();
     }
 
@@ -115,7 +113,7 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
 
     private void checkUnfinishedWork() {
         UnfinishedWork work = new UnfinishedWork(sink);
-        work.notices().forEach(notice -> report.message("The group won't settle this: " + notice));
+        work.notices().forEach(notice -> report.message("The group won't finish this: " + notice));
         work.obstacle().ifPresent(this::riskRepeats);
     }
 

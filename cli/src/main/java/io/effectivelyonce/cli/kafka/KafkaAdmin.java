@@ -215,7 +215,8 @@ public final class KafkaAdmin implements AutoCloseable {
     }
 
     /**
-     * Explains the failure of a request that needs this permission. A producer wraps a refusal in another exception.
+     * Explains the failure of a request that needs this permission. A producer wraps an authorization error in another
+     * exception.
      */
     public CommandException explain(Throwable cause, String grant) {
         return cause instanceof AuthorizationException || cause.getCause() instanceof AuthorizationException

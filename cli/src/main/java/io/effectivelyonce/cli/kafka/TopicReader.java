@@ -109,13 +109,13 @@ public final class TopicReader implements AutoCloseable {
         return first;
     }
 
-    /** Passes each record to the action, in offset order within its partition. The action must not use this reader. */
+    /** Gives each record to the action, in offset order within its partition. The action must not use this reader. */
     public void forEach(List<OffsetRange> ranges, Consumer<ConsumerRecord<byte[], byte[]>> action) {
         read(ranges, batch -> batch.forEach(action));
     }
 
     /**
-     * Passes the records to the action in batches, each from one partition and in offset order. The action must not use
+     * Gives the records to the action in batches, each from one partition and in offset order. The action must not use
      * this reader.
      */
     public void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action) {
@@ -131,29 +131,30 @@ public final class TopicReader implements AutoCloseable {
      */
     public synchronized void readWhile(
             List<OffsetRange> ranges, Predicate<List<ConsumerRecord<byte[], byte[]>>> wantsMore) {
-        List<OffsetRange> open = new ArrayList<>(ranges);
-        open.removeIf(range -> range.size() == 0);
-        consumer.assign(open.stream().map(OffsetRange::partition).toList());
+        List<OffsetRange> unfinished = new ArrayList<>(ranges);
+        unfinished.removeIf(range -> range.size() == 0);
+        consumer.assign(unfinished.stream().map(OffsetRange::partition).toList());
         consumer.resume(consumer.assignment());
-        open.forEach(range -> consumer.seek(range.partition(), range.from()));
+        unfinished.forEach(range -> consumer.seek(range.partition(), range.from()));
         report.beginProgress("Reading");
-        long total = left(open);
-        long lastProgress = System.nanoTime();
-        while (!open.isEmpty()) {
-            long before = left(open);
+        long total = offsetsLeft(unfinished);
+        long lastAdvance = System.nanoTime();
+        while (!unfinished.isEmpty()) {
+            long before = offsetsLeft(unfinished);
             ConsumerRecords<byte[], byte[]> polled = explained(() -> consumer.poll(POLL));
-            open.removeIf(range -> finishes(range, polled, wantsMore));
-            if (left(open) < before) {
-                lastProgress = System.nanoTime();
-            } else if (System.nanoTime() - lastProgress > SILENCE.toNanos()) {
+            unfinished.removeIf(range -> deliverAndCheckEnd(range, polled, wantsMore));
+            if (offsetsLeft(unfinished) < before) {
+                lastAdvance = System.nanoTime();
+            } else if (System.nanoTime() - lastAdvance > SILENCE.toNanos()) {
                 throw new CommandException("Kafka sends nothing of "
-                        + open.get(0).partition() + "; check that the partition has a leader");
+                        + unfinished.get(0).partition() + "; check that the partition has a leader");
             }
-            report.progress("Reading", total - left(open), total);
+            report.progress("Reading", total - offsetsLeft(unfinished), total);
         }
     }
 
-    private boolean finishes(
+    /** Gives the predicate the polled records of the range, and returns whether the range is finished. */
+    private boolean deliverAndCheckEnd(
             OffsetRange range,
             ConsumerRecords<byte[], byte[]> polled,
             Predicate<List<ConsumerRecord<byte[], byte[]>>> wantsMore) {
@@ -184,8 +185,8 @@ public final class TopicReader implements AutoCloseable {
         }
     }
 
-    private long left(List<OffsetRange> open) {
-        return open.stream()
+    private long offsetsLeft(List<OffsetRange> unfinished) {
+        return unfinished.stream()
                 .mapToLong(range -> range.until() - consumer.position(range.partition()))
                 .sum();
     }

@@ -32,12 +32,21 @@ public final class Report implements AutoCloseable {
     private final PrintWriter out;
     private final PrintWriter err;
     private final boolean json;
+
+    /** The members of the JSON object. */
     private final Map<String, Object> members = new LinkedHashMap<>();
+
     private final List<String> messages = new ArrayList<>();
-    private final Map<String, Long> lastProgress = new ConcurrentHashMap<>();
+
+    /** When each activity began, or last printed a line, in nanoseconds. */
+    private final Map<String, Long> lastLineNanos = new ConcurrentHashMap<>();
+
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private final LongSupplier nanoTime;
+
+    /** Whether the next section needs an empty line above it. */
     private boolean printed;
+
     private boolean namesSkippedChecks;
     private volatile String progressPrefix = "";
 
@@ -126,10 +135,11 @@ public final class Report implements AutoCloseable {
         }
     }
 
+    /** Prints a paragraph for the operator. The JSON output has all of them in the array {@code notes}. */
     public void message(String sentence) {
         messages.add(sentence);
         separate();
-        // A note that contains a command line is not wrapped, so that the operator can paste it.
+        // A message that contains a command line is not wrapped, so that the operator can paste it.
         printWrapped(sentence, "", !sentence.contains("effectively-once ") && !sentence.contains(", add: "));
     }
 
@@ -147,11 +157,11 @@ public final class Report implements AutoCloseable {
     }
 
     /**
-     * Restarts the progress timer of an activity. Each activity has its own timer, so that a long job of many short
+     * Restarts the progress timer of an activity. Each activity has a separate timer, so that a long job of many short
      * reads still shows progress.
      */
     public void beginProgress(String activity) {
-        lastProgress.put(activity, nanoTime.getAsLong());
+        lastLineNanos.put(activity, nanoTime.getAsLong());
     }
 
     /**
@@ -160,7 +170,7 @@ public final class Report implements AutoCloseable {
      */
     public void progress(String activity, long done, long total) {
         long now = nanoTime.getAsLong();
-        if (done < total && now - lastProgress.computeIfAbsent(activity, first -> now) > PROGRESS_EVERY.toNanos()) {
+        if (done < total && now - lastLineNanos.computeIfAbsent(activity, first -> now) > PROGRESS_EVERY.toNanos()) {
             beginProgress(activity);
             err.println(Texts.escaped(progressPrefix + activity) + ": " + done
                     + (total == Long.MAX_VALUE ? "" : " of " + total));

@@ -8,11 +8,11 @@ import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 
 /**
- * What {@code skip} does with an uncommitted record before the skipped one. The new offset passes that record too, so
- * the record must first get the outcome that the worker's task would give it.
+ * What {@code skip} does with an uncommitted record before the skipped one. The new offset lies past that record too,
+ * so the record must first get the outcome that the worker's task would give it.
  */
 public enum EarlierRecord {
-    /** The record has its outcome already, or the sink would pass it without an effect. */
+    /** The record has its outcome already, or the sink would commit past it without an effect. */
     NOTHING_TO_WRITE(""),
     WRITE(""),
     UNREADABLE("this machine can't read it; if the worker can, give the CLI the worker's converters and their servers."
@@ -48,7 +48,7 @@ public enum EarlierRecord {
                 || Boolean.parseBoolean(sink.value(RedriveOptions.REDRIVE));
     }
 
-    /** Returns whether {@code skip} must refuse, because it can neither write nor pass the record. */
+    /** Returns whether {@code skip} must refuse, because it can neither write the record nor leave it out. */
     public boolean isObstacle() {
         return !obstacle.isEmpty();
     }

@@ -28,8 +28,14 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     private final Sink sink;
     private final Report report;
     private final DecisionTopic topic;
+
+    /** Null until {@link #startTask} or {@link #startTaskForSkip}, one of which must precede {@link #write}. */
     private DetachedTask task;
+
+    /** Whether a decision that can't be stored fails the command. */
     private boolean mustStore;
+
+    /** Becomes false in a rehearsal, and after the first failure to store a decision. */
     private boolean stores = true;
 
     public LiveRepairSteps(Sink sink, Report report) {
@@ -48,8 +54,9 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     }
 
     /**
-     * Stores no decisions if the sink comes from a file that is known to name another target than the running connector
-     * of the same name, because they would close that connector's dead letters. This must be called before the plan.
+     * Recognises a rehearsal, which stores no decisions: the sink comes from a file that is known to name another
+     * target than the running connector of the same name. Its decisions would close that connector's dead letters. This
+     * must be called before the plan.
      */
     public void recogniseRehearsal() {
         if (sink.connector().isFromFile() && sink.check("the deployed target", this::isRehearsal, false)) {

@@ -14,7 +14,10 @@ import java.util.Optional;
 
 /**
  * Carries out an operator's decisions. Each is stored as unfinished before its first step. So if the CLI is killed
- * between two steps, the evidence still gives a true verdict, and a second run does no more than the first was to do.
+ * between two steps, the evidence still gives a true verdict, and a second run does no more than the first was to do. A
+ * claim is the row in which the sink stores an event's id, and by which it drops that event's records as duplicates.
+ *
+ * @param queueEnds the end offsets of the dead letter queue, by which a decision is later ordered among dead letters
  */
 public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Long> queueEnds) {
 
@@ -34,8 +37,9 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         Decision dismissal = intended(Kind.DISMISSED, record, by);
         store(dismissal);
         try {
-            Optional<Instant> claimedAt = record.consumerName()
-                    .flatMap(any -> steps.claim(record.id().orElseThrow(), record.recordToWrite()));
+            Optional<Instant> claimedAt = record.consumerName().isPresent()
+                    ? steps.claim(record.id().orElseThrow(), record.recordToWrite())
+                    : Optional.empty();
             store(dismissal.withClaim(record.consumerName(), claimedAt).done());
             return Optional.empty();
         } catch (RecordException e) {
@@ -53,7 +57,7 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         if (kind == Kind.CORRECTED) {
             decision = decision.withValue(record.correction().orElseThrow());
         }
-        Optional<Instant> deadline = record.target().protectedUntil().filter(time -> !forced);
+        Optional<Instant> deadline = forced ? Optional.empty() : record.target().protectedUntil();
         if (deadline.filter(steps.now()::isAfter).isPresent()) {
             return new DetachedTask.Result(
                     Outcome.REJECTED,
@@ -67,6 +71,7 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         } else if (result.outcome() == Outcome.FILTERED) {
             steps.withdraw(decision);
         } else if (!RecordException.saysProbablyDelivered(result.reason())) {
+            // A write that may have been delivered stays unfinished instead, because its result is unknown.
             store(decision.rejected(DeadLetter.reasonIn(result.reason())));
         }
         return result;
@@ -88,8 +93,8 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
             store(decision.done());
             return result;
         }
-        Optional<Decision> dismissal =
-                record.dismissalOfClaim().or(() -> record.dismissal().filter(earlier -> !record.isClaimed()));
+        // A record without a claim has lost it to an interrupted run, so its last dismissal counts.
+        Optional<Decision> dismissal = record.isClaimed() ? record.dismissalOfClaim() : record.dismissal();
         if (dismissal.isPresent()) {
             dismiss(record, dismissal.get().author().orElse(author));
         } else {
@@ -103,10 +108,10 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
      * Stores the skip as unfinished, runs the step that moves the sink's offset past the record, and stores the skip as
      * finished.
      */
-    public void skip(RecordEvidence record, Runnable passing) {
+    public void skip(RecordEvidence record, Runnable moveOffset) {
         Decision skip = intended(Kind.SKIPPED, record, author);
         store(skip);
-        passing.run();
+        moveOffset.run();
         store(skip.done());
     }
 
@@ -122,8 +127,8 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
     }
 
     private Decision intended(Kind kind, RecordEvidence record, Decision.Author by) {
-        Optional<String> identity = Optional.of(DeadLetter.fingerprint(record.raw()));
-        return Decision.intended(kind, identity, record.id(), steps.now(), by, queueEnds)
+        Optional<String> fingerprint = Optional.of(DeadLetter.fingerprint(record.raw()));
+        return Decision.intended(kind, fingerprint, record.id(), steps.now(), by, queueEnds)
                 .withClaim(record.consumerName(), Optional.empty());
     }
 }

@@ -180,7 +180,7 @@ class GroupSwitchIT extends AbstractOffsetsIT {
         awaitOffset(2);
 
         run(FROM).exits(0).prints("Nothing is left");
-        run(TO).exits(0).prints("won't settle this");
+        run(TO).exits(0).prints("won't finish this");
     }
 
     @Test
