@@ -130,6 +130,13 @@ public final class ElasticsearchServer extends JavaServer {
             if (response.statusCode() != 200 && !requiresCredentials) {
                 throw new IOException("cluster health has status " + response.statusCode() + ": " + response.body());
             }
+            // A node can hang for good if two requests cause its first exceptions at the same time, because
+            // ElasticsearchException and its subclasses initialise each other. So one request causes the first.
+            http.send(
+                    HttpRequest.newBuilder(URI.create(url() + "/missing-index/_settings"))
+                            .timeout(PROBE)
+                            .build(),
+                    HttpResponse.BodyHandlers.discarding());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted", e);
