@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc;
 
 import io.effectivelyonce.database.DatabaseCheck;
-import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
@@ -75,7 +75,7 @@ final class DatabaseValidator {
                 connection,
                 OffsetOptions.TABLE,
                 "looking at offsets table " + offsets.table(),
-                () -> table.problem(connection, OwnTable.Traces.NONE));
+                () -> table.problem(connection, PluginTable.Traces.NONE));
     }
 
     private void checkRows(Connection connection, TableConfig rows) throws SQLException {
@@ -99,7 +99,7 @@ final class DatabaseValidator {
     }
 
     /** Returns a test for whether the consumer has written before, in which case a missing table was lost. */
-    private OwnTable.Traces traces(Connection connection) {
+    private PluginTable.Traces traces(Connection connection) {
         return OffsetsTable.traces(connection, dialect.offsetsTable());
     }
 }

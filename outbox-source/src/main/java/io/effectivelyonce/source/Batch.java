@@ -1,7 +1,7 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.TimedWait;
-import io.effectivelyonce.core.memory.SizeCounter;
+import io.effectivelyonce.core.memory.SizeEstimator;
 import io.effectivelyonce.source.table.Column;
 import io.effectivelyonce.source.table.ReadRows;
 import io.effectivelyonce.source.table.Row;
@@ -75,7 +75,7 @@ final class Batch {
     }
 
     /** Returns the memory that the rows and their records take. */
-    long memory(SizeCounter counter) {
+    long memory(SizeEstimator counter) {
         counter.reset();
         for (Row row : rows) {
             row.key().forEach(part -> counter.add(null, part));

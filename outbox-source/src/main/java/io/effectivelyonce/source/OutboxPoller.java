@@ -3,7 +3,7 @@ package io.effectivelyonce.source;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.RedactedException;
 import io.effectivelyonce.core.memory.MemoryPool;
-import io.effectivelyonce.core.memory.SizeCounter;
+import io.effectivelyonce.core.memory.SizeEstimator;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseOptions;
@@ -46,7 +46,7 @@ final class OutboxPoller {
     private final MemoryPool.Share share;
     private final PollPause pause;
     private final InstantSource clock;
-    private final SizeCounter counter = new SizeCounter();
+    private final SizeEstimator counter = new SizeEstimator();
     private OutboxSession session;
     private boolean recovered;
     private boolean firstTask;

@@ -7,7 +7,7 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.task.TaskNote;
+import io.effectivelyonce.sink.task.CommitMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,9 +61,9 @@ record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, Str
     private boolean tasksHaveFilteredAll(OffsetCopy copy) {
         Map<TopicPartition, OffsetAndMetadata> commits = sink.commits();
         return copy.committedOnlyBySink().stream()
-                .map(range -> TaskNote.parse(commits.get(range.partition()).metadata())
-                        .map(TaskNote::state))
-                .allMatch(Optional.of(TaskNote.State.ALL_FILTERED)::equals);
+                .map(range -> CommitMetadata.parse(commits.get(range.partition()).metadata())
+                        .map(CommitMetadata::state))
+                .allMatch(Optional.of(CommitMetadata.State.ALL_FILTERED)::equals);
     }
 
     private void checkEffects(OffsetCopy copy) {

@@ -7,7 +7,7 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicRetention;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
-import io.effectivelyonce.sink.task.TaskNote;
+import io.effectivelyonce.sink.task.CommitMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,11 +80,11 @@ final class Backlog {
         return transaction.since().filter(overdue::isAfter).isPresent();
     }
 
-    Optional<TaskNote> note(TopicPartition partition) {
-        return Optional.ofNullable(commits.get(partition)).flatMap(commit -> TaskNote.parse(commit.metadata()));
+    Optional<CommitMetadata> note(TopicPartition partition) {
+        return Optional.ofNullable(commits.get(partition)).flatMap(commit -> CommitMetadata.parse(commit.metadata()));
     }
 
-    Optional<TaskNote> recentNote(TopicPartition partition) {
+    Optional<CommitMetadata> recentNote(TopicPartition partition) {
         return note(partition)
                 .filter(note -> note.written().plus(NOTE_PRECISION).isAfter(overdue));
     }

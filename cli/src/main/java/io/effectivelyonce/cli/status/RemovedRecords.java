@@ -8,7 +8,7 @@ import io.effectivelyonce.cli.kafka.KafkaTransactions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.task.TaskNote;
+import io.effectivelyonce.sink.task.CommitMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,12 +60,12 @@ public final class RemovedRecords {
 
     private void findLosses(OffsetRange present, OffsetAndMetadata commit) {
         Predicate<OffsetRange> heldRecords = gap -> heldRecords(gap, present);
-        Optional<TaskNote.Reading> noted = TaskNote.parse(commit.metadata()).map(TaskNote::reading);
-        for (TaskNote.Gap gap : noted.map(TaskNote.Reading::lost).orElse(List.of())) {
+        Optional<CommitMetadata.Reading> noted = CommitMetadata.parse(commit.metadata()).map(CommitMetadata::reading);
+        for (CommitMetadata.Gap gap : noted.map(CommitMetadata.Reading::lost).orElse(List.of())) {
             losses.add(new OffsetRange(present.partition(), gap.from(), gap.until()), true, heldRecords);
         }
         long next =
-                Math.max(commit.offset(), noted.map(TaskNote.Reading::passed).orElse(0L));
+                Math.max(commit.offset(), noted.map(CommitMetadata.Reading::passed).orElse(0L));
         boolean notRunning = sink.connector().hasNoLiveTask();
         // An operator also commits the offset 0 to request a replay. Only a task's note shows that it stopped there.
         if (next > 0 || (notRunning && noted.isPresent())) {

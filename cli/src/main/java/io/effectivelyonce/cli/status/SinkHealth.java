@@ -10,7 +10,7 @@ import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.core.metrics.WaitCause;
-import io.effectivelyonce.sink.task.TaskNote;
+import io.effectivelyonce.sink.task.CommitMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -82,9 +82,9 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
 
     private Optional<Health> notedWait() {
         for (ConsumerRecord<byte[], byte[]> record : backlog.waiting) {
-            Optional<TaskNote> note =
+            Optional<CommitMetadata> note =
                     backlog.recentNote(RecordPosition.of(record).partition());
-            if (note.isPresent() && note.get().state() == TaskNote.State.WAITING) {
+            if (note.isPresent() && note.get().state() == CommitMetadata.State.WAITING) {
                 return note.map(wait -> explain(wait.cause(), record).withSince(wait.since()));
             }
         }
@@ -316,31 +316,31 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
 
     private Health working() {
         Health.State state = progress();
-        List<Optional<TaskNote>> notes = backlog.ranges.stream()
+        List<Optional<CommitMetadata>> notes = backlog.ranges.stream()
                 .filter(range -> range.until() > 0)
                 .map(range -> backlog.note(range.partition()))
                 .toList();
         if (notes.isEmpty() && state == Health.State.IDLE) {
             return new Health(state, "nothing was ever written to " + String.join(", ", sink.topics()), "");
         }
-        if (allHave(notes, TaskNote.State.ALL_FILTERED)) {
+        if (allHave(notes, CommitMetadata.State.ALL_FILTERED)) {
             // This needs no attention, because it is normal for a sink that takes only a rare type of event.
             String why = "every record was filtered since the tasks started; if you expected effects, check when.from"
                     + " and when.in with: effectively-once preview " + sink.name();
-            return new Health(state, why, "", notes.get(0).map(TaskNote::since), true);
+            return new Health(state, why, "", notes.get(0).map(CommitMetadata::since), true);
         }
-        if (allHave(notes, TaskNote.State.ALL_REJECTED) && !unsettled.areDeadLettersSettled) {
+        if (allHave(notes, CommitMetadata.State.ALL_REJECTED) && !unsettled.areDeadLettersSettled) {
             String why = "records were rejected, and none applied, since the tasks started";
             String remedy = DeadLetterQueue.topic(sink).isPresent()
                     ? "see: effectively-once dead-letters list " + sink.name()
                     : "the worker's log says why; " + DroppedRecords.WAY_BACK;
-            return new Health(state, why, remedy, notes.get(0).map(TaskNote::since));
+            return new Health(state, why, remedy, notes.get(0).map(CommitMetadata::since));
         }
         return new Health(state, "", "");
     }
 
-    private static boolean allHave(List<Optional<TaskNote>> notes, TaskNote.State state) {
+    private static boolean allHave(List<Optional<CommitMetadata>> notes, CommitMetadata.State state) {
         return !notes.isEmpty()
-                && notes.stream().allMatch(note -> note.map(TaskNote::state).equals(Optional.of(state)));
+                && notes.stream().allMatch(note -> note.map(CommitMetadata::state).equals(Optional.of(state)));
     }
 }

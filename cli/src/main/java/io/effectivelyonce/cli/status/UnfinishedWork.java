@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.status;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.task.TaskNote;
+import io.effectivelyonce.sink.task.CommitMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,8 +51,8 @@ public final class UnfinishedWork {
         for (OffsetRange range : unread) {
             boolean waited = Optional.ofNullable(commits.get(range.partition()))
                     .filter(commit -> commit.offset() == range.from())
-                    .flatMap(commit -> TaskNote.parse(commit.metadata()))
-                    .filter(note -> note.state() == TaskNote.State.WAITING)
+                    .flatMap(commit -> CommitMetadata.parse(commit.metadata()))
+                    .filter(note -> note.state() == CommitMetadata.State.WAITING)
                     .isPresent();
             if (waited) {
                 return Optional.of("was waiting at " + range.first() + " when it stopped");

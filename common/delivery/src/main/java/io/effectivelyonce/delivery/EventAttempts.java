@@ -8,8 +8,8 @@ import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.redrive.DeadLetterConverter;
 import io.effectivelyonce.sink.redrive.RestampedRecord;
-import io.effectivelyonce.sink.replay.LogVerdict;
-import io.effectivelyonce.sink.replay.OffsetMark;
+import io.effectivelyonce.sink.replay.TopicVerdict;
+import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.replay.TooOldRecordHandler;
@@ -115,16 +115,16 @@ final class EventAttempts {
     private Optional<RecordException> reusedOffset(PendingRecord<?> record, Instant time, ClaimResponse.Sent sent) {
         ReusedOffsetDetector offsets = metrics.reusedOffsets();
         long offset = record.offset();
-        List<OffsetMark> checkpoints = List.of(sent.recordTime()
-                .map(stored -> OffsetMark.ofRecord(offset, stored.toEpochMilli(), 0))
-                .orElseGet(() -> OffsetMark.withoutTimestamps(offset, sent.at().toEpochMilli())));
-        LogVerdict verdict = offsets.judge(record, checkpoints);
-        if (verdict instanceof LogVerdict.AnotherLog another) {
+        List<OffsetCheckpoint> checkpoints = List.of(sent.recordTime()
+                .map(stored -> OffsetCheckpoint.ofRecord(offset, stored.toEpochMilli(), 0))
+                .orElseGet(() -> OffsetCheckpoint.withoutTimestamps(offset, sent.at().toEpochMilli())));
+        TopicVerdict verdict = offsets.judge(record, checkpoints);
+        if (verdict instanceof TopicVerdict.AnotherTopic another) {
             if (sent.recordTime().filter(time::isAfter).isPresent()) {
                 return Optional.of(ReusedOffsetDetector.error(another.evidence()));
             }
             offsets.warnOfDropped(record.record(), another.evidence());
-        } else if (verdict instanceof LogVerdict.Doubtful suspicion) {
+        } else if (verdict instanceof TopicVerdict.Suspected suspicion) {
             offsets.warnOfDropped(record.record(), suspicion.evidence());
         }
         return Optional.empty();

@@ -141,7 +141,7 @@ public final class HttpClientConfig {
         int status = response.status();
         if (((status == UNAUTHORIZED || status == FORBIDDEN) && headers.containsKey("Authorization"))
                 || (status == PROXY_UNAUTHORIZED && headers.containsKey("Proxy-Authorization"))
-                || CertificateRefusal.matches(status, response.body())) {
+                || CertificateRejection.matches(status, response.body())) {
             refresher.refused();
         }
     }

@@ -23,7 +23,7 @@ final class CommittableOffsets<E> {
     private final SinkTaskContext context;
     private final Optional<OffsetStore<E>> offsetStore;
     private final OffsetTracker<E> tracker;
-    private Map<PartitionAssignment, PartitionProgress> published = Map.of();
+    private Map<PartitionAssignment, AssignmentOffsets> published = Map.of();
 
     CommittableOffsets(SinkTaskContext context, SinkWriter<E> writer, OffsetTracker<E> tracker) {
         this.context = context;
@@ -54,8 +54,8 @@ final class CommittableOffsets<E> {
         if (offsetStore.isEmpty()) {
             return;
         }
-        Map<PartitionAssignment, PartitionProgress> now = tracker.progress();
-        Map<PartitionAssignment, PartitionProgress> changed = new HashMap<>(now);
+        Map<PartitionAssignment, AssignmentOffsets> now = tracker.progress();
+        Map<PartitionAssignment, AssignmentOffsets> changed = new HashMap<>(now);
         changed.entrySet().removeAll(published.entrySet());
         if (!changed.isEmpty()) {
             offsetStore.get().progress(changed, coming);

@@ -48,8 +48,8 @@ final class OffsetTracker<E> {
             next = offset + 1;
         }
 
-        PartitionProgress progress() {
-            return new PartitionProgress(
+        AssignmentOffsets progress() {
+            return new AssignmentOffsets(
                     begin,
                     pendingRecords.isEmpty() ? next : pendingRecords.first().offset(),
                     unconverted.isEmpty() ? next : unconverted.iterator().next().offset(),
@@ -147,8 +147,8 @@ final class OffsetTracker<E> {
     }
 
     /** The progress of all assignments that have a known position. */
-    Map<PartitionAssignment, PartitionProgress> progress() {
-        Map<PartitionAssignment, PartitionProgress> progress = new HashMap<>();
+    Map<PartitionAssignment, AssignmentOffsets> progress() {
+        Map<PartitionAssignment, AssignmentOffsets> progress = new HashMap<>();
         for (PartitionState<E> state : states.values()) {
             if (state.begin != UNKNOWN) {
                 progress.put(state.assignment, state.progress());

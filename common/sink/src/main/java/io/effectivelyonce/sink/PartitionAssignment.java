@@ -18,7 +18,7 @@ public final class PartitionAssignment {
     enum State {
         /** The assignment has begun with a rewind, which Connect carries out before its next poll. */
         SEEKING,
-        /** The task only shows the records to a {@link MarkCheck}, and reads them again afterwards. */
+        /** The task only shows the records to a {@link CheckpointCheck}, and reads them again afterwards. */
         CHECKING_MARK,
         /** The task passes over the records of the rewind's {@link Rewind.Scan}. */
         SCANNING,
@@ -33,7 +33,7 @@ public final class PartitionAssignment {
     private final long begunAt = System.currentTimeMillis();
 
     /**
-     * Says for the offset of each checked mark whether the {@link MarkCheck} has confirmed it. A rewind keeps this map.
+     * Says for the offset of each checked mark whether the {@link CheckpointCheck} has confirmed it. A rewind keeps this map.
      */
     private final Map<Long, Boolean> checkedMarks;
 
@@ -47,7 +47,7 @@ public final class PartitionAssignment {
     ReadPosition delivered = ReadPosition.NONE;
 
     /** The check that runs in the state {@code CHECKING_MARK}. Only the task thread uses this field and the next. */
-    Optional<MarkCheck> markCheck = Optional.empty();
+    Optional<CheckpointCheck> markCheck = Optional.empty();
 
     private State state;
 
@@ -164,7 +164,7 @@ public final class PartitionAssignment {
         return Optional.ofNullable(checkedMarks.get(offset));
     }
 
-    void noteResultOf(MarkCheck check) {
+    void noteResultOf(CheckpointCheck check) {
         checkedMarks.put(check.mark().offset(), check.confirmsMark());
     }
 

@@ -1,6 +1,6 @@
 package io.effectivelyonce.sink;
 
-import io.effectivelyonce.core.memory.SizeCounter;
+import io.effectivelyonce.core.memory.SizeEstimator;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -24,7 +24,7 @@ final class RecordMemory {
     /** The record to keep until it has an outcome, and the memory of that record together with its event. */
     record Kept(SinkRecord record, long bytes) {}
 
-    private final SizeCounter counter = new SizeCounter();
+    private final SizeEstimator counter = new SizeEstimator();
     private long averageFetched;
 
     void setAverageFetched(long bytes) {
@@ -59,7 +59,7 @@ final class RecordMemory {
         long keyAndHeaders = counter.heap();
         counter.add(record.valueSchema(), record.value());
         long fetched = Math.max(averageFetched, counter.json() + counter.schemaJson());
-        return bytes + SizeCounter.ofArray(fetched) + (withValue ? counter.heap() : keyAndHeaders);
+        return bytes + SizeEstimator.ofArray(fetched) + (withValue ? counter.heap() : keyAndHeaders);
     }
 
     /**

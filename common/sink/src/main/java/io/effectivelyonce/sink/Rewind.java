@@ -69,7 +69,7 @@ public record Rewind(Reason reason, long target, long origin, long stored, Scan 
     }
 
     /**
-     * Returns a rewind for a {@link MarkCheck}. The writer must leave the suspected record without a result. It gets
+     * Returns a rewind for a {@link CheckpointCheck}. The writer must leave the suspected record without a result. It gets
      * that record again, and then finds the result of the check in {@link PartitionAssignment#confirmsMarkAt}.
      */
     public static Rewind toCheck(ReadPosition mark) {

@@ -49,7 +49,7 @@ final class Rewinder<E> {
     private static void afterSeek(PartitionAssignment assignment, long now) {
         Rewind rewind = assignment.begunBy().orElseThrow();
         if (rewind.reason() == Reason.CHECK_MARK) {
-            MarkCheck check = new MarkCheck(rewind.mark(), now);
+            CheckpointCheck check = new CheckpointCheck(rewind.mark(), now);
             check.logBegin(assignment.partition());
             assignment.markCheck = Optional.of(check);
             assignment.setState(State.CHECKING_MARK);
@@ -75,12 +75,12 @@ final class Rewinder<E> {
     /** Rewinds the partitions for which that was requested, and drops their unfinished work. */
     void rewindRequested() {
         for (PartitionAssignment assignment : tracker.assignments()) {
-            assignment.markCheck.filter(MarkCheck::hasEnded).ifPresent(check -> endMarkCheck(assignment, check));
+            assignment.markCheck.filter(CheckpointCheck::hasEnded).ifPresent(check -> endMarkCheck(assignment, check));
             assignment.requestedRewind().ifPresent(rewind -> rewind(assignment, rewind));
         }
     }
 
-    private static void endMarkCheck(PartitionAssignment assignment, MarkCheck check) {
+    private static void endMarkCheck(PartitionAssignment assignment, CheckpointCheck check) {
         assignment.noteResultOf(check);
         check.logResult(assignment.partition());
         assignment.requestRewind(Rewind.to(

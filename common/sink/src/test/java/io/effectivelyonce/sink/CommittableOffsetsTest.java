@@ -71,15 +71,15 @@ class CommittableOffsetsTest {
         scenario.cluster.append(P0, FILTERED, OK, OK, FILTERED);
         scenario.worker.assign(P0);
         scenario.worker.poll();
-        assertThat(scenario.writer.standing(P0)).isEqualTo(new PartitionProgress(0, 1, 4, 4));
+        assertThat(scenario.writer.standing(P0)).isEqualTo(new AssignmentOffsets(0, 1, 4, 4));
 
         scenario.applies(P0, 1);
         scenario.worker.poll();
-        assertThat(scenario.writer.standing(P0)).isEqualTo(new PartitionProgress(0, 2, 4, 4));
+        assertThat(scenario.writer.standing(P0)).isEqualTo(new AssignmentOffsets(0, 2, 4, 4));
 
         scenario.applies(P0, 2);
         scenario.worker.poll();
-        assertThat(scenario.writer.standing(P0)).isEqualTo(new PartitionProgress(0, 4, 4, 4));
+        assertThat(scenario.writer.standing(P0)).isEqualTo(new AssignmentOffsets(0, 4, 4, 4));
     }
 
     @Test
@@ -87,11 +87,11 @@ class CommittableOffsetsTest {
         scenario.cluster.append(P0, OK, UNREADABLE, OK);
         scenario.worker.assign(P0);
         scenario.worker.poll();
-        assertThat(scenario.writer.standing(P0)).isEqualTo(new PartitionProgress(0, 0, 1, 3));
+        assertThat(scenario.writer.standing(P0)).isEqualTo(new AssignmentOffsets(0, 0, 1, 3));
 
         scenario.reporter.reports().get(0).completes();
         scenario.worker.poll();
-        assertThat(scenario.writer.standing(P0)).isEqualTo(new PartitionProgress(0, 0, 3, 3));
+        assertThat(scenario.writer.standing(P0)).isEqualTo(new AssignmentOffsets(0, 0, 3, 3));
     }
 
     @Test
@@ -104,7 +104,7 @@ class CommittableOffsetsTest {
 
         scenario.worker.commit();
 
-        assertThat(scenario.writer.standing(P0)).isEqualTo(new PartitionProgress(0, 2, 2, 2));
+        assertThat(scenario.writer.standing(P0)).isEqualTo(new AssignmentOffsets(0, 2, 2, 2));
     }
 
     @Test
@@ -116,7 +116,7 @@ class CommittableOffsetsTest {
 
         scenario.worker.poll();
 
-        assertThat(scenario.writer.standing(P0)).isEqualTo(new PartitionProgress(3, 3, 3, 3));
+        assertThat(scenario.writer.standing(P0)).isEqualTo(new AssignmentOffsets(3, 3, 3, 3));
     }
 
     @Test
@@ -134,7 +134,7 @@ class CommittableOffsetsTest {
 
         scenario.worker.poll();
 
-        assertThat(scenario.writer.standing(P0)).isEqualTo(new PartitionProgress(2, 2, 3, 3));
+        assertThat(scenario.writer.standing(P0)).isEqualTo(new AssignmentOffsets(2, 2, 3, 3));
     }
 
     @Test

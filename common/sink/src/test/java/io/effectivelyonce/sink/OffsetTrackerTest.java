@@ -127,7 +127,7 @@ class OffsetTrackerTest {
         assertThat(tracker.progress()).isEmpty();
 
         tracker.advanceTo(after, 6);
-        assertThat(tracker.progress()).containsEntry(after, new PartitionProgress(6, 6, 6, 6));
+        assertThat(tracker.progress()).containsEntry(after, new AssignmentOffsets(6, 6, 6, 6));
     }
 
     @Test

@@ -49,7 +49,7 @@ final class StatementArguments {
     /** A key counts as a row's identity. So does a header, unless it is text that the statement only stores. */
     private static boolean mayIdentifyRow(
             StatementConfig statement, int index, SelectorRoot root, SelectedValue argument) {
-        if (root == SelectorRoot.HEADER && LostBytes.isDamagedText(argument)) {
+        if (root == SelectorRoot.HEADER && LostBytes.looksLikeDamagedText(argument)) {
             return TableStatement.find(statement.sql())
                     .filter(parsed -> parsed.onlyStores(index))
                     .isEmpty();

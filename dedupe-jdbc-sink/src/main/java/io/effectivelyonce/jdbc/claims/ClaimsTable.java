@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.claims;
 
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.FailureCause;
-import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * retention cutoff, which is the day before which claims may have been deleted. On PostgreSQL, a cutoff with an empty
  * consumer name applies to all consumers.
  */
-public abstract class ClaimsTable extends OwnTable {
+public abstract class ClaimsTable extends PluginTable {
     protected final ClaimsConfig config;
 
     protected ClaimsTable(ClaimsConfig config, Database database) {

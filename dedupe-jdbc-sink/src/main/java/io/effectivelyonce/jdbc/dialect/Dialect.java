@@ -4,7 +4,7 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.claims.TransactionStarter;
@@ -34,7 +34,7 @@ public interface Dialect {
             claimsTable().get().prepare(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
         }
         if (storesOffsets()) {
-            offsetsTable().orElseThrow().prepare(connection, connectedBefore, OwnTable.Traces.NONE);
+            offsetsTable().orElseThrow().prepare(connection, connectedBefore, PluginTable.Traces.NONE);
         }
     }
 

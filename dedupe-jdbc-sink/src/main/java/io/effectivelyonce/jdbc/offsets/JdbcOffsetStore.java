@@ -4,7 +4,7 @@ import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Decision;
 import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.PartitionAssignment;
-import io.effectivelyonce.sink.PartitionProgress;
+import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.ReadPosition;
 import io.effectivelyonce.sink.Rewind;
@@ -95,7 +95,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     @Override
-    public void progress(Map<PartitionAssignment, PartitionProgress> progress, List<PendingRecord<E>> records) {
+    public void progress(Map<PartitionAssignment, AssignmentOffsets> progress, List<PendingRecord<E>> records) {
         update(progress, records);
         if (records.isEmpty()) {
             wakeWriter.run();
@@ -103,7 +103,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     private synchronized void update(
-            Map<PartitionAssignment, PartitionProgress> progress, List<PendingRecord<E>> records) {
+            Map<PartitionAssignment, AssignmentOffsets> progress, List<PendingRecord<E>> records) {
         removeRevoked();
         progress.forEach((assignment, reached) -> partitions
                 .computeIfAbsent(assignment, added -> new PartitionOffsetState<>(added, reached, clock))

@@ -4,7 +4,7 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.ReadPosition;
-import io.effectivelyonce.sink.replay.OffsetMark;
+import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class OffsetUpdates {
     private final Map<PartitionAssignment, Long> offsetsToLower = new TreeMap<>(
             Comparator.comparing(assignment -> assignment.partition().toString()));
     /** Caches the results of {@link #checkpointsBeforeTransaction}, which is called for each record. */
-    private final Map<TopicPartition, List<OffsetMark>> storedCheckpoints = new HashMap<>();
+    private final Map<TopicPartition, List<OffsetCheckpoint>> storedCheckpoints = new HashMap<>();
     /** The planned rows: those with the partitions' offsets, and the counter rows ({@link OffsetUpdate}). */
     private List<OffsetUpdate> updates;
 
@@ -303,7 +303,7 @@ public final class OffsetUpdates {
     }
 
     /** Returns the checkpoints that the record's partition had before the transaction. */
-    public List<OffsetMark> checkpointsBeforeTransaction(PendingRecord<?> record) {
+    public List<OffsetCheckpoint> checkpointsBeforeTransaction(PendingRecord<?> record) {
         return storedCheckpoints.computeIfAbsent(
                 record.assignment().partition(),
                 partition -> storedCheckpoint(partition).checkpoints());

@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseCheck.Check;
-import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Two <em>write-once rows</em> say where the consumer began ({@link PartitionStarts}).
  * </ul>
  */
-public abstract class OffsetsTable extends OwnTable {
+public abstract class OffsetsTable extends PluginTable {
     /** This regular expression matches the suffix that follows the topic's name in a counter row. */
     protected static final String ANY_COUNTER = OffsetUpdate.ANY_COUNTER;
 

@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.sink.PartitionAssignment;
-import io.effectivelyonce.sink.PartitionProgress;
+import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.ReadPosition;
-import io.effectivelyonce.sink.replay.OffsetMark;
+import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalLong;
@@ -16,7 +16,7 @@ record PartitionOffsetState<E>(
         ConfirmedRows rows,
         CheckpointState checkpointState) {
 
-    PartitionOffsetState(PartitionAssignment assignment, PartitionProgress progress, InstantSource clock) {
+    PartitionOffsetState(PartitionAssignment assignment, AssignmentOffsets progress, InstantSource clock) {
         this(
                 assignment,
                 new UncommittedRecords<>(progress),
@@ -24,7 +24,7 @@ record PartitionOffsetState<E>(
                 new CheckpointState());
     }
 
-    void update(PartitionProgress progress) {
+    void update(AssignmentOffsets progress) {
         records.update(progress);
         checkpointState.idleSince = OptionalLong.empty();
     }
@@ -48,7 +48,7 @@ record PartitionOffsetState<E>(
     }
 
     /** Returns whether the task has read a record that contradicts the checkpoint. */
-    boolean contradicts(OffsetMark stored) {
+    boolean contradicts(OffsetCheckpoint stored) {
         ReadPosition known = records.positionUpTo(stored.to(), assignment.first());
         return stored.isContradictedBy(known.offset(), known.newest());
     }

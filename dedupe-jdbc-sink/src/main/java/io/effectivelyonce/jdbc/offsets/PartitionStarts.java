@@ -4,7 +4,7 @@ import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.redrive.RestampedRecord;
-import io.effectivelyonce.sink.replay.OffsetMark;
+import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -182,11 +182,11 @@ public final class PartitionStarts {
      * Returns the offset and the timestamp of the partition's stored first record as a checkpoint, if the given record
      * has the same offset. Otherwise the list is empty.
      */
-    public List<OffsetMark> firstRecordCheckpoint(PendingRecord<?> record) {
+    public List<OffsetCheckpoint> firstRecordCheckpoint(PendingRecord<?> record) {
         Start first = firstRecords.get(record.assignment().partition());
         // Half a second is tolerated, because a table that was created by hand may round times to seconds.
         return first != null && first.offset() == record.offset()
-                ? List.of(OffsetMark.ofRecord(first.offset(), first.millis(), 500))
+                ? List.of(OffsetCheckpoint.ofRecord(first.offset(), first.millis(), 500))
                 : List.of();
     }
 

@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Row;
 import io.effectivelyonce.sink.ReadPosition;
-import io.effectivelyonce.sink.replay.OffsetMark;
+import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The rows of the offsets table that make up a partition's {@link OffsetMark}, as a transaction has found them. Two
+ * The rows of the offsets table that make up a partition's {@link OffsetCheckpoint}, as a transaction has found them. Two
  * rows are raised together with the partition's offset: {@code TOPIC (read until)} has the offset after the last record
  * that was read, and {@code TOPIC (newest)} has the highest timestamp up to there.
  *
@@ -51,19 +51,19 @@ record StoredCheckpoint(Row offset, Row until, Row newest, Row counterRow) {
     }
 
     /** Returns the stored checkpoint. If there is none, the result covers no offset. */
-    OffsetMark checkpoint() {
-        return OffsetMark.upTo(new ReadPosition(until.next() - 1, newest.next()), until.updated());
+    OffsetCheckpoint checkpoint() {
+        return OffsetCheckpoint.upTo(new ReadPosition(until.next() - 1, newest.next()), until.updated());
     }
 
     /**
      * Returns the stored checkpoint, and a weaker one if the partition's offset was raised beyond the stored
      * checkpoint.
      */
-    List<OffsetMark> checkpoints() {
+    List<OffsetCheckpoint> checkpoints() {
         return offset.next() > until.next() && offset.updated() > 0
                 ? List.of(
                         checkpoint(),
-                        OffsetMark.withoutTimestamps(offset.next() - 1, Math.max(offset.updated(), newest.next())))
+                        OffsetCheckpoint.withoutTimestamps(offset.next() - 1, Math.max(offset.updated(), newest.next())))
                 : List.of(checkpoint());
     }
 

@@ -2,12 +2,12 @@ package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Decision;
 import io.effectivelyonce.sink.PartitionAssignment;
-import io.effectivelyonce.sink.PartitionProgress;
+import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.ReadPosition;
 import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.Rewind.Reason;
 import io.effectivelyonce.sink.Rewind.Scan;
-import io.effectivelyonce.sink.replay.OffsetMark;
+import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -112,7 +112,7 @@ final class TopicChangeRecovery {
      * remain as evidence.
      */
     private static Decision keepIfContradicted(PartitionOffsetState<?> partition, StoredCheckpoint stored) {
-        for (OffsetMark checkpoint : stored.checkpoints()) {
+        for (OffsetCheckpoint checkpoint : stored.checkpoints()) {
             if (checkpoint.to() > partition.checkpointState().keptUpTo && partition.contradicts(checkpoint)) {
                 partition.checkpointState().keptUpTo = checkpoint.to();
                 return Decision.REPEAT;
@@ -161,7 +161,7 @@ final class TopicChangeRecovery {
      */
     boolean awaitsRecords(PartitionOffsetState<?> partition) {
         PartitionAssignment assignment = partition.assignment();
-        PartitionProgress progress = partition.records().progress();
+        AssignmentOffsets progress = partition.records().progress();
         return progress.read().equals(ReadPosition.NONE)
                 && progress.begin() > 0
                 && partition

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.offsets;
 
-import io.effectivelyonce.sink.PartitionProgress;
+import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.ReadPosition;
 import java.util.ArrayDeque;
@@ -14,13 +14,13 @@ final class UncommittedRecords<E> {
     /** The records are in offset order. An invalid record stays until the task reports its outcome. */
     private final ArrayDeque<PendingRecord<E>> pending = new ArrayDeque<>();
 
-    private PartitionProgress progress;
+    private AssignmentOffsets progress;
 
-    UncommittedRecords(PartitionProgress progress) {
+    UncommittedRecords(AssignmentOffsets progress) {
         this.progress = progress;
     }
 
-    PartitionProgress progress() {
+    AssignmentOffsets progress() {
         return progress;
     }
 
@@ -28,7 +28,7 @@ final class UncommittedRecords<E> {
         pending.add(record);
     }
 
-    void update(PartitionProgress progress) {
+    void update(AssignmentOffsets progress) {
         this.progress = progress;
         while (!pending.isEmpty() && pending.getFirst().offset() < progress.safe()) {
             pending.removeFirst();

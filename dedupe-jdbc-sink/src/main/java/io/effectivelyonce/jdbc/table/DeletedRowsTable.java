@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseCheck.Check;
-import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import java.sql.Connection;
@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * The guard table, which stores the versions of deleted rows so that an older event can't restore a deleted row. All
  * changes that are passed to one call must have the same table and the same key columns.
  */
-public abstract class DeletedRowsTable extends OwnTable {
+public abstract class DeletedRowsTable extends PluginTable {
     protected DeletedRowsTable(Database database, TableConfig.Versioning guard) {
         super(
                 database,

@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
@@ -67,10 +67,10 @@ public final class TableWriter {
     }
 
     /**
-     * Checks or creates the guard table, if one is needed; see {@link OwnTable#prepare}. Must be called before the
+     * Checks or creates the guard table, if one is needed; see {@link PluginTable#prepare}. Must be called before the
      * first transaction.
      */
-    public void prepareDeletedRowsTable(Connection connection, boolean existed, OwnTable.Traces traces)
+    public void prepareDeletedRowsTable(Connection connection, boolean existed, PluginTable.Traces traces)
             throws DatabaseException {
         if (deletedRows.isPresent()) {
             deletedRows.get().prepare(connection, existed, traces);

@@ -13,8 +13,8 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.WriteResult;
-import io.effectivelyonce.sink.replay.LogVerdict;
-import io.effectivelyonce.sink.replay.OffsetMark;
+import io.effectivelyonce.sink.replay.TopicVerdict;
+import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -62,7 +62,7 @@ final class RecreatedTopicCheck {
         if (idsOrVersionsAreOffsets) {
             for (PendingRecord<JdbcEvent> record : records) {
                 stopAtAnotherTopic(record, starts.firstRecordCheckpoint(record));
-                for (OffsetMark checkpoint : offsets.checkpointsBeforeTransaction(record)) {
+                for (OffsetCheckpoint checkpoint : offsets.checkpointsBeforeTransaction(record)) {
                     beforeApplying(record, checkpoint);
                 }
                 if (offsetsAreVersions
@@ -74,9 +74,9 @@ final class RecreatedTopicCheck {
     }
 
     /** A replay applies records that the sink has never seen, so one that is only a little too new gets a warning. */
-    private void beforeApplying(PendingRecord<JdbcEvent> record, OffsetMark checkpoint) throws RepeatException {
-        LogVerdict verdict = reused.judge(record, List.of(checkpoint));
-        if (verdict instanceof LogVerdict.SameLog || verdict instanceof LogVerdict.Doubtful) {
+    private void beforeApplying(PendingRecord<JdbcEvent> record, OffsetCheckpoint checkpoint) throws RepeatException {
+        TopicVerdict verdict = reused.judge(record, List.of(checkpoint));
+        if (verdict instanceof TopicVerdict.SameTopic || verdict instanceof TopicVerdict.Suspected) {
             return;
         }
         long timestamp = record.record().timestamp();
@@ -91,13 +91,13 @@ final class RecreatedTopicCheck {
      * Stops the task if the record is proved to be from another topic, and requests a rewind if Kafka has to be read to
      * decide that. A mere suspicion is reported only {@link #afterCommit}, because the transaction may be repeated.
      */
-    private void stopAtAnotherTopic(PendingRecord<JdbcEvent> record, List<OffsetMark> checkpoints)
+    private void stopAtAnotherTopic(PendingRecord<JdbcEvent> record, List<OffsetCheckpoint> checkpoints)
             throws RepeatException {
-        LogVerdict verdict = reused.judge(record, checkpoints);
-        if (verdict instanceof LogVerdict.AnotherLog another) {
+        TopicVerdict verdict = reused.judge(record, checkpoints);
+        if (verdict instanceof TopicVerdict.AnotherTopic another) {
             throw ReusedOffsetDetector.error(another.evidence());
         }
-        if (verdict instanceof LogVerdict.NeedsCheck check) {
+        if (verdict instanceof TopicVerdict.NeedsCheck check) {
             record.assignment().requestRewind(Rewind.toCheck(check.mark()));
             throw new RepeatException(RepeatReason.REWIND);
         }
@@ -147,10 +147,10 @@ final class RecreatedTopicCheck {
         }
         for (WriteResult<JdbcEvent> result : results) {
             if (result instanceof WriteResult.Done<JdbcEvent> done && isDropped(done)) {
-                List<OffsetMark> checkpoints = offsets.checkpointsBeforeTransaction(done.entry());
+                List<OffsetCheckpoint> checkpoints = offsets.checkpointsBeforeTransaction(done.entry());
                 boolean isAboveCheckpoints =
                         checkpoints.stream().allMatch(checkpoint -> done.entry().offset() > checkpoint.to());
-                if (reused.judge(done.entry(), checkpoints) instanceof LogVerdict.Doubtful suspicion) {
+                if (reused.judge(done.entry(), checkpoints) instanceof TopicVerdict.Suspected suspicion) {
                     reused.warnOfDropped(done.entry().record(), suspicion.evidence());
                 } else if (isAboveCheckpoints && offsetsAreVersions && done.outcome() == Outcome.STALE) {
                     reused.checkStale(

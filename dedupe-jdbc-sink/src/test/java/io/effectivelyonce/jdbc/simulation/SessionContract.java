@@ -20,7 +20,7 @@ import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PartitionAssignment;
-import io.effectivelyonce.sink.PartitionProgress;
+import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.event.EventId;
@@ -246,7 +246,7 @@ public abstract class SessionContract {
         PartitionAssignment assignment = records.deliver(Event.valid(1, 1).record(begin, Mode.STATEMENTS))
                 .assignment();
         JdbcOffsetStore<String> store = newStore();
-        store.progress(Map.of(assignment, new PartitionProgress(begin, next, next, next)), List.of());
+        store.progress(Map.of(assignment, new AssignmentOffsets(begin, next, next, next)), List.of());
         OffsetUpdates updates = store.updatesFor(List.of());
         session.transactionStarter().insertMissing(Optional.of(updates), ids(), BATCH);
         updates.verify();

@@ -11,8 +11,8 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
-import io.effectivelyonce.sink.replay.LogVerdict;
-import io.effectivelyonce.sink.replay.OffsetMark;
+import io.effectivelyonce.sink.replay.TopicVerdict;
+import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.replay.TooOldRecordHandler;
@@ -50,10 +50,10 @@ final class RecreatedTopics {
         if (first.isEmpty() || record.timestamp() == null) {
             return;
         }
-        LogVerdict verdict = judge(conflict.record(), index, first.get());
-        if (verdict instanceof LogVerdict.AnotherLog another) {
+        TopicVerdict verdict = judge(conflict.record(), index, first.get());
+        if (verdict instanceof TopicVerdict.AnotherTopic another) {
             treatAsTooOld(conflict, another.evidence(), results);
-        } else if (verdict instanceof LogVerdict.NeedsCheck check) {
+        } else if (verdict instanceof TopicVerdict.NeedsCheck check) {
             // A check sends the applied records of a bulk again, which a task that doesn't stop would then report.
             if (behavior == TooOldBehavior.FAIL && !first.get().recreated()) {
                 results.awaitMarkCheck(conflict, check.mark());
@@ -62,7 +62,7 @@ final class RecreatedTopics {
             }
         } else if (first.get().recreated()) {
             treatAsTooOld(conflict, "index " + index + " was written from older records at the same offsets", results);
-        } else if (verdict instanceof LogVerdict.Doubtful doubt) {
+        } else if (verdict instanceof TopicVerdict.Suspected doubt) {
             reused.warnOfDropped(record, doubt.evidence());
         } else if (offsetsAreVersions && outcome == Outcome.STALE && firstRanges.hasOtherTopic(index, record)) {
             reused.checkStale(record, firstRanges.isNewPartition(index, record));
@@ -71,14 +71,14 @@ final class RecreatedTopics {
         }
     }
 
-    private LogVerdict judge(PendingRecord<BulkOperation> record, String index, FirstRange first) {
-        List<OffsetMark> covering = Stream.concat(
+    private TopicVerdict judge(PendingRecord<BulkOperation> record, String index, FirstRange first) {
+        List<OffsetCheckpoint> covering = Stream.concat(
                         progress.of(index, record.assignment().partition()).stream(), Stream.of(first.mark()))
                 .filter(mark -> record.offset() <= mark.to())
                 .toList();
-        LogVerdict verdict = reused.judge(record, covering);
+        TopicVerdict verdict = reused.judge(record, covering);
         // The first mark has the newest timestamp, and so causes the fewest needless warnings.
-        return verdict instanceof LogVerdict.Doubtful ? reused.judge(record, covering.subList(0, 1)) : verdict;
+        return verdict instanceof TopicVerdict.Suspected ? reused.judge(record, covering.subList(0, 1)) : verdict;
     }
 
     private void treatAsTooOld(QueuedOperation conflict, String evidence, ItemResults results) {

@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.client;
 
-import io.effectivelyonce.httpcommon.CertificateRefusal;
+import io.effectivelyonce.httpcommon.CertificateRejection;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.IOException;
@@ -75,7 +75,7 @@ public sealed interface NodeResponse {
 
         /** Whether a gateway in front of the node has refused the client's certificate, or has missed one. */
         public boolean refusesCertificate() {
-            return CertificateRefusal.matches(status, body);
+            return CertificateRejection.matches(status, body);
         }
 
         /** The reason and the remedy if a proxy or a gateway hasn't let the client through to the node. */

@@ -1,7 +1,7 @@
 package io.effectivelyonce.elasticsearch.document;
 
 import io.effectivelyonce.core.data.ConnectValues;
-import io.effectivelyonce.core.memory.SizeCounter;
+import io.effectivelyonce.core.memory.SizeEstimator;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig.NullValues;
@@ -100,7 +100,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         // The document counts twice, because a request in flight has a copy of it.
         return new Converted<>(
                 operation,
-                2 * SizeCounter.ofArray(operation.bytes()) + OVERHEAD,
+                2 * SizeEstimator.ofArray(operation.bytes()) + OVERHEAD,
                 operation.struct().isPresent());
     }
 
@@ -134,7 +134,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
                         + " to a selector that every record has, including tombstones");
             }
             // A routing value only chooses a shard, which other values share anyway.
-            return LostBytes.isDamagedText(from, found) ? (String) found.value() : IdText.of(from, found);
+            return LostBytes.isDamagedTextOutsideOfIds(from, found) ? (String) found.value() : IdText.of(from, found);
         });
     }
 

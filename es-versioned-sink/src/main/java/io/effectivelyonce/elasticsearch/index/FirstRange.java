@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.index;
 
-import io.effectivelyonce.sink.replay.OffsetMark;
+import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public record FirstRange(long from, long to, long newest, boolean recreated) {
                 : this;
     }
 
-    public OffsetMark mark() {
-        return OffsetMark.ofRange(from, to, newest);
+    public OffsetCheckpoint mark() {
+        return OffsetCheckpoint.ofRange(from, to, newest);
     }
 }

@@ -3,7 +3,7 @@ package io.effectivelyonce.elasticsearch.index;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.ReadPosition;
-import io.effectivelyonce.sink.replay.OffsetMark;
+import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Keeps an {@link OffsetMark} of how far each partition was read in the {@code _meta} of the indices whose ids or
+ * Keeps an {@link OffsetCheckpoint} of how far each partition was read in the {@code _meta} of the indices whose ids or
  * versions are offsets. Each change of a mapping is a new cluster state, so a thread stores the marks only about every
  * 15 minutes, and when the task stops. A mark that is late or overwritten is still true, and only covers fewer offsets.
  * This class is thread-safe.
@@ -36,7 +36,7 @@ public final class ProgressMarks {
     private static final class Index {
 
         /** The highest known mark of each partition, by the partition's name. */
-        final Map<String, OffsetMark> marks = new HashMap<>();
+        final Map<String, OffsetCheckpoint> marks = new HashMap<>();
 
         /** The last offset that each assignment has sent to the index, until the mark covers that offset. */
         final Map<PartitionAssignment, Long> written = new HashMap<>();
@@ -45,14 +45,14 @@ public final class ProgressMarks {
         long due = nextDue(System.currentTimeMillis());
 
         /** The newer records of another log don't change a mark, as long as their offsets are not higher. */
-        boolean raise(String partition, OffsetMark mark) {
-            OffsetMark known = marks.getOrDefault(partition, OffsetMark.upTo(ReadPosition.NONE, 0));
+        boolean raise(String partition, OffsetCheckpoint mark) {
+            OffsetCheckpoint known = marks.getOrDefault(partition, OffsetCheckpoint.upTo(ReadPosition.NONE, 0));
             if (mark.to() <= known.to()) {
                 return false;
             }
             marks.put(
                     partition,
-                    OffsetMark.upTo(
+                    OffsetCheckpoint.upTo(
                             new ReadPosition(mark.to(), Math.max(known.newest(), mark.newest())), mark.passedAt()));
             return true;
         }
@@ -62,7 +62,7 @@ public final class ProgressMarks {
                 boolean ended = !last.getKey().isActive();
                 ReadPosition completed = last.getKey().completed();
                 changed |= raise(
-                        last.getKey().partition().toString(), OffsetMark.upTo(completed, System.currentTimeMillis()));
+                        last.getKey().partition().toString(), OffsetCheckpoint.upTo(completed, System.currentTimeMillis()));
                 return ended || completed.offset() >= last.getValue();
             });
         }
@@ -78,7 +78,7 @@ public final class ProgressMarks {
     }
 
     /** Returns the mark of a partition. It is known once the index is ready. */
-    public synchronized Optional<OffsetMark> of(String index, TopicPartition partition) {
+    public synchronized Optional<OffsetCheckpoint> of(String index, TopicPartition partition) {
         return Optional.ofNullable(indices.get(index)).map(known -> known.marks.get(partition.toString()));
     }
 
@@ -86,7 +86,7 @@ public final class ProgressMarks {
     synchronized void read(String name, Map<String, Object> meta) {
         Index index = indices.get(name);
         if (index != null && VersionSourceMarker.entries(meta).get(ENTRY) instanceof Map<?, ?> stored) {
-            Map<String, OffsetMark> found = new HashMap<>();
+            Map<String, OffsetCheckpoint> found = new HashMap<>();
             stored.forEach((partition, json) -> parse(json).ifPresent(mark -> found.put(partition.toString(), mark)));
             found.forEach(index::raise);
             index.changed |= index.marks.entrySet().stream()
@@ -111,7 +111,7 @@ public final class ProgressMarks {
     }
 
     /** A {@code long} would be written as text. */
-    private static Map<String, Object> json(OffsetMark mark) {
+    private static Map<String, Object> json(OffsetCheckpoint mark) {
         return Map.of(
                 "to",
                 BigInteger.valueOf(mark.to()),
@@ -121,12 +121,12 @@ public final class ProgressMarks {
                 BigInteger.valueOf(mark.passedAt()));
     }
 
-    private static Optional<OffsetMark> parse(Object json) {
+    private static Optional<OffsetCheckpoint> parse(Object json) {
         return json instanceof Map<?, ?> mark
                         && mark.get("to") instanceof Number to
                         && mark.get("newest") instanceof Number newest
                         && mark.get("at") instanceof Number at
-                ? Optional.of(OffsetMark.upTo(new ReadPosition(to.longValue(), newest.longValue()), at.longValue()))
+                ? Optional.of(OffsetCheckpoint.upTo(new ReadPosition(to.longValue(), newest.longValue()), at.longValue()))
                 : Optional.empty();
     }
 

@@ -5,7 +5,7 @@ import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.config.ResponseMeaning;
 import io.effectivelyonce.delivery.config.ResponseRules;
 import io.effectivelyonce.http.config.RequestOptions;
-import io.effectivelyonce.httpcommon.CertificateRefusal;
+import io.effectivelyonce.httpcommon.CertificateRejection;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.Locale;
 import java.util.Map;
@@ -74,7 +74,7 @@ final class ResponseClassifier {
         if (rules.success().contains(status)) {
             return new Meaning(AttemptOutcome.DELIVERED, /* mayBeDone= */ false);
         }
-        if (CertificateRefusal.matches(status, body)) {
+        if (CertificateRejection.matches(status, body)) {
             return new Meaning(AttemptOutcome.FORBIDDEN, /* mayBeDone= */ false);
         }
         boolean mayBeDone = !NOT_PROCESSED.contains(status)
@@ -139,7 +139,7 @@ final class ResponseClassifier {
         if (status == 407) {
             return "; the proxy refuses its login, so check http.proxy.user and http.proxy.password";
         }
-        if (CertificateRefusal.matches(status, body)) {
+        if (CertificateRejection.matches(status, body)) {
             return "; the server requires a client certificate that it trusts, so check https.ssl.keystore.location";
         }
         return CREDENTIALS.contains(status) || CONFIGURATION.contains(status)

@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.request;
 
-import io.effectivelyonce.core.memory.SizeCounter;
+import io.effectivelyonce.core.memory.SizeEstimator;
 import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.delivery.template.ValueWriter;
 import io.effectivelyonce.http.config.HttpSinkConfig;
@@ -84,17 +84,17 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
     /** An address counts twice, because a URI keeps both its text and its parts. */
     private static long memoryOf(DeliveryRequest request) {
         long bytes = OVERHEAD
-                + SizeCounter.ofArray(request.body().length)
+                + SizeEstimator.ofArray(request.body().length)
                 + 2L * request.uri().toString().length()
-                + SizeCounter.ofString(request.eventId());
+                + SizeEstimator.ofString(request.eventId());
         for (Map.Entry<String, String> header : request.headers()) {
-            bytes += SizeCounter.ofString(header.getValue());
+            bytes += SizeEstimator.ofString(header.getValue());
         }
         return bytes
                 + request.outcomeQuery()
                         .map(query -> OVERHEAD / 2
                                 + 2L * query.uri().toString().length()
-                                + SizeCounter.ofString(query.text()))
+                                + SizeEstimator.ofString(query.text()))
                         .orElse(0L);
     }
 

@@ -170,7 +170,7 @@ public final class UrlTemplate {
     private void refuseLostBytes(SinkRecord record) {
         Stream<Placeholder> idsInQuery = query.placeholders()
                 .filter(each ->
-                        each.selector().root() != SelectorRoot.HEADER || !LostBytes.isDamagedText(each.select(record)));
+                        each.selector().root() != SelectorRoot.HEADER || !LostBytes.looksLikeDamagedText(each.select(record)));
         Stream.concat(path.placeholders(), idsInQuery)
                 .forEach(each -> LostBytes.refuse(each.selector(), each.select(record)));
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.task.TaskNote;
+import io.effectivelyonce.sink.task.CommitMetadata;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -193,7 +193,7 @@ abstract class AbstractUnknownOutcomesIT {
             replyOnce(Reply.refused(504));
             awaitRetries(task.put(mails.mails(1)), "400");
             await().untilAsserted(() ->
-                    assertThat(task.poll().notes()).extracting(TaskNote::cause).containsExactly(WaitCause.OTHER));
+                    assertThat(task.poll().notes()).extracting(CommitMetadata::cause).containsExactly(WaitCause.OTHER));
         }
     }
 
@@ -206,7 +206,7 @@ abstract class AbstractUnknownOutcomesIT {
             awaitRetries(task.put(mails.mails(1)), "reconcile");
             assertThat(receiver.arrivals()).hasSize(2);
             await().untilAsserted(() ->
-                    assertThat(task.poll().notes()).extracting(TaskNote::cause).containsExactly(WaitCause.OTHER));
+                    assertThat(task.poll().notes()).extracting(CommitMetadata::cause).containsExactly(WaitCause.OTHER));
 
             String notDone = table.runbook(2, receiver.arrivals().get(1).body());
             await().until(() -> {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.effectivelyonce.database.DatabaseCheck.Check;
-import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.config.OptionException;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * marked, so that the offset in Kafka tells the next task which rows to mark. Each batch has its own row, so a task
  * that was replaced can't disturb its successor. Further rows there are the task's {@link Note}s.
  */
-public abstract class StateTables extends OwnTable {
+public abstract class StateTables extends PluginTable {
     /** What a task tells those who can't ask it. */
     public enum Note {
         /** For the command: why it gets nowhere. */

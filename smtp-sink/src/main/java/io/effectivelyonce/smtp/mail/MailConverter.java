@@ -1,6 +1,6 @@
 package io.effectivelyonce.smtp.mail;
 
-import io.effectivelyonce.core.memory.SizeCounter;
+import io.effectivelyonce.core.memory.SizeEstimator;
 import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.RecordConverter;
@@ -89,20 +89,20 @@ public final class MailConverter implements RecordConverter<Mail> {
     private static long memoryOf(Mail mail) {
         return OVERHEAD
                 + mail.chunks().stream()
-                        .mapToLong(chunk -> SizeCounter.ofArray(chunk.length))
+                        .mapToLong(chunk -> SizeEstimator.ofArray(chunk.length))
                         .sum()
-                + SizeCounter.ofArray(mail.body().length)
-                + SizeCounter.ofString(mail.eventId())
-                + SizeCounter.ofString(mail.messageId())
-                + SizeCounter.ofString(mail.sender())
-                + mail.recipients().stream().mapToLong(SizeCounter::ofString).sum();
+                + SizeEstimator.ofArray(mail.body().length)
+                + SizeEstimator.ofString(mail.eventId())
+                + SizeEstimator.ofString(mail.messageId())
+                + SizeEstimator.ofString(mail.sender())
+                + mail.recipients().stream().mapToLong(SizeEstimator::ofString).sum();
     }
 
     /** The heap has a constant attachment once, however many mails wait. */
     private static long sharedMemoryOf(MailContent content) {
         return content.attachments().stream()
                 .filter(MailContent.Attachment::isShared)
-                .mapToLong(file -> SizeCounter.ofArray(file.content().base64().length))
+                .mapToLong(file -> SizeEstimator.ofArray(file.content().base64().length))
                 .sum();
     }
 }

@@ -3,7 +3,7 @@ package io.effectivelyonce.delivery.oauth;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.delivery.oauth.OAuthTokens.Token;
 import io.effectivelyonce.httpcommon.AsyncSender;
-import io.effectivelyonce.httpcommon.CertificateRefusal;
+import io.effectivelyonce.httpcommon.CertificateRejection;
 import io.effectivelyonce.httpcommon.HttpResult;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.sink.json.JsonObjects;
@@ -100,7 +100,7 @@ final class TokenRequest implements OAuthTokens.Server {
         if (isBusy(response)) {
             return "; it is busy or fails, so see its log if that lasts";
         }
-        if (CertificateRefusal.matches(response.status(), response.body())) {
+        if (CertificateRejection.matches(response.status(), response.body())) {
             return "; it requires a client certificate that it trusts, so check the option that ends in"
                     + " ssl.keystore.location";
         }

@@ -1,7 +1,7 @@
 package io.effectivelyonce.delivery.table;
 
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.config.DeliveryTableConfig;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** The delivery table, with the operations that each kind of database does differently. */
-public abstract class DeliveryTable extends OwnTable {
+public abstract class DeliveryTable extends PluginTable {
     /** The columns that every format of the table has. */
     static final List<String> COLUMNS = List.of(
             "consumer",

@@ -1,7 +1,7 @@
 package io.effectivelyonce.delivery.table;
 
 import io.effectivelyonce.database.OnDemandConnection;
-import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.delivery.config.AgeLimits;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
@@ -145,7 +145,7 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
         boolean prepared = exists();
         if (!database.run("using " + config, connection -> {
             if (!prepared) {
-                DeliveryTable.of(config).prepare(connection, false, OwnTable.Traces.NONE);
+                DeliveryTable.of(config).prepare(connection, false, PluginTable.Traces.NONE);
             }
             return DeliveryTable.of(config).dismiss(connection, id);
         })) {

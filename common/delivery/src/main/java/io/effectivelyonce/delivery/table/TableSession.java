@@ -1,7 +1,7 @@
 package io.effectivelyonce.delivery.table;
 
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
@@ -84,7 +84,7 @@ final class TableSession extends TableConnection {
         writer = Optional.of(Thread.currentThread());
         try {
             connection = config.open();
-            table.prepare(connection, prepared, OwnTable.Traces.NONE);
+            table.prepare(connection, prepared, PluginTable.Traces.NONE);
             prepared = true;
             connection.setAutoCommit(false);
             return connection;

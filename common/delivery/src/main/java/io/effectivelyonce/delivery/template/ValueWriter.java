@@ -157,7 +157,7 @@ public final class ValueWriter {
                             + " lost. Set header.converter=org.apache.kafka.connect.storage.StringConverter on the connector");
         }
         SelectorRoot root = placeholder.selector().root();
-        if ((root == SelectorRoot.HEADER || root == SelectorRoot.KEY) && !LostBytes.isDamagedText(found)) {
+        if ((root == SelectorRoot.HEADER || root == SelectorRoot.KEY) && !LostBytes.looksLikeDamagedText(found)) {
             LostBytes.refuse(placeholder.selector(), found);
         }
         return found;

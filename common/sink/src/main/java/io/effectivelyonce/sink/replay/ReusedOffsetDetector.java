@@ -48,9 +48,9 @@ public final class ReusedOffsetDetector {
         metrics.register(METRIC, count::sum);
     }
 
-    /** Returns the {@linkplain LogVerdict#of verdict} at the present time. */
-    public LogVerdict judge(PendingRecord<?> record, List<OffsetMark> marks) {
-        return LogVerdict.of(record, marks, clock.millis());
+    /** Returns the {@linkplain TopicVerdict#of verdict} at the present time. */
+    public TopicVerdict judge(PendingRecord<?> record, List<OffsetCheckpoint> marks) {
+        return TopicVerdict.of(record, marks, clock.millis());
     }
 
     /** Warns once a minute of a record that the sink may apply although it is a little too new for its offset. */
@@ -119,7 +119,7 @@ public final class ReusedOffsetDetector {
         Long timestamp = record.record().timestamp();
         if (timestamp != null
                 && record.assignment().isActive()
-                && timestamp > record.assignment().begunAt() + OffsetMark.CLOCK_SKEW_MILLIS) {
+                && timestamp > record.assignment().begunAt() + OffsetCheckpoint.CLOCK_SKEW_MILLIS) {
             checkStale(record.record(), false);
         }
     }
@@ -132,7 +132,7 @@ public final class ReusedOffsetDetector {
      */
     public void checkStale(SinkRecord record, boolean newPartition, Supplier<Optional<String>> textKey) {
         if (newPartition
-                || (record.timestamp() != null && record.timestamp() > startedAt + OffsetMark.CLOCK_SKEW_MILLIS)) {
+                || (record.timestamp() != null && record.timestamp() > startedAt + OffsetCheckpoint.CLOCK_SKEW_MILLIS)) {
             count.increment();
             if (warning.isDue("")) {
                 LOG.warn(

@@ -71,7 +71,7 @@ public final class LostBytes {
      * U+FFFD, is a file name, or consists of words. Such text is written wherever it identifies nothing. Of random
      * UUIDs in binary form, fewer than one in a thousand look like that.
      */
-    public static boolean isDamagedText(SelectedValue found) {
+    public static boolean looksLikeDamagedText(SelectedValue found) {
         if (!(found.value() instanceof String text)
                 || text.indexOf(REPLACEMENT) < 0
                 || CONTROL.matcher(text).find()) {
@@ -84,9 +84,9 @@ public final class LostBytes {
     }
 
     /** Returns whether a value that identifies nothing is text with U+FFFD. Only headers are likely to be binary. */
-    public static boolean isDamagedText(Selector from, SelectedValue found) {
+    public static boolean isDamagedTextOutsideOfIds(Selector from, SelectedValue found) {
         return from.root() == SelectorRoot.HEADER
-                ? isDamagedText(found)
+                ? looksLikeDamagedText(found)
                 : found.value() instanceof String text && text.indexOf(REPLACEMENT) >= 0 && hasOnlyTextCharacters(text);
     }
 

@@ -84,10 +84,10 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
             converter = new DeadLetterConverter<>(props, converter);
         }
         started = new StartedSinkTask<>(context, converter, parts.writer(), tolerance, parts.limits(), outcomes);
-        boolean withNotes = Boolean.parseBoolean(props.getOrDefault(TaskNote.OPTION, "true"));
+        boolean withNotes = Boolean.parseBoolean(props.getOrDefault(CommitMetadata.OPTION, "true"));
         monitor = new ReadMonitor(
                 lost,
-                withNotes ? Optional.of(new TaskNoteWriter(outcomes, metrics.waiting(), lost)) : Optional.empty());
+                withNotes ? Optional.of(new CommitMetadataWriter(outcomes, metrics.waiting(), lost)) : Optional.empty());
         monitor.started();
         return started;
     }

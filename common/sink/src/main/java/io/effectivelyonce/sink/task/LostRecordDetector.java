@@ -60,7 +60,7 @@ public final class LostRecordDetector {
     private final SinkTaskContext context;
     private final Function<TopicPartition, OptionalLong> lead;
     private final Map<TopicPartition, Position> positions = new HashMap<>();
-    private final Map<TopicPartition, List<TaskNote.Gap>> gaps = new HashMap<>();
+    private final Map<TopicPartition, List<CommitMetadata.Gap>> gaps = new HashMap<>();
     private final LongAdder count = new LongAdder();
     private int shortPolls;
 
@@ -123,7 +123,7 @@ public final class LostRecordDetector {
             if (position.next <= 0) {
                 noteUnknownStart(partition, span, position);
             } else if (position.beginning > expected && span.first() > expected) {
-                report(partition, new TaskNote.Gap(expected, span.first()));
+                report(partition, new CommitMetadata.Gap(expected, span.first()));
             }
         }
         position.next = span.last() + 1;
@@ -168,11 +168,11 @@ public final class LostRecordDetector {
         });
     }
 
-    private void report(TopicPartition partition, TaskNote.Gap gap) {
+    private void report(TopicPartition partition, CommitMetadata.Gap gap) {
         gaps.put(
                 partition,
                 Stream.concat(gaps(partition).stream(), Stream.of(gap))
-                        .sorted(Comparator.comparingLong(TaskNote.Gap::size).reversed())
+                        .sorted(Comparator.comparingLong(CommitMetadata.Gap::size).reversed())
                         .limit(MOST_NOTED)
                         .toList());
         if (gap.size() == 1) {
@@ -197,7 +197,7 @@ public final class LostRecordDetector {
     }
 
     /** Returns the largest gaps since the task started. */
-    List<TaskNote.Gap> gaps(TopicPartition partition) {
+    List<CommitMetadata.Gap> gaps(TopicPartition partition) {
         return gaps.getOrDefault(partition, List.of());
     }
 

@@ -23,10 +23,10 @@ final class ReadMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ReadMonitor.class);
 
     private final LostRecordDetector lost;
-    private final Optional<TaskNoteWriter> notes;
+    private final Optional<CommitMetadataWriter> notes;
     private boolean failed;
 
-    ReadMonitor(LostRecordDetector lost, Optional<TaskNoteWriter> notes) {
+    ReadMonitor(LostRecordDetector lost, Optional<CommitMetadataWriter> notes) {
         this.lost = lost;
         this.notes = notes;
     }

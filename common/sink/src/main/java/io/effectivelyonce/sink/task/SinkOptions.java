@@ -35,7 +35,7 @@ public abstract class SinkOptions extends ConnectorOptions {
         EventFilter.define(new OptionGroup(definitions, "Choosing events"));
         RetryConfig.define(new OptionGroup(definitions, "Retries"));
         RedriveOptions.define(new OptionGroup(definitions, "Dead letters"));
-        TaskNote.define(new OptionGroup(definitions, "Monitoring"));
+        CommitMetadata.define(new OptionGroup(definitions, "Monitoring"));
     }
 
     /** Returns the names of the options that are in every configuration. */

@@ -20,7 +20,7 @@ class LostBytesTest {
             random.nextBytes(uuid);
             uuid[6] = (byte) ((uuid[6] & 0x0f) | 0x40);
             uuid[8] = (byte) ((uuid[8] & 0x3f) | 0x80);
-            passed += isDamagedText(uuid) ? 1 : 0;
+            passed += looksLikeDamagedText(uuid) ? 1 : 0;
         }
 
         assertThat(passed).isLessThan(40);
@@ -45,11 +45,11 @@ class LostBytesTest {
                 "windows-1251 | Иван Петров"
             })
     void recognisesTextInOtherEncoding(String encoding, String text) {
-        assertThat(isDamagedText(text.getBytes(Charset.forName(encoding)))).isTrue();
+        assertThat(looksLikeDamagedText(text.getBytes(Charset.forName(encoding)))).isTrue();
     }
 
-    private static boolean isDamagedText(byte[] bytes) {
-        return LostBytes.isDamagedText(SelectedValue.ofText(new String(bytes, UTF_8)));
+    private static boolean looksLikeDamagedText(byte[] bytes) {
+        return LostBytes.looksLikeDamagedText(SelectedValue.ofText(new String(bytes, UTF_8)));
     }
 
     @Test
@@ -57,6 +57,6 @@ class LostBytesTest {
         SelectedValue key = SelectedValue.of(SchemaBuilder.string().build(), "x\uFFFD/\uFFFD1");
 
         LostBytes.refuse(Selector.parse("key"), key);
-        assertThat(LostBytes.isDamagedText(Selector.parse("key"), key)).isTrue();
+        assertThat(LostBytes.isDamagedTextOutsideOfIds(Selector.parse("key"), key)).isTrue();
     }
 }

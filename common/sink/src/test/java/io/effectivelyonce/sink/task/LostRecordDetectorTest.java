@@ -33,7 +33,7 @@ class LostRecordDetectorTest {
 
         assertThat(LogCapture.during(() -> deliver(5, 7, 5)))
                 .contains("partition 0: Kafka removed offsets 2 to 4", "another Kafka cluster");
-        assertThat(lost.gaps(PARTITION)).containsExactly(new TaskNote.Gap(2, 5));
+        assertThat(lost.gaps(PARTITION)).containsExactly(new CommitMetadata.Gap(2, 5));
         assertThat(count()).isEqualTo(3);
     }
 
@@ -50,7 +50,7 @@ class LostRecordDetectorTest {
         deliver(100, 109, 50);
         deliver(200, 201, 200);
 
-        assertThat(lost.gaps(PARTITION)).containsExactly(new TaskNote.Gap(110, 200));
+        assertThat(lost.gaps(PARTITION)).containsExactly(new CommitMetadata.Gap(110, 200));
     }
 
     @Test
@@ -66,7 +66,7 @@ class LostRecordDetectorTest {
         deliver(0, 3, 0);
         deliver(5, 5, 5);
 
-        assertThat(lost.gaps(PARTITION)).containsExactly(new TaskNote.Gap(4, 5));
+        assertThat(lost.gaps(PARTITION)).containsExactly(new CommitMetadata.Gap(4, 5));
         assertThat(count()).isZero();
     }
 

@@ -9,7 +9,7 @@ import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.task.DetachedTask;
-import io.effectivelyonce.sink.task.TaskNote;
+import io.effectivelyonce.sink.task.CommitMetadata;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -357,10 +357,10 @@ public abstract class AbstractSinkIT {
 
             Waiting.await()
                     .untilAsserted(() -> assertThat(running.poll().notes())
-                            .extracting(TaskNote::cause)
+                            .extracting(CommitMetadata::cause)
                             .containsExactly(WaitCause.UNAVAILABLE));
             reconnect();
-            assertThat(running.awaitOutcomes().notes()).allMatch(note -> note.state() == TaskNote.State.WORKING);
+            assertThat(running.awaitOutcomes().notes()).allMatch(note -> note.state() == CommitMetadata.State.WORKING);
         }
     }
 
@@ -371,10 +371,10 @@ public abstract class AbstractSinkIT {
         config.put("offset.notes", Boolean.toString(notes));
         try (SinkTaskHarness running = start()) {
             assertThat(running.write(event(1, "Placed")).notes())
-                    .extracting(TaskNote::state)
-                    .isEqualTo(notes ? List.of(TaskNote.State.ALL_FILTERED) : List.of());
+                    .extracting(CommitMetadata::state)
+                    .isEqualTo(notes ? List.of(CommitMetadata.State.ALL_FILTERED) : List.of());
             assertThat(running.write(event(2, "Paid")).notes())
-                    .allMatch(note -> note.state() == TaskNote.State.WORKING);
+                    .allMatch(note -> note.state() == CommitMetadata.State.WORKING);
         }
     }
 

@@ -3,7 +3,7 @@ package io.effectivelyonce.sink.testing;
 import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PartitionAssignment;
-import io.effectivelyonce.sink.PartitionProgress;
+import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.Rewind;
@@ -27,7 +27,7 @@ public final class FakeSinkWriter implements SinkWriter<String>, OffsetStore<Str
     private final List<PendingRecord<String>> accepted = new ArrayList<>();
     private final List<WriteResult<String>> results = new ArrayList<>();
     private final Map<TopicPartition, Long> forgottenBefore = new HashMap<>();
-    private final Map<PartitionAssignment, PartitionProgress> standings = new LinkedHashMap<>();
+    private final Map<PartitionAssignment, AssignmentOffsets> standings = new LinkedHashMap<>();
     private final Map<PartitionAssignment, Long> kept = new HashMap<>();
     private boolean keepsBySteps;
     private final Set<PartitionAssignment> abandoned = new HashSet<>();
@@ -89,7 +89,7 @@ public final class FakeSinkWriter implements SinkWriter<String>, OffsetStore<Str
 
     @Override
     public synchronized void progress(
-            Map<PartitionAssignment, PartitionProgress> changed, List<PendingRecord<String>> coming) {
+            Map<PartitionAssignment, AssignmentOffsets> changed, List<PendingRecord<String>> coming) {
         standings.putAll(changed);
         changed.keySet().forEach(assignment -> {
             Long offset = forgottenBefore.remove(assignment.partition());
@@ -163,7 +163,7 @@ public final class FakeSinkWriter implements SinkWriter<String>, OffsetStore<Str
         kept.put(assignment(partition), offset);
     }
 
-    public synchronized PartitionProgress standing(TopicPartition partition) {
+    public synchronized AssignmentOffsets standing(TopicPartition partition) {
         return standings.get(assignment(partition));
     }
 

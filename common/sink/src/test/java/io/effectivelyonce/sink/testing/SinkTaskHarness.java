@@ -1,6 +1,6 @@
 package io.effectivelyonce.sink.testing;
 
-import io.effectivelyonce.sink.task.TaskNote;
+import io.effectivelyonce.sink.task.CommitMetadata;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -283,10 +283,10 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
     }
 
     /** The notes that such a commit would contain. */
-    public List<TaskNote> notes() {
+    public List<CommitMetadata> notes() {
         context.enter();
         return task.preCommit(currentOffsets(consumer.assignment())).values().stream()
-                .flatMap(offset -> TaskNote.parse(offset.metadata()).stream())
+                .flatMap(offset -> CommitMetadata.parse(offset.metadata()).stream())
                 .toList();
     }
 

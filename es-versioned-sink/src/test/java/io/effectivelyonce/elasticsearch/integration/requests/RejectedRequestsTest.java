@@ -9,7 +9,7 @@ import io.effectivelyonce.elasticsearch.integration.FakeElasticsearch.Bulk;
 import io.effectivelyonce.elasticsearch.integration.FakeElasticsearch.Reply;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.task.TaskNote;
+import io.effectivelyonce.sink.task.CommitMetadata;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -191,7 +191,7 @@ class RejectedRequestsTest {
                 refuses.set(true);
                 task.put(products("p2"));
                 assertThat(task.awaitWaiting().notes())
-                        .extracting(TaskNote::cause)
+                        .extracting(CommitMetadata::cause)
                         .containsExactly(WaitCause.CREDENTIALS);
                 refuses.set(false);
                 assertThat(task.awaitOutcomes().deadLetters()).isEmpty();

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * A table that a plugin creates for its own state, together with any auxiliary tables. That state keeps events from
  * being applied twice, so {@link #prepare} never creates an empty table in place of one that was in use.
  */
-public abstract class OwnTable {
-    private static final Logger LOG = LoggerFactory.getLogger(OwnTable.class);
+public abstract class PluginTable {
+    private static final Logger LOG = LoggerFactory.getLogger(PluginTable.class);
 
     /** Looks in the plugin's other tables for evidence that this table has been in use. */
     public interface Traces {
@@ -36,7 +36,7 @@ public abstract class OwnTable {
      * @param refusal the setting that forbids creating the table, as the end of a sentence; empty if the plugin may
      *     create it
      */
-    protected OwnTable(Database database, String kind, TableName name, Optional<String> refusal) {
+    protected PluginTable(Database database, String kind, TableName name, Optional<String> refusal) {
         this.database = database;
         this.kind = kind;
         this.name = name;

@@ -10,10 +10,10 @@ package io.effectivelyonce.sink;
  * @param next the offset after the last record that was delivered, or that was dropped before it reached the task
  * @param read what the task has read below {@code held}
  */
-public record PartitionProgress(long begin, long safe, long held, long next, ReadPosition read) {
+public record AssignmentOffsets(long begin, long safe, long held, long next, ReadPosition read) {
 
     /** Creates the progress of an assignment that has had no record with a timestamp. */
-    public PartitionProgress(long begin, long safe, long held, long next) {
+    public AssignmentOffsets(long begin, long safe, long held, long next) {
         this(begin, safe, held, next, ReadPosition.NONE);
     }
 }

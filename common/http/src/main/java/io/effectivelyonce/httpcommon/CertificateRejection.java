@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
  * Recognises the response to a missing or invalid client certificate. Most servers end the TLS handshake instead, but
  * nginx completes it and responds with status 400, as if the request were at fault.
  */
-public final class CertificateRefusal {
+public final class CertificateRejection {
     private static final Pattern NGINX_PAGE =
             Pattern.compile("<title>400 (No required SSL certificate was sent|The SSL certificate error)");
 
-    private CertificateRefusal() {}
+    private CertificateRejection() {}
 
     /** Returns whether a response refuses the client's certificate. It asks for the body only if the status fits. */
     public static boolean matches(int status, Supplier<String> body) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how the task reads ahead when the writer suspects that the record at offset 1 is from another log. */
-class MarkCheckTest {
+class CheckpointCheckTest {
     private static final long OLD = 1_000;
     private static final long NEW = 2_000;
     private static final ReadPosition MARK = new ReadPosition(4, OLD);
@@ -70,8 +70,8 @@ class MarkCheckTest {
 
     @Test
     void countsOnlyTimeOfReading() {
-        long limit = MarkCheck.TIME_LIMIT.toNanos();
-        MarkCheck check = new MarkCheck(MARK, 0);
+        long limit = CheckpointCheck.TIME_LIMIT.toNanos();
+        CheckpointCheck check = new CheckpointCheck(MARK, 0);
         check.polled(limit, false);
         check.read(record(1, OLD));
         check.polled(2 * limit, true);

@@ -21,13 +21,13 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares exact sizes, because the sinks' tests of the heap allow too much tolerance to notice one missing part. */
-class SizeCounterTest {
+class SizeEstimatorTest {
     private static final Schema PRODUCT = SchemaBuilder.struct()
             .field("id", Schema.INT64_SCHEMA)
             .field("name", Schema.STRING_SCHEMA)
             .build();
 
-    private final SizeCounter counter = new SizeCounter();
+    private final SizeEstimator counter = new SizeEstimator();
 
     static Stream<Arguments> values() {
         return Stream.of(

@@ -21,7 +21,7 @@ import java.time.Instant;
  * @param newest the highest timestamp that the sink has seen up to the offset {@code to}
  * @param passedAt a time by which the sink had passed the offset {@code to}
  */
-public record OffsetMark(long from, long to, long oldest, long newest, long passedAt) {
+public record OffsetCheckpoint(long from, long to, long oldest, long newest, long passedAt) {
 
     /** How far two clocks may differ without consequences. */
     static final long CLOCK_SKEW_MILLIS = 5_000;
@@ -29,26 +29,26 @@ public record OffsetMark(long from, long to, long oldest, long newest, long pass
     private static final long UNKNOWN = Long.MAX_VALUE;
 
     /** Returns the mark of one record, whose stored timestamp may have been rounded by up to {@code tolerance}. */
-    public static OffsetMark ofRecord(long offset, long timestamp, long tolerance) {
-        return new OffsetMark(offset, offset, timestamp - tolerance, timestamp + tolerance, UNKNOWN);
+    public static OffsetCheckpoint ofRecord(long offset, long timestamp, long tolerance) {
+        return new OffsetCheckpoint(offset, offset, timestamp - tolerance, timestamp + tolerance, UNKNOWN);
     }
 
     /** Returns the mark of a range in which the sink has seen every record. */
-    public static OffsetMark ofRange(long from, long to, long newest) {
-        return new OffsetMark(from, to, Long.MIN_VALUE, newest, UNKNOWN);
+    public static OffsetCheckpoint ofRange(long from, long to, long newest) {
+        return new OffsetCheckpoint(from, to, Long.MIN_VALUE, newest, UNKNOWN);
     }
 
     /** Returns the mark of a sink that had read up to this position at the given time. */
-    public static OffsetMark upTo(ReadPosition position, long passedAt) {
-        return new OffsetMark(UNKNOWN, position.offset(), Long.MIN_VALUE, position.newest(), passedAt);
+    public static OffsetCheckpoint upTo(ReadPosition position, long passedAt) {
+        return new OffsetCheckpoint(UNKNOWN, position.offset(), Long.MIN_VALUE, position.newest(), passedAt);
     }
 
     /**
      * Returns the mark of an offset that was stored without the records' timestamps. The time at which it was stored
      * takes their place. That time is from another clock, so this mark can only cause doubt.
      */
-    public static OffsetMark withoutTimestamps(long to, long passedAt) {
-        return new OffsetMark(UNKNOWN, to, Long.MIN_VALUE, passedAt + CLOCK_SKEW_MILLIS, UNKNOWN);
+    public static OffsetCheckpoint withoutTimestamps(long to, long passedAt) {
+        return new OffsetCheckpoint(UNKNOWN, to, Long.MIN_VALUE, passedAt + CLOCK_SKEW_MILLIS, UNKNOWN);
     }
 
     /** Returns whether the sink is known to have seen the record at an offset that the mark covers. */
@@ -56,7 +56,7 @@ public record OffsetMark(long from, long to, long oldest, long newest, long pass
         return offset >= from;
     }
 
-    /** Returns whether a record, or a task's position, breaks the rule. {@link LogVerdict} weighs that. */
+    /** Returns whether a record, or a task's position, breaks the rule. {@link TopicVerdict} weighs that. */
     public boolean isContradictedBy(long offset, long timestamp) {
         return offset <= to && (timestamp > newest || (hasSeen(offset) && timestamp < oldest));
     }

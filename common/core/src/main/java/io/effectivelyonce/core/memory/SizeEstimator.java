@@ -20,7 +20,7 @@ import org.apache.kafka.connect.data.Struct;
  * <p>Most records share their schemas and field names with earlier records. A counter remembers recent ones by
  * identity, and counts their memory only once. This class is not thread-safe.
  */
-public final class SizeCounter {
+public final class SizeEstimator {
     private static final int ARRAY = 20;
     private static final int OBJECT = 24;
     private static final int REFERENCE = 4;

@@ -14,12 +14,12 @@ import org.slf4j.LoggerFactory;
  * <p>The check only looks at the records. The task commits none of them, and reads them again afterwards, so a task
  * that dies meanwhile has changed nothing. Only the task thread uses this class.
  */
-final class MarkCheck {
+final class CheckpointCheck {
 
     /** Another log may end below the mark's offset, or take weeks to reach it. */
     static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(MarkCheck.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CheckpointCheck.class);
 
     private final ReadPosition mark;
     private boolean begun;
@@ -28,7 +28,7 @@ final class MarkCheck {
     private long lastPoll;
     private long spentNanos;
 
-    MarkCheck(ReadPosition mark, long nanoTime) {
+    CheckpointCheck(ReadPosition mark, long nanoTime) {
         this.mark = mark;
         this.lastPoll = nanoTime;
     }

@@ -11,48 +11,48 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class LogVerdictTest {
+class TopicVerdictTest {
 
     private static final long PASSED_AT = 200_000;
     private static final long NOW = 300_000;
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
-            a replay,                              100000,  9, 100000, SameLog
-            the next offset,                       100000, 10, 250000, SameLog
+            a replay,                              100000,  9, 100000, SameTopic
+            the next offset,                       100000, 10, 250000, SameTopic
             a record that was made since,          100000,  9, 250000, NeedsCheck
-            a record that may have been skipped,   100000,  9, 200000, Doubtful
-            a timestamp in the future,             100000,  9, 900000, Doubtful
+            a record that may have been skipped,   100000,  9, 200000, Suspected
+            a timestamp in the future,             100000,  9, 900000, Suspected
             a clock that has always been ahead,    800000,  9, 900000, NeedsCheck
-            a replay with a clock that was ahead,  260000,  9, 250000, SameLog
+            a replay with a clock that was ahead,  260000,  9, 250000, SameTopic
             """)
     void judgesRecord(String history, long newest, long offset, long timestamp, String verdict) {
-        OffsetMark mark = OffsetMark.upTo(new ReadPosition(9, newest), PASSED_AT);
+        OffsetCheckpoint mark = OffsetCheckpoint.upTo(new ReadPosition(9, newest), PASSED_AT);
 
         assertThat(judge(mark, offset, timestamp, NOW)).as(history).isEqualTo(verdict);
     }
 
     @Test
     void needsNoClockWhereEveryRecordWasSeen() {
-        assertThat(judge(OffsetMark.ofRange(5, 9, 100), 5, 101, 0)).isEqualTo("AnotherLog");
-        assertThat(judge(OffsetMark.ofRange(5, 9, 100), 4, 101, NOW)).isEqualTo("Doubtful");
-        assertThat(judge(OffsetMark.ofRecord(5, 100, 0), 5, 99, 0)).isEqualTo("AnotherLog");
+        assertThat(judge(OffsetCheckpoint.ofRange(5, 9, 100), 5, 101, 0)).isEqualTo("AnotherTopic");
+        assertThat(judge(OffsetCheckpoint.ofRange(5, 9, 100), 4, 101, NOW)).isEqualTo("Suspected");
+        assertThat(judge(OffsetCheckpoint.ofRecord(5, 100, 0), 5, 99, 0)).isEqualTo("AnotherTopic");
     }
 
     @Test
     void onlyDoubtsWithoutTimestamps() {
-        OffsetMark mark = OffsetMark.withoutTimestamps(9, PASSED_AT);
+        OffsetCheckpoint mark = OffsetCheckpoint.withoutTimestamps(9, PASSED_AT);
 
-        assertThat(judge(mark, 9, PASSED_AT + 5_000, NOW)).isEqualTo("SameLog");
-        assertThat(judge(mark, 9, NOW, NOW)).isEqualTo("Doubtful");
+        assertThat(judge(mark, 9, PASSED_AT + 5_000, NOW)).isEqualTo("SameTopic");
+        assertThat(judge(mark, 9, NOW, NOW)).isEqualTo("Suspected");
     }
 
-    private static String judge(OffsetMark mark, long offset, long timestamp, long now) {
+    private static String judge(OffsetCheckpoint mark, long offset, long timestamp, long now) {
         PendingRecords<String> records = new PendingRecords<>("event");
         records.assign(SinkRecords.PARTITION);
         SinkRecord record = SinkRecords.timestamped(
                 timestamp, SinkRecords.topic("orders").offset(offset).value("a"));
-        return LogVerdict.of(records.deliver(record), List.of(mark), now)
+        return TopicVerdict.of(records.deliver(record), List.of(mark), now)
                 .getClass()
                 .getSimpleName();
     }

@@ -17,14 +17,14 @@ import org.apache.kafka.common.TopicPartition;
  * Adds the task's notes to the offsets that it commits. It neither changes an offset nor adds a partition to the
  * commit.
  */
-final class TaskNoteWriter {
+final class CommitMetadataWriter {
     private final OutcomeMetrics outcomes;
     private final WaitingMetrics waiting;
     private final LostRecordDetector lost;
     private final CommitRates rates = new CommitRates();
     private final Instant started = Instant.now();
 
-    TaskNoteWriter(OutcomeMetrics outcomes, WaitingMetrics waiting, LostRecordDetector lost) {
+    CommitMetadataWriter(OutcomeMetrics outcomes, WaitingMetrics waiting, LostRecordDetector lost) {
         this.outcomes = outcomes;
         this.waiting = waiting;
         this.lost = lost;
@@ -50,33 +50,33 @@ final class TaskNoteWriter {
         return noted;
     }
 
-    private Optional<TaskNote> note(TopicPartition partition, long offset, boolean pending) {
+    private Optional<CommitMetadata> note(TopicPartition partition, long offset, boolean pending) {
         long passed = lost.passed(partition);
-        TaskNote.Reading reading = new TaskNote.Reading(
+        CommitMetadata.Reading reading = new CommitMetadata.Reading(
                 rates.committed(partition, offset, pending),
                 !pending && passed > offset ? passed : 0,
                 lost.gaps(partition));
         Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
         if (pending) {
             return Optional.of(waiting.longest()
-                    .map(wait -> new TaskNote(
-                            TaskNote.State.WAITING, wait.cause(), Instant.ofEpochMilli(wait.since()), now, reading))
-                    .orElseGet(() -> new TaskNote(TaskNote.State.WORKING, WaitCause.OTHER, started, now, reading)));
+                    .map(wait -> new CommitMetadata(
+                            CommitMetadata.State.WAITING, wait.cause(), Instant.ofEpochMilli(wait.since()), now, reading))
+                    .orElseGet(() -> new CommitMetadata(CommitMetadata.State.WORKING, WaitCause.OTHER, started, now, reading)));
         }
         return withoutEffect()
                 .filter(state -> offset > 0)
-                .or(() -> Optional.of(TaskNote.State.WORKING).filter(state -> !reading.equals(TaskNote.Reading.NONE)))
+                .or(() -> Optional.of(CommitMetadata.State.WORKING).filter(state -> !reading.equals(CommitMetadata.Reading.NONE)))
                 .map(state ->
-                        new TaskNote(state, WaitCause.OTHER, started, reading.rate() > 0 ? now : started, reading));
+                        new CommitMetadata(state, WaitCause.OTHER, started, reading.rate() > 0 ? now : started, reading));
     }
 
-    private Optional<TaskNote.State> withoutEffect() {
+    private Optional<CommitMetadata.State> withoutEffect() {
         if (outcomes.of(Outcome.APPLIED) + outcomes.of(Outcome.DUPLICATE) + outcomes.of(Outcome.STALE) > 0) {
             return Optional.empty();
         }
         if (outcomes.of(Outcome.REJECTED) > 0) {
-            return Optional.of(TaskNote.State.ALL_REJECTED);
+            return Optional.of(CommitMetadata.State.ALL_REJECTED);
         }
-        return outcomes.of(Outcome.FILTERED) > 0 ? Optional.of(TaskNote.State.ALL_FILTERED) : Optional.empty();
+        return outcomes.of(Outcome.FILTERED) > 0 ? Optional.of(CommitMetadata.State.ALL_FILTERED) : Optional.empty();
     }
 }

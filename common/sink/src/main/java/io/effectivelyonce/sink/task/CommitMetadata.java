@@ -22,7 +22,7 @@ import org.apache.kafka.common.config.ConfigDef;
  * @param written when the note was written, rounded down to minutes, because Connect commits whenever the text changes
  * @param reading the details about this partition, as in {@code rate=12.50 lost=17-20}
  */
-public record TaskNote(State state, WaitCause cause, Instant since, Instant written, Reading reading) {
+public record CommitMetadata(State state, WaitCause cause, Instant since, Instant written, Reading reading) {
     static final String OPTION = "offset.notes";
     private static final String FORMAT = "eo1";
 
@@ -93,13 +93,13 @@ public record TaskNote(State state, WaitCause cause, Instant since, Instant writ
     }
 
     /** Parses the metadata of a committed offset. Returns empty if the metadata is not a note in this format. */
-    public static Optional<TaskNote> parse(String metadata) {
+    public static Optional<CommitMetadata> parse(String metadata) {
         String[] words = metadata.split(" ", -1);
         if (words.length < 5 || !words[0].equals(FORMAT)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(new TaskNote(
+            return Optional.of(new CommitMetadata(
                     State.valueOf(words[1]),
                     WaitCause.valueOf(words[2]),
                     Instant.ofEpochSecond(Long.parseLong(words[3])),
