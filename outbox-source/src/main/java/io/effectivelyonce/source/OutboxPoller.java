@@ -104,7 +104,7 @@ final class OutboxPoller {
                 (int) Math.min(Math.min(config.batchSize(), fitting), Math.max(SMALLEST_LIMIT, 2 * confirmed.size()));
         try {
             OutboxSession.Poll poll = session().poll(confirmed, limit);
-            outage.end();
+            outage.endAndLogRecovery();
             polledAt = Instant.now();
             failing = Optional.empty();
             measure(poll.batch());

@@ -8,8 +8,8 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SinkInspector;
-import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.task.CommitMetadata;
+import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -79,7 +79,9 @@ class ServerTroubleIT {
                         .pollInterval(Duration.ofMillis(2))
                         .until(() -> server.mails().size() == sent && server.count(command) > refusals);
             }
-            assertThat(task.awaitWaiting().notes()).extracting(CommitMetadata::cause).containsExactly(cause);
+            assertThat(task.awaitWaiting().notes())
+                    .extracting(CommitMetadata::cause)
+                    .containsExactly(cause);
             server.replyAsUsual();
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
         }
@@ -109,7 +111,9 @@ class ServerTroubleIT {
             long before = server.count(command);
             task.put(TestConfigs.mails(topic, 6));
             Waiting.await().until(() -> server.count(command) > before + 30);
-            assertThat(task.awaitWaiting().notes()).extracting(CommitMetadata::cause).containsExactly(cause);
+            assertThat(task.awaitWaiting().notes())
+                    .extracting(CommitMetadata::cause)
+                    .containsExactly(cause);
             server.replyAsUsual();
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
         }
@@ -439,7 +443,9 @@ class ServerTroubleIT {
                     .until(() -> server.count(command) > 12
                             || !task.poll().deadLetters().isEmpty());
             assertThat(task.deadLetters()).isEmpty();
-            assertThat(task.awaitWaiting().notes()).extracting(CommitMetadata::cause).containsExactly(cause);
+            assertThat(task.awaitWaiting().notes())
+                    .extracting(CommitMetadata::cause)
+                    .containsExactly(cause);
             assertThat(log.text()).contains(advice);
             server.replyAsUsual();
             assertThat(task.awaitOutcomes().count(Outcome.APPLIED)).isOne();

@@ -138,7 +138,7 @@ final class RedriveCommand extends AbstractWriteCommand {
     private Optional<Long> rowAndVersionHash(RecordEvidence record, byte[] value) {
         return sink.records()
                 .versionedWrite(RecordPosition.withValue(record.raw(), value))
-                .map(VersionedWrite::identity);
+                .map(VersionedWrite::rowAndVersionHash);
     }
 
     private RecordEvidence correctOne(SinkEvidence evidence, RecordEvidence original, byte[] value) {

@@ -85,7 +85,7 @@ public final class SourceDatabase {
         return DriverPlugins.areNamedBy(url, options.keySet())
                 && !NOT_FOR_DRIVER.contains(name)
                 && Database.of(url)
-                        .refusal(url, name, options.get(name), options.keySet())
+                        .whyInvalid(url, name, options.get(name), options.keySet())
                         .isEmpty();
     }
 

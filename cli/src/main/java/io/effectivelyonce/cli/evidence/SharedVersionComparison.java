@@ -64,7 +64,7 @@ public final class SharedVersionComparison {
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (RecordEvidence record : chosen) {
             writeOf(record).ifPresent(write -> {
-                rowsAndVersions.add(write.identity());
+                rowsAndVersions.add(write.rowAndVersionHash());
                 ends.merge(record.position().partition(), record.position().offset(), Math::min);
             });
         }
@@ -73,7 +73,7 @@ public final class SharedVersionComparison {
         }
         Predicate<ConsumerRecord<byte[], byte[]>> related = raw -> sink.records()
                 .versionedWrite(raw)
-                .filter(write -> rowsAndVersions.contains(write.identity()))
+                .filter(write -> rowsAndVersions.contains(write.rowAndVersionHash()))
                 .isPresent();
         evidence.source()
                 .read(
@@ -105,8 +105,9 @@ public final class SharedVersionComparison {
         }
         VersionedWrite write = found.get();
         WrittenContents contents = WrittenContents.of(record.raw(), write);
-        First first = firstByRowAndVersion.putIfAbsent(write.identity(), new First(record.position(), contents));
-        highestByRow.merge(write.target(), write.version(), Math::max);
+        First first =
+                firstByRowAndVersion.putIfAbsent(write.rowAndVersionHash(), new First(record.position(), contents));
+        highestByRow.merge(write.rowHash(), write.version(), Math::max);
         forgetOldest(firstByRowAndVersion);
         forgetOldest(highestByRow);
         if (first != null && !first.contents().matches(contents)) {
@@ -119,7 +120,7 @@ public final class SharedVersionComparison {
 
     /** Returns whether a compared record has given the same row a higher version. */
     public boolean knowsHigherVersion(VersionedWrite write) {
-        return highestByRow.getOrDefault(write.target(), write.version()) > write.version();
+        return highestByRow.getOrDefault(write.rowHash(), write.version()) > write.version();
     }
 
     /** Only a record that a task has written in its turn counts. A rejected record leaves its version to its repair. */

@@ -61,7 +61,8 @@ record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, Str
     private boolean tasksHaveFilteredAll(OffsetCopy copy) {
         Map<TopicPartition, OffsetAndMetadata> commits = sink.commits();
         return copy.committedOnlyBySink().stream()
-                .map(range -> CommitMetadata.parse(commits.get(range.partition()).metadata())
+                .map(range -> CommitMetadata.parse(
+                                commits.get(range.partition()).metadata())
                         .map(CommitMetadata::state))
                 .allMatch(Optional.of(CommitMetadata.State.ALL_FILTERED)::equals);
     }

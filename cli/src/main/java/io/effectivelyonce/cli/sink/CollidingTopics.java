@@ -33,6 +33,6 @@ public record CollidingTopics(List<String> findings, boolean urgent, Optional<St
 
     private static CollidingTopics among(List<String> topics, TopicCollisions collisions) {
         return new CollidingTopics(
-                collisions.among(topics), collisions.areRefused(topics), collisions.doubtAbout(topics));
+                collisions.among(topics), collisions.areRefused(topics), collisions.warningIfNamesUnknown(topics));
     }
 }

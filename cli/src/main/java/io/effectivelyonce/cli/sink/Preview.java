@@ -36,6 +36,6 @@ public record Preview(Sink sink, boolean showsValues) {
         if (!showsValues) {
             return row;
         }
-        return row.below("values", effect.values()).below("body", effect.body()).below("note", effect.note());
+        return row.below("values", effect.values()).below("body", effect.body()).below("note", effect.remark());
     }
 }

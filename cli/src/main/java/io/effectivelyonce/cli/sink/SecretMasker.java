@@ -74,7 +74,7 @@ public final class SecretMasker {
                 maskPart(effect.sql(), statement::equals),
                 values,
                 maskBody(effect.body()),
-                mask(effect.note()));
+                mask(effect.remark()));
     }
 
     /**

@@ -60,12 +60,14 @@ public final class RemovedRecords {
 
     private void findLosses(OffsetRange present, OffsetAndMetadata commit) {
         Predicate<OffsetRange> heldRecords = gap -> heldRecords(gap, present);
-        Optional<CommitMetadata.Reading> noted = CommitMetadata.parse(commit.metadata()).map(CommitMetadata::reading);
+        Optional<CommitMetadata.Reading> noted =
+                CommitMetadata.parse(commit.metadata()).map(CommitMetadata::reading);
         for (CommitMetadata.Gap gap : noted.map(CommitMetadata.Reading::lost).orElse(List.of())) {
             losses.add(new OffsetRange(present.partition(), gap.from(), gap.until()), true, heldRecords);
         }
-        long next =
-                Math.max(commit.offset(), noted.map(CommitMetadata.Reading::passed).orElse(0L));
+        long next = Math.max(
+                commit.offset(),
+                noted.map(CommitMetadata.Reading::consumerPosition).orElse(0L));
         boolean notRunning = sink.connector().hasNoLiveTask();
         // An operator also commits the offset 0 to request a replay. Only a task's note shows that it stopped there.
         if (next > 0 || (notRunning && noted.isPresent())) {

@@ -306,7 +306,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
         sink.topics().forEach(unread::remove);
         for (String topic : topics) {
             for (String other : unread) {
-                if (Misspellings.areAlike(topic, other)) {
+                if (Misspellings.areSimilarNames(topic, other)) {
                     return Optional.of(finding.apply(topic) + "; did you mean " + other + "?");
                 }
             }
@@ -341,6 +341,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
 
     private static boolean allHave(List<Optional<CommitMetadata>> notes, CommitMetadata.State state) {
         return !notes.isEmpty()
-                && notes.stream().allMatch(note -> note.map(CommitMetadata::state).equals(Optional.of(state)));
+                && notes.stream()
+                        .allMatch(note -> note.map(CommitMetadata::state).equals(Optional.of(state)));
     }
 }

@@ -32,7 +32,7 @@ final class StalePeriodCheck {
     private final Sink sink;
     private final SharedVersionComparison versions;
 
-    /** The changes of the period, by their {@link VersionedWrite#identity}. */
+    /** The changes of the period, by their {@link VersionedWrite#rowAndVersionHash}. */
     private final Map<Long, Change> dropped = new HashMap<>();
 
     /** For these records only the version of the row can tell whether they were written. */
@@ -65,10 +65,12 @@ final class StalePeriodCheck {
         }
         VersionedWrite write = found.get();
         if (dropped.size() < MOST_CHANGES) {
-            dropped.put(write.identity(), new Change(write.target(), write.version(), WrittenContents.of(raw, write)));
+            dropped.put(
+                    write.rowAndVersionHash(),
+                    new Change(write.rowHash(), write.version(), WrittenContents.of(raw, write)));
         }
         if (record.isClaimed() && !versions.knowsHigherVersion(write)) {
-            unchecked.put(write.target(), sink.records().decode(raw).orElseThrow());
+            unchecked.put(write.rowHash(), sink.records().decode(raw).orElseThrow());
         }
         if (unchecked.size() == ROWS_PER_LOOKUP) {
             checkRows();
@@ -112,15 +114,15 @@ final class StalePeriodCheck {
         Map<Long, Long> highest = new HashMap<>();
         read(
                 all -> all.notBefore(firstUnread.getOrDefault(all.partition(), 0L)),
-                (raw, write) -> highest.merge(write.target(), write.version(), Math::max));
+                (raw, write) -> highest.merge(write.rowHash(), write.version(), Math::max));
         dropped.values().removeIf(change -> highest.getOrDefault(change.target(), 0L) > change.version());
     }
 
     private void removeCopies(Map<TopicPartition, Long> starts) {
         read(all -> all.before(starts.getOrDefault(all.partition(), 0L)), (raw, write) -> {
-            Change change = dropped.get(write.identity());
+            Change change = dropped.get(write.rowAndVersionHash());
             if (change != null && change.contents().matches(WrittenContents.of(raw, write))) {
-                dropped.remove(write.identity());
+                dropped.remove(write.rowAndVersionHash());
             }
         });
     }

@@ -88,7 +88,7 @@ public final class Outage {
     }
 
     /** Ends the outage after a success, and logs the recovery if the failure was logged. */
-    public void end() {
+    public void endAndLogRecovery() {
         if (logged) {
             LOG.info(
                     "{} works again after {} ms and {} attempts.",

@@ -25,7 +25,7 @@ class OutageTest {
     void eachOutageHasTheWholeRetryTimeout() {
         failAfter(0);
         failAfter(99);
-        outage.end();
+        outage.endAndLogRecovery();
         failAfter(50);
         failAfter(99);
         assertThatThrownBy(() -> failAfter(1))
@@ -47,7 +47,7 @@ class OutageTest {
         failAfter(0);
         failAfter(0);
         assertThat(failAfter(0)).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
-        outage.end();
+        outage.endAndLogRecovery();
         assertThat(outage.since()).isZero();
         assertThat(failAfter(0)).isLessThanOrEqualTo(Duration.ofSeconds(1));
     }

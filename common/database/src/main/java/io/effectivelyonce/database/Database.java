@@ -36,7 +36,7 @@ public interface Database {
      *
      * @param all the names of all driver properties, from the URL and from the connector's options
      */
-    Optional<String> refusal(String url, String property, String value, Set<String> all);
+    Optional<String> whyInvalid(String url, String property, String value, Set<String> all);
 
     /**
      * Returns the name of the database to which this user connects with this URL, or empty if the URL can't be parsed.

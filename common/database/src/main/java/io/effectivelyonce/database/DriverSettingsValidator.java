@@ -57,7 +57,7 @@ public final class DriverSettingsValidator {
                 .flatMap(name -> name.equalsIgnoreCase("user")
                                 || DriverPlugins.SECRET.matcher(name).matches()
                         ? Stream.of(credentialsIn(name))
-                        : database.refusal(url, name, properties.get(name), allNames(url)).stream()
+                        : database.whyInvalid(url, name, properties.get(name), allNames(url)).stream()
                                 .map(why -> options.url() + " sets " + name + ", which is refused: " + why))
                 .distinct()
                 .collect(Collectors.joining(". "));
@@ -67,7 +67,7 @@ public final class DriverSettingsValidator {
     /** Returns the problem with a property for the driver that the URL selects, if there is one. */
     public Optional<String> propertyProblem(String url, String property, String value) {
         return Database.of(url)
-                .refusal(url, property, value, allNames(url))
+                .whyInvalid(url, property, value, allNames(url))
                 .map(why -> options.driverPrefix() + property + " is refused: " + why);
     }
 

@@ -29,7 +29,7 @@ public final class MySqlLiterals {
         SqlTokenizer tokenizer = SqlTokenizer.forMySql(sql);
         int from = 0;
         for (Object argument : arguments) {
-            int placeholder = tokenizer.readToPlaceholder();
+            int placeholder = tokenizer.readToQuestionMark();
             if (placeholder < 0) {
                 throw new IllegalArgumentException("The statement has fewer placeholders than arguments");
             }

@@ -52,7 +52,7 @@ public final class SecretLeakingDriverOptions {
      * Returns the reason why the option is refused, or empty if it can't disclose anything. The reason never contains
      * the value.
      */
-    public static Optional<String> refusal(String name, String value) {
+    public static Optional<String> whyInvalid(String name, String value) {
         return RULES.stream()
                 .filter(rule -> rule.option().matcher(name + "=" + value).matches())
                 .findFirst()

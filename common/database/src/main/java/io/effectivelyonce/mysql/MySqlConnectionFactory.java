@@ -51,7 +51,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
             }
         }
         for (Map.Entry<String, String> option : options.entrySet()) {
-            Optional<String> refusal = MySqlDriverOptions.refusal(
+            Optional<String> refusal = MySqlDriverOptions.whyInvalid(
                     driver,
                     option.getKey(),
                     option.getValue(),

@@ -50,8 +50,8 @@ public final class MySqlDatabase implements Database {
     }
 
     @Override
-    public Optional<String> refusal(String url, String property, String value, Set<String> all) {
-        return MySqlDriverOptions.refusal(
+    public Optional<String> whyInvalid(String url, String property, String value, Set<String> all) {
+        return MySqlDriverOptions.whyInvalid(
                 MySqlDriver.of(url), property, value, DriverPlugins.mayRead(property, url, all));
     }
 

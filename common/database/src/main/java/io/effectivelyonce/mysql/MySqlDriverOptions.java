@@ -98,8 +98,8 @@ final class MySqlDriverOptions {
      *
      * @param forPlugin whether a configured plugin may read an option that the driver doesn't know
      */
-    static Optional<String> refusal(MySqlDriver driver, String name, String value, boolean forPlugin) {
-        Optional<String> disclosing = SecretLeakingDriverOptions.refusal(name, value);
+    static Optional<String> whyInvalid(MySqlDriver driver, String name, String value, boolean forPlugin) {
+        Optional<String> disclosing = SecretLeakingDriverOptions.whyInvalid(name, value);
         if (disclosing.isPresent()) {
             return disclosing;
         }

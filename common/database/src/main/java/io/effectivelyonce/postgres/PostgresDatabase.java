@@ -73,8 +73,8 @@ public final class PostgresDatabase implements Database {
     }
 
     @Override
-    public Optional<String> refusal(String url, String property, String value, Set<String> all) {
-        return PostgresDriver.refusal(property, value, DriverPlugins.mayRead(property, url, all));
+    public Optional<String> whyInvalid(String url, String property, String value, Set<String> all) {
+        return PostgresDriver.whyInvalid(property, value, DriverPlugins.mayRead(property, url, all));
     }
 
     @Override

@@ -109,7 +109,7 @@ public final class PostgresDriver {
      */
     private static void refuseDisclosure(Properties all) throws SQLException {
         for (String name : all.stringPropertyNames()) {
-            Optional<String> refusal = SecretLeakingDriverOptions.refusal(name, all.getProperty(name));
+            Optional<String> refusal = SecretLeakingDriverOptions.whyInvalid(name, all.getProperty(name));
             if (refusal.isPresent()) {
                 throw new SQLException(name + " is refused: " + refusal.get(), CONFIGURATION_ERROR);
             }
@@ -176,8 +176,8 @@ public final class PostgresDriver {
      *
      * @param forPlugin whether a configured plugin may read a property that the driver doesn't know
      */
-    static Optional<String> refusal(String property, String value, boolean forPlugin) {
-        Optional<String> disclosing = SecretLeakingDriverOptions.refusal(property, value);
+    static Optional<String> whyInvalid(String property, String value, boolean forPlugin) {
+        Optional<String> disclosing = SecretLeakingDriverOptions.whyInvalid(property, value);
         if (disclosing.isPresent()) {
             return disclosing;
         }

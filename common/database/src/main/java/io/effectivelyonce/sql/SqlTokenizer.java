@@ -59,7 +59,7 @@ public final class SqlTokenizer {
     /**
      * Reads up to the next {@code ?} outside of quotes and comments, and returns its position, or -1 if there is none.
      */
-    public int readToPlaceholder() {
+    public int readToQuestionMark() {
         while (skipGap()) {
             int start = at;
             skipToken();

@@ -8,11 +8,11 @@ import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.redrive.DeadLetterConverter;
 import io.effectivelyonce.sink.redrive.RestampedRecord;
-import io.effectivelyonce.sink.replay.TopicVerdict;
 import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.replay.TooOldRecordHandler;
+import io.effectivelyonce.sink.replay.TopicVerdict;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
@@ -96,7 +96,7 @@ final class EventAttempts {
 
     private Optional<RecordException> tooOld(Delivery<?> delivery, ClaimResponse.TooOld found) {
         if (found.behavior() == TooOldBehavior.FAIL && recordOf(delivery) instanceof RestampedRecord restamped) {
-            return Optional.of(restamped.refusal(TooOldBehavior.OPTION));
+            return Optional.of(restamped.timestampError(TooOldBehavior.OPTION));
         }
         TooOldRecordHandler records = tooOldHandlers.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
         if (delivery.rememberIfFirst(Delivery.Once.TOO_OLD)) {
@@ -117,7 +117,8 @@ final class EventAttempts {
         long offset = record.offset();
         List<OffsetCheckpoint> checkpoints = List.of(sent.recordTime()
                 .map(stored -> OffsetCheckpoint.ofRecord(offset, stored.toEpochMilli(), 0))
-                .orElseGet(() -> OffsetCheckpoint.withoutTimestamps(offset, sent.at().toEpochMilli())));
+                .orElseGet(() ->
+                        OffsetCheckpoint.withoutTimestamps(offset, sent.at().toEpochMilli())));
         TopicVerdict verdict = offsets.judge(record, checkpoints);
         if (verdict instanceof TopicVerdict.AnotherTopic another) {
             if (sent.recordTime().filter(time::isAfter).isPresent()) {

@@ -119,7 +119,7 @@ final class RequestLimits {
         if (result.outcome().isSuccess()) {
             work.succeeded();
         } else if (result.outcome() == AttemptOutcome.PAUSED || result.outcome() == AttemptOutcome.THROTTLED) {
-            work.refused();
+            work.tooBusy();
         } else if (result.outcome() != AttemptOutcome.UNAVAILABLE) {
             work.close();
         } else if (nanos >= requestTimeout) {

@@ -58,7 +58,7 @@ final class CommittableOffsets<E> {
         Map<PartitionAssignment, AssignmentOffsets> changed = new HashMap<>(now);
         changed.entrySet().removeAll(published.entrySet());
         if (!changed.isEmpty()) {
-            offsetStore.get().progress(changed, coming);
+            offsetStore.get().offsetsChanged(changed, coming);
         }
         published = now;
     }
@@ -139,7 +139,7 @@ final class CommittableOffsets<E> {
     private static OptionalLong rewindTarget(PartitionAssignment assignment) {
         return assignment.begunBy().stream()
                 .filter(rewind -> !rewind.isTentative())
-                .mapToLong(Rewind::target)
+                .mapToLong(Rewind::newOffset)
                 .findFirst();
     }
 }

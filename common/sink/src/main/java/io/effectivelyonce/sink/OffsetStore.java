@@ -21,7 +21,7 @@ public interface OffsetStore<E> {
      *
      * @param coming records that are already included in the progress, and that the writer gets right after this call
      */
-    void progress(Map<PartitionAssignment, AssignmentOffsets> changed, List<PendingRecord<E>> coming);
+    void offsetsChanged(Map<PartitionAssignment, AssignmentOffsets> changed, List<PendingRecord<E>> coming);
 
     /**
      * Returns the offset that the server is known to have stored for this assignment; empty if there is none yet. This

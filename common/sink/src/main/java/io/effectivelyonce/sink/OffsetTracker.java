@@ -139,7 +139,7 @@ final class OffsetTracker<E> {
     void advanceTo(PartitionAssignment assignment, long next) {
         PartitionState<E> state = states.get(assignment.partition());
         if (state.begin == UNKNOWN
-                && next <= assignment.begunBy().map(Rewind::target).orElse(UNKNOWN)) {
+                && next <= assignment.begunBy().map(Rewind::newOffset).orElse(UNKNOWN)) {
             return;
         }
         state.begin = state.begin == UNKNOWN ? next : state.begin;

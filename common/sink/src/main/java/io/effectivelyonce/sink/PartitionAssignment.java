@@ -33,7 +33,8 @@ public final class PartitionAssignment {
     private final long begunAt = System.currentTimeMillis();
 
     /**
-     * Says for the offset of each checked mark whether the {@link CheckpointCheck} has confirmed it. A rewind keeps this map.
+     * Says for the offset of each checked mark whether the {@link CheckpointCheck} has confirmed it. A rewind keeps
+     * this map.
      */
     private final Map<Long, Boolean> checkedMarks;
 
@@ -160,7 +161,7 @@ public final class PartitionAssignment {
      * Returns whether the partition still has an old record where the mark with this offset ends. The result is empty
      * if the task has not {@linkplain Rewind#toCheck read ahead} to that offset.
      */
-    public Optional<Boolean> confirmsMarkAt(long offset) {
+    public Optional<Boolean> confirmsCheckpointAt(long offset) {
         return Optional.ofNullable(checkedMarks.get(offset));
     }
 

@@ -7,12 +7,12 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * {@link Rewinder} hands it to the next one. Nothing else keeps a rewind, so it ends with its assignment, and the next
  * owner of the partition finds its cause again.
  *
- * @param target the offset to seek to; the task goes further back if an earlier record has no outcome
+ * @param newOffset the offset to seek to; the task goes further back if an earlier record has no outcome
  * @param origin the offset at which the task would have continued
  * @param stored the offset that the server had; a lower one afterwards means a further loss of commits
- * @param mark the mark to check, if that is the reason
+ * @param checkpoint the checkpoint to check, if that is the reason
  */
-public record Rewind(Reason reason, long target, long origin, long stored, Scan scan, ReadPosition mark) {
+public record Rewind(Reason reason, long newOffset, long origin, long stored, Scan scan, ReadPosition checkpoint) {
 
     /** As a target, this stands for the offset that may be committed at the time of the rewind. */
     static final long COMMITTABLE = Long.MAX_VALUE;
@@ -30,10 +30,10 @@ public record Rewind(Reason reason, long target, long origin, long stored, Scan 
          * doesn't say which offset that is.
          */
         NO_RECORDS("Kafka delivers nothing below the stored offset"),
-        ANOTHER_LOG("the stored offset may belong to another log"),
+        ANOTHER_TOPIC("the stored offset may belong to another log"),
         UNWRITTEN_RECORDS("the writer has left records to be read again"),
-        CHECK_MARK("a mark has to be checked"),
-        MARK_CHECKED("the mark has been checked");
+        CHECK_CHECKPOINT("a mark has to be checked"),
+        CHECKPOINT_CHECKED("the mark has been checked");
 
         final String text;
 
@@ -69,11 +69,12 @@ public record Rewind(Reason reason, long target, long origin, long stored, Scan 
     }
 
     /**
-     * Returns a rewind for a {@link CheckpointCheck}. The writer must leave the suspected record without a result. It gets
-     * that record again, and then finds the result of the check in {@link PartitionAssignment#confirmsMarkAt}.
+     * Returns a rewind for a {@link CheckpointCheck}. The writer must leave the suspected record without a result. It
+     * gets that record again, and then finds the result of the check in
+     * {@link PartitionAssignment#confirmsCheckpointAt}.
      */
     public static Rewind toCheck(ReadPosition mark) {
-        return new Rewind(Reason.CHECK_MARK, COMMITTABLE, UNKNOWN, UNKNOWN, Scan.NONE, mark);
+        return new Rewind(Reason.CHECK_CHECKPOINT, COMMITTABLE, UNKNOWN, UNKNOWN, Scan.NONE, mark);
     }
 
     /** Returns a rewind that says nothing about the server's offset. */
@@ -98,11 +99,11 @@ public record Rewind(Reason reason, long target, long origin, long stored, Scan 
         return !scan.equals(Scan.NONE);
     }
 
-    public Rewind withTarget(long offset) {
-        return new Rewind(reason, offset, origin, stored, scan, mark);
+    public Rewind withNewOffset(long offset) {
+        return new Rewind(reason, offset, origin, stored, scan, checkpoint);
     }
 
     public Rewind withScan(long from, Scan first) {
-        return new Rewind(reason, from, origin, stored, first, mark);
+        return new Rewind(reason, from, origin, stored, first, checkpoint);
     }
 }

@@ -48,8 +48,8 @@ final class Rewinder<E> {
 
     private static void afterSeek(PartitionAssignment assignment, long now) {
         Rewind rewind = assignment.begunBy().orElseThrow();
-        if (rewind.reason() == Reason.CHECK_MARK) {
-            CheckpointCheck check = new CheckpointCheck(rewind.mark(), now);
+        if (rewind.reason() == Reason.CHECK_CHECKPOINT) {
+            CheckpointCheck check = new CheckpointCheck(rewind.checkpoint(), now);
             check.logBegin(assignment.partition());
             assignment.markCheck = Optional.of(check);
             assignment.setState(State.CHECKING_MARK);
@@ -84,13 +84,13 @@ final class Rewinder<E> {
         assignment.noteResultOf(check);
         check.logResult(assignment.partition());
         assignment.requestRewind(Rewind.to(
-                Reason.MARK_CHECKED, assignment.begunBy().orElseThrow().target()));
+                Reason.CHECKPOINT_CHECKED, assignment.begunBy().orElseThrow().newOffset()));
     }
 
     private void rewind(PartitionAssignment assignment, Rewind rewind) {
         long offset = targetOf(assignment, rewind);
         LOG.debug("Rewinding {} to offset {}: {}", assignment.partition(), offset, rewind.reason().text);
-        tracker.rewind(assignment, rewind.withTarget(offset));
+        tracker.rewind(assignment, rewind.withNewOffset(offset));
         writer.revoke(Set.of(assignment), Duration.ZERO);
         context.offset(assignment.partition(), offset);
         if (!rewind.isTentative()) {
@@ -100,13 +100,13 @@ final class Rewinder<E> {
     }
 
     private long targetOf(PartitionAssignment assignment, Rewind rewind) {
-        if (rewind.target() == Rewind.COMMITTABLE) {
+        if (rewind.newOffset() == Rewind.COMMITTABLE) {
             long watermark = tracker.progress().get(assignment).safe();
             return Math.min(watermark, committable.upperBound(assignment).orElse(watermark));
         }
         // The server's offset may have passed a record whose dead letter isn't in the queue yet.
         long pending = tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE);
-        return Math.min(rewind.target(), pending);
+        return Math.min(rewind.newOffset(), pending);
     }
 
     /** Returns whether a rewind or a check of a mark needs a further {@code put}, even without new records. */

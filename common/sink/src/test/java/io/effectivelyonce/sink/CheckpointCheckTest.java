@@ -38,7 +38,7 @@ class CheckpointCheckTest {
             scenario.worker.poll();
         }
 
-        assertThat(scenario.writer.entry(P0, 1).assignment().confirmsMarkAt(MARK.offset()))
+        assertThat(scenario.writer.entry(P0, 1).assignment().confirmsCheckpointAt(MARK.offset()))
                 .contains(confirmed);
         assertThat(writtenOffsets()).containsExactly(0L, 1L, 2L, offset, 5L, 1L, 2L, offset, 5L);
     }

@@ -33,7 +33,7 @@ final class StatementArguments {
             if (!argument.present() && !statement.mayBeMissing().contains(parameter)) {
                 throw missing(statement, parameter, record, item);
             }
-            if (statement.unavailable().isWithin(argument.value())) {
+            if (statement.unavailable().occursInValue(argument.value())) {
                 throw unavailable(statement, parameter);
             }
             if (parameter instanceof NamedParameter.FromRecord place

@@ -60,7 +60,7 @@ public final class JdbcSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected void checkOwn(OptionValues values, OptionRules rules) {
+    protected void checkSinkOptions(OptionValues values, OptionRules rules) {
         ConfigValidator.check(values, rules);
     }
 
@@ -71,12 +71,12 @@ public final class JdbcSinkOptions extends SinkOptions {
 
     /** Other JDBC sinks need no event id, so a configuration that comes from one of them lacks that option too. */
     @Override
-    protected void checkOwnIfRefused(OptionValues values, OptionRules rules) {
+    protected void checkSinkOptionsIfRefused(OptionValues values, OptionRules rules) {
         ConfigWarnings.aboutDefaultId(values).ifPresent(warning -> rules.report(EventIdOptions.FROM, warning));
     }
 
     @Override
-    protected List<String> ownWarnings(OptionValues values) {
+    protected List<String> sinkWarnings(OptionValues values) {
         return ConfigWarnings.of(values);
     }
 

@@ -96,11 +96,12 @@ final class OtherSinkKeys {
                         .trim()
                         .equalsIgnoreCase(props.getOrDefault(option, byDefault).trim())
                 ? Optional.empty()
-                : ForeignOptions.refusal(props.get(key), "use " + option);
+                : ForeignOptions.whyUnsupported(props.get(key), "use " + option);
     }
 
     private static Optional<String> quoting(String key, Map<String, String> props) {
         String ours = props.getOrDefault(TableModeOptions.QUOTE, "always").trim();
-        return ForeignOptions.refusal(props.get(key), QUOTING, String.valueOf(ours.equalsIgnoreCase("always")), ours);
+        return ForeignOptions.whyUnsupported(
+                props.get(key), QUOTING, String.valueOf(ours.equalsIgnoreCase("always")), ours);
     }
 }

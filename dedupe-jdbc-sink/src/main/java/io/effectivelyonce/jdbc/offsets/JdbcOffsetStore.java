@@ -2,9 +2,9 @@ package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Decision;
+import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.PartitionAssignment;
-import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.ReadPosition;
 import io.effectivelyonce.sink.Rewind;
@@ -95,7 +95,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     @Override
-    public void progress(Map<PartitionAssignment, AssignmentOffsets> progress, List<PendingRecord<E>> records) {
+    public void offsetsChanged(Map<PartitionAssignment, AssignmentOffsets> progress, List<PendingRecord<E>> records) {
         update(progress, records);
         if (records.isEmpty()) {
             wakeWriter.run();

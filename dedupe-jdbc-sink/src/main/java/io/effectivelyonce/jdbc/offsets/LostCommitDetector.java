@@ -67,7 +67,7 @@ final class LostCommitDetector {
         return assignment
                 .begunBy()
                 .filter(rewind ->
-                        rewind.reason() != Reason.ANOTHER_LOG && rewind.scan().until() > stored)
+                        rewind.reason() != Reason.ANOTHER_TOPIC && rewind.scan().until() > stored)
                 .isPresent();
     }
 
@@ -100,17 +100,17 @@ final class LostCommitDetector {
      * task went back has expired, a consumer with {@code auto.offset.reset=latest} jumps to the topic's end.
      */
     private static Optional<Rewind> checkForJump(PartitionOffsetState<?> partition, Rewind lastRewind) {
-        if (partition.begin() <= lastRewind.origin() || lastRewind.target() == lastRewind.origin()) {
+        if (partition.begin() <= lastRewind.origin() || lastRewind.newOffset() == lastRewind.origin()) {
             return Optional.empty();
         }
         LOG.info(
                 "{}: the task went back to offset {}, but got no record before {}. A transform may have dropped some."
                         + " Reading from {} again, in case the consumer has jumped ahead from an expired offset.",
                 partition.name(),
-                lastRewind.target(),
+                lastRewind.newOffset(),
                 partition.begin(),
                 lastRewind.origin());
-        return Optional.of(lastRewind.withTarget(lastRewind.origin()));
+        return Optional.of(lastRewind.withNewOffset(lastRewind.origin()));
     }
 
     /** A counter row that another task has raised could hide a loss of commits. */

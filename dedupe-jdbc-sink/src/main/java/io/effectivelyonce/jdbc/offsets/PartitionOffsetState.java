@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.offsets;
 
-import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.AssignmentOffsets;
+import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.ReadPosition;
 import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import java.time.InstantSource;

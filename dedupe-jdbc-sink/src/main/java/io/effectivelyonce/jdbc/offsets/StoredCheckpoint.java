@@ -10,9 +10,9 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The rows of the offsets table that make up a partition's {@link OffsetCheckpoint}, as a transaction has found them. Two
- * rows are raised together with the partition's offset: {@code TOPIC (read until)} has the offset after the last record
- * that was read, and {@code TOPIC (newest)} has the highest timestamp up to there.
+ * The rows of the offsets table that make up a partition's {@link OffsetCheckpoint}, as a transaction has found them.
+ * Two rows are raised together with the partition's offset: {@code TOPIC (read until)} has the offset after the last
+ * record that was read, and {@code TOPIC (newest)} has the highest timestamp up to there.
  *
  * <p>Earlier releases and operators move the partition's offset without these rows, so the checkpoint's offset is
  * stored separately.
@@ -63,7 +63,8 @@ record StoredCheckpoint(Row offset, Row until, Row newest, Row counterRow) {
         return offset.next() > until.next() && offset.updated() > 0
                 ? List.of(
                         checkpoint(),
-                        OffsetCheckpoint.withoutTimestamps(offset.next() - 1, Math.max(offset.updated(), newest.next())))
+                        OffsetCheckpoint.withoutTimestamps(
+                                offset.next() - 1, Math.max(offset.updated(), newest.next())))
                 : List.of(checkpoint());
     }
 

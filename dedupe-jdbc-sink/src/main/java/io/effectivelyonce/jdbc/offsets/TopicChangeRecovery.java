@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Decision;
-import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.AssignmentOffsets;
+import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.ReadPosition;
 import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.Rewind.Reason;
@@ -83,7 +83,7 @@ final class TopicChangeRecovery {
             return keepIfContradicted(partition, stored);
         }
         PartitionAssignment assignment = partition.assignment();
-        Optional<Rewind> scanning = assignment.begunBy().filter(rewind -> rewind.reason() == Reason.ANOTHER_LOG);
+        Optional<Rewind> scanning = assignment.begunBy().filter(rewind -> rewind.reason() == Reason.ANOTHER_TOPIC);
         if (scanning.isPresent() && !partition.checkpointState().rowsLowered) {
             // This assignment began with a scan, and the rows still have the offsets of the other topic.
             Scan scan = scanning.get().scan();
@@ -138,7 +138,7 @@ final class TopicChangeRecovery {
     Rewind includeCheckpointRecord(Rewind rewind, StoredCheckpoint stored, long watermark) {
         long checkpointOffset = stored.checkpoint().to();
         boolean isLoss =
-                rewind.reason() == Reason.LOST_COMMITS && rewind.target() == rewind.stored() && !rewind.hasScan();
+                rewind.reason() == Reason.LOST_COMMITS && rewind.newOffset() == rewind.stored() && !rewind.hasScan();
         boolean canScan = policy.readsAgain() && policy.seeksBeginning() && rewind.stored() <= watermark;
         return isLoss && canScan && checkpointOffset >= 0 && checkpointOffset < rewind.stored()
                 ? rewind.withScan(checkpointOffset, Scan.upTo(rewind.stored()))
@@ -231,7 +231,7 @@ final class TopicChangeRecovery {
         }
         long from = fromBeginning ? 0 : until;
         Rewind rewind = Rewind.toStored(
-                Reason.ANOTHER_LOG, Math.min(from, stored.offset().next()), until);
+                Reason.ANOTHER_TOPIC, Math.min(from, stored.offset().next()), until);
         return Optional.of(rewind.withScan(from, new Scan(until, resumeAt.toEpochMilli())));
     }
 

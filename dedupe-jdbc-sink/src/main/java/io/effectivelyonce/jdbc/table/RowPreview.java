@@ -51,7 +51,7 @@ public final class RowPreview {
         return withNote(
                 effect,
                 Stream.of(
-                                Optional.of(effect.note()),
+                                Optional.of(effect.remark()),
                                 Optional.of(way),
                                 new CaseInsensitiveKeyWarning(access).warning(table, change))
                         .flatMap(Optional::stream)

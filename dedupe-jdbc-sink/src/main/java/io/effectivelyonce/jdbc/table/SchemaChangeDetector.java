@@ -117,7 +117,7 @@ final class SchemaChangeDetector {
             return digests.entrySet()
                     .containsAll(access.catalog().digests(tables(changes)).entrySet());
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofOwnSql(access.kind(), "looking for altered tables", e);
+            throw SqlStateClassifier.ofPluginSql(access.kind(), "looking for altered tables", e);
         }
     }
 
@@ -128,7 +128,7 @@ final class SchemaChangeDetector {
                     .containsAll(
                             access.catalog().definitionDigests(tables(changes)).entrySet());
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofOwnSql(access.kind(), "looking for altered tables", e);
+            throw SqlStateClassifier.ofPluginSql(access.kind(), "looking for altered tables", e);
         }
     }
 

@@ -98,7 +98,7 @@ public final class TableWriter {
             restrictions.read(changes);
             sharedTables.check(changes);
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofOwnSql(access.kind(), "checking that the tables fit", e);
+            throw SqlStateClassifier.ofPluginSql(access.kind(), "checking that the tables fit", e);
         }
     }
 
@@ -118,7 +118,7 @@ public final class TableWriter {
         try {
             return definitions.hasChangedSinceRead(change.table());
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofOwnSql(access.kind(), "looking for altered tables", e);
+            throw SqlStateClassifier.ofPluginSql(access.kind(), "looking for altered tables", e);
         }
     }
 
@@ -150,7 +150,7 @@ public final class TableWriter {
         } catch (SQLException e) {
             // A batch whose SQL the server can't parse is only split, because single changes may have simpler SQL.
             throw changes.size() == 1
-                    ? SqlStateClassifier.ofOwnSql(access.kind(), store.target(), given(changes.get(0)), e)
+                    ? SqlStateClassifier.ofPluginSql(access.kind(), store.target(), given(changes.get(0)), e)
                     : SqlStateClassifier.ofStatement(access.kind(), store.target(), e);
         }
     }
@@ -266,7 +266,7 @@ public final class TableWriter {
                         row, states.isEmpty() ? Optional.empty() : Optional.of(states.get(row.index())), plan, steps));
             }
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofOwnSql(access.kind(), "looking at the rows", e);
+            throw SqlStateClassifier.ofPluginSql(access.kind(), "looking at the rows", e);
         } catch (RecordException invalid) {
             // The invalid change is rejected later, when it is written alone and fails again.
         }

@@ -189,7 +189,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     public void close(Duration atMost) {
         queues.forEach(BatchQueue::close);
         // An update makes the store drop the records of ended assignments, which a failed task would otherwise keep.
-        offsets.ifPresent(store -> store.progress(Map.of(), List.of()));
+        offsets.ifPresent(store -> store.offsetsChanged(Map.of(), List.of()));
         cleaner.ifPresent(ClaimsCleanerThread::close);
         stillRunningAfter(atMost.dividedBy(2)).forEach(writer -> writer.fence().close());
         stillRunningAfter(atMost.dividedBy(2));

@@ -13,9 +13,9 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.WriteResult;
-import io.effectivelyonce.sink.replay.TopicVerdict;
 import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
+import io.effectivelyonce.sink.replay.TopicVerdict;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -80,7 +80,7 @@ final class RecreatedTopicCheck {
             return;
         }
         long timestamp = record.record().timestamp();
-        if (timestamp - checkpoint.passedAt() > UNSEEN_CLOCK_SKEW_MILLIS) {
+        if (timestamp - checkpoint.readAt() > UNSEEN_CLOCK_SKEW_MILLIS) {
             stopAtAnotherTopic(record, List.of(checkpoint));
         } else {
             reused.warnOfApplied(record.record(), checkpoint.describe(timestamp));
@@ -98,7 +98,7 @@ final class RecreatedTopicCheck {
             throw ReusedOffsetDetector.error(another.evidence());
         }
         if (verdict instanceof TopicVerdict.NeedsCheck check) {
-            record.assignment().requestRewind(Rewind.toCheck(check.mark()));
+            record.assignment().requestRewind(Rewind.toCheck(check.checkpoint()));
             throw new RepeatException(RepeatReason.REWIND);
         }
     }

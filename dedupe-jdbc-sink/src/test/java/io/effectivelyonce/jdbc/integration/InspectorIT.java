@@ -99,7 +99,7 @@ class InspectorIT {
         JdbcSinkProperties sink = JdbcSinkProperties.oneStatement(postgres)
                 .set("statements.one.sql", "INSERT INTO prices VALUES (:amount) ON CONFLICT DO NOTHING");
         try (SinkInspector<?> inspector = inspect(sink)) {
-            assertThat(inspector.preview(paid(0, 0)).orElseThrow().get(0).note())
+            assertThat(inspector.preview(paid(0, 0)).orElseThrow().get(0).remark())
                     .contains("Each event commits separately", "column at gets the time of the transaction");
         }
     }
@@ -118,7 +118,7 @@ class InspectorIT {
                                 .preview(SinkRecords.row(0, null, Map.of("amount", 1)))
                                 .orElseThrow()
                                 .get(0)
-                                .note())
+                                .remark())
                         .contains("prices has trigger wake. transaction.per.event=never is faster", "can lose rows");
             }
         }
@@ -133,7 +133,7 @@ class InspectorIT {
                             .preview(SinkRecords.row(0, null, Map.of("id", 1)))
                             .orElseThrow()
                             .get(0)
-                            .note())
+                            .remark())
                     .contains("the table is written row by row, because it has a foreign key to itself.");
         }
     }
@@ -190,7 +190,7 @@ class InspectorIT {
                 task.write(record);
 
                 assertThat(postgres.rows(ORDERS)).containsExactly(previewed).isNotEqualTo(before);
-                assertThat(inspector.preview(record).orElseThrow().get(0).note())
+                assertThat(inspector.preview(record).orElseThrow().get(0).remark())
                         .contains("would not run");
             }
             assertThatThrownBy(() -> inspector.preview(SinkRecords.versionedRow(3, 4, 7, Map.of("colour", "red"))))
@@ -212,7 +212,7 @@ class InspectorIT {
                     .get(0);
 
             assertThat(effect.values()).containsEntry("item", "tea");
-            assertThat(effect.note()).contains("would first create");
+            assertThat(effect.remark()).contains("would first create");
         }
         assertThat(postgres.rows("SELECT 1 FROM pg_tables WHERE tablename = 'orders'"))
                 .isEmpty();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.SteppedClock;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Decision;
-import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.AssignmentOffsets;
+import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.Rewind.Reason;
@@ -39,7 +39,7 @@ class JdbcOffsetStoreTest {
                 records.deliver(orders.value("b")),
                 records.deliver(orders.value("c")));
         assignment = delivered.get(0).assignment();
-        store.progress(Map.of(assignment, new AssignmentOffsets(10, 10, 13, 13)), delivered);
+        store.offsetsChanged(Map.of(assignment, new AssignmentOffsets(10, 10, 13, 13)), delivered);
     }
 
     /** The offsets of a transaction with these records, if the table contains this offset; null for no row. */
@@ -89,7 +89,7 @@ class JdbcOffsetStoreTest {
         assertThat(store.verify(late)).isEqualTo(Decision.REPEAT);
 
         PendingRecord<String> again = records.deliver(delivered.get(0).record());
-        store.progress(Map.of(again.assignment(), new AssignmentOffsets(10, 10, 11, 11)), List.of(again));
+        store.offsetsChanged(Map.of(again.assignment(), new AssignmentOffsets(10, 10, 11, 11)), List.of(again));
 
         assertThat(store.verify(updates(List.of(again), 5L))).isEqualTo(Decision.REPEAT);
         assertThat(again.assignment().requestedRewind()).contains(Rewind.toStored(Reason.GAP, 5, 10));

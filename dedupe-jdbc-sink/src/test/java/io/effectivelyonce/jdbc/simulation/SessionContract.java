@@ -18,9 +18,9 @@ import io.effectivelyonce.jdbc.sharing.Attempt;
 import io.effectivelyonce.jdbc.simulation.Setup.Mode;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
+import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PartitionAssignment;
-import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.event.EventId;
@@ -246,11 +246,11 @@ public abstract class SessionContract {
         PartitionAssignment assignment = records.deliver(Event.valid(1, 1).record(begin, Mode.STATEMENTS))
                 .assignment();
         JdbcOffsetStore<String> store = newStore();
-        store.progress(Map.of(assignment, new AssignmentOffsets(begin, next, next, next)), List.of());
+        store.offsetsChanged(Map.of(assignment, new AssignmentOffsets(begin, next, next, next)), List.of());
         OffsetUpdates updates = store.updatesFor(List.of());
         session.transactionStarter().insertMissing(Optional.of(updates), ids(), BATCH);
         updates.verify();
-        return assignment.requestedRewind().map(Rewind::target).stream().toList();
+        return assignment.requestedRewind().map(Rewind::newOffset).stream().toList();
     }
 
     @Test

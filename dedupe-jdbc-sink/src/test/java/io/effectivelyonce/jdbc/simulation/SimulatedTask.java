@@ -45,7 +45,7 @@ final class SimulatedTask extends AbstractSinkTask<JdbcEvent> {
         }
 
         @Override
-        protected void checkOwn(OptionValues values, OptionRules rules) {
+        protected void checkSinkOptions(OptionValues values, OptionRules rules) {
             // The simulated sink has no options of its own.
         }
     };

@@ -170,7 +170,7 @@ final class BulkClient {
     private static void end(InFlightLimit.Work work, NodeResponse response, BulkReply reply) {
         if (reply instanceof BulkReply.Accepted accepted) {
             if (accepted.isRefused()) {
-                work.refused();
+                work.tooBusy();
             } else {
                 work.succeeded();
             }
@@ -178,7 +178,7 @@ final class BulkClient {
             work.timedOut();
         } else if (response instanceof Response answered) {
             switch (answered.status()) {
-                case 429 -> work.refused();
+                case 429 -> work.tooBusy();
                 case 502, 503 -> work.cut();
                 default -> work.close();
             }

@@ -79,7 +79,7 @@ final class BulkWorker {
     private void sendUntilComplete(List<QueuedOperation> batch) throws InterruptedException {
         // An outage outlasts a batch whose operations were superseded, unless another worker has succeeded since.
         if (progress.sinceLast().compareTo(outage.duration()) < 0) {
-            outage.end();
+            outage.endAndLogRecovery();
         }
         hasBatch = true;
         List<QueuedOperation> toSend = batch;
@@ -98,7 +98,7 @@ final class BulkWorker {
             serverErrors = result.hasServerError() ? serverErrors + 1 : 0;
             result.refusals().forEach(refusal -> unavailableIndices.refused(refusal, result.hasProgressed()));
             if (result.hasProgressed()) {
-                outage.end();
+                outage.endAndLogRecovery();
             }
             if (!result.toRetry().isEmpty() && !pauseAfter(result)) {
                 return;

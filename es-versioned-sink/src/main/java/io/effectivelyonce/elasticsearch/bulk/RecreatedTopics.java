@@ -11,11 +11,11 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
-import io.effectivelyonce.sink.replay.TopicVerdict;
 import io.effectivelyonce.sink.replay.OffsetCheckpoint;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.replay.TooOldRecordHandler;
+import io.effectivelyonce.sink.replay.TopicVerdict;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class RecreatedTopics {
         } else if (verdict instanceof TopicVerdict.NeedsCheck check) {
             // A check sends the applied records of a bulk again, which a task that doesn't stop would then report.
             if (behavior == TooOldBehavior.FAIL && !first.get().recreated()) {
-                results.awaitMarkCheck(conflict, check.mark());
+                results.awaitMarkCheck(conflict, check.checkpoint());
             } else {
                 treatAsTooOld(conflict, check.evidence(), results);
             }

@@ -46,7 +46,7 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected void checkOwn(OptionValues values, OptionRules rules) {
+    protected void checkSinkOptions(OptionValues values, OptionRules rules) {
         ConfigValidator.check(values, rules);
     }
 
@@ -56,7 +56,7 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected List<String> ownWarnings(OptionValues values) {
+    protected List<String> sinkWarnings(OptionValues values) {
         List<String> warnings = new ArrayList<>(ConfigValidator.warnings(values));
         for (String option : List.of(DocumentOptions.INDEX, WriteOnceOptions.DATASET, WriteOnceOptions.NAMESPACE)) {
             ForeignPlaceholders.TEXT.warning(option, values.text(option)).ifPresent(warnings::add);

@@ -53,7 +53,7 @@ public final class ProgressMarks {
             marks.put(
                     partition,
                     OffsetCheckpoint.upTo(
-                            new ReadPosition(mark.to(), Math.max(known.newest(), mark.newest())), mark.passedAt()));
+                            new ReadPosition(mark.to(), Math.max(known.newest(), mark.newest())), mark.readAt()));
             return true;
         }
 
@@ -62,7 +62,8 @@ public final class ProgressMarks {
                 boolean ended = !last.getKey().isActive();
                 ReadPosition completed = last.getKey().completed();
                 changed |= raise(
-                        last.getKey().partition().toString(), OffsetCheckpoint.upTo(completed, System.currentTimeMillis()));
+                        last.getKey().partition().toString(),
+                        OffsetCheckpoint.upTo(completed, System.currentTimeMillis()));
                 return ended || completed.offset() >= last.getValue();
             });
         }
@@ -118,7 +119,7 @@ public final class ProgressMarks {
                 "newest",
                 BigInteger.valueOf(mark.newest()),
                 "at",
-                BigInteger.valueOf(mark.passedAt()));
+                BigInteger.valueOf(mark.readAt()));
     }
 
     private static Optional<OffsetCheckpoint> parse(Object json) {
@@ -126,7 +127,8 @@ public final class ProgressMarks {
                         && mark.get("to") instanceof Number to
                         && mark.get("newest") instanceof Number newest
                         && mark.get("at") instanceof Number at
-                ? Optional.of(OffsetCheckpoint.upTo(new ReadPosition(to.longValue(), newest.longValue()), at.longValue()))
+                ? Optional.of(
+                        OffsetCheckpoint.upTo(new ReadPosition(to.longValue(), newest.longValue()), at.longValue()))
                 : Optional.empty();
     }
 

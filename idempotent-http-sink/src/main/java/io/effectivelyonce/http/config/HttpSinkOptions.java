@@ -56,7 +56,7 @@ public final class HttpSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected void checkOwn(OptionValues values, OptionRules rules) {
+    protected void checkSinkOptions(OptionValues values, OptionRules rules) {
         ConfigValidator.check(values, rules);
     }
 
@@ -74,14 +74,14 @@ public final class HttpSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected void checkOwnOnlyInValidation(OptionValues values, OptionRules rules) {
+    protected void checkSinkOptionsOnlyInValidation(OptionValues values, OptionRules rules) {
         DeleteRequestValidator.check(values, rules);
         CredentialsValidator.checkWebhookLine(values, rules);
         FormatOptions.requireCurrency(values, rules);
     }
 
     @Override
-    protected List<String> ownWarnings(OptionValues values) {
+    protected List<String> sinkWarnings(OptionValues values) {
         return ConfigWarnings.of(values);
     }
 

@@ -141,7 +141,7 @@ final class OtherSinkKeys {
             Matcher numbered = NUMBERED.matcher(key);
             if (numbered.matches()) {
                 String instead = INSTEAD_OF_NUMBERED.getOrDefault(numbered.group(1), "the option without the number");
-                ForeignOptions.refusal(value, ONE_RECEIVER + instead).ifPresent(why -> rules.report(key, why));
+                ForeignOptions.whyUnsupported(value, ONE_RECEIVER + instead).ifPresent(why -> rules.report(key, why));
             }
         });
         if (values.is(AUTHORIZATION_TYPE, "static") && !values.isConfigured(HeaderTemplates.AUTHORIZATION)) {
@@ -152,7 +152,7 @@ final class OtherSinkKeys {
     private static Optional<String> batchSize(String key, Map<String, String> props) {
         return props.getOrDefault("batching.enabled", "").trim().equalsIgnoreCase("false")
                 ? Optional.empty()
-                : ForeignOptions.refusal(props.get(key), NO_BATCHES, "1");
+                : ForeignOptions.whyUnsupported(props.get(key), NO_BATCHES, "1");
     }
 
     private static Optional<String> seconds(String key, Map<String, String> props) {

@@ -169,8 +169,8 @@ public final class UrlTemplate {
      */
     private void refuseLostBytes(SinkRecord record) {
         Stream<Placeholder> idsInQuery = query.placeholders()
-                .filter(each ->
-                        each.selector().root() != SelectorRoot.HEADER || !LostBytes.looksLikeDamagedText(each.select(record)));
+                .filter(each -> each.selector().root() != SelectorRoot.HEADER
+                        || !LostBytes.looksLikeDamagedText(each.select(record)));
         Stream.concat(path.placeholders(), idsInQuery)
                 .forEach(each -> LostBytes.refuse(each.selector(), each.select(record)));
     }

@@ -192,8 +192,9 @@ abstract class AbstractUnknownOutcomesIT {
             task.write(mails.mails(1));
             replyOnce(Reply.refused(504));
             awaitRetries(task.put(mails.mails(1)), "400");
-            await().untilAsserted(() ->
-                    assertThat(task.poll().notes()).extracting(CommitMetadata::cause).containsExactly(WaitCause.OTHER));
+            await().untilAsserted(() -> assertThat(task.poll().notes())
+                    .extracting(CommitMetadata::cause)
+                    .containsExactly(WaitCause.OTHER));
         }
     }
 
@@ -205,8 +206,9 @@ abstract class AbstractUnknownOutcomesIT {
             replyOnce(Reply.refused(504));
             awaitRetries(task.put(mails.mails(1)), "reconcile");
             assertThat(receiver.arrivals()).hasSize(2);
-            await().untilAsserted(() ->
-                    assertThat(task.poll().notes()).extracting(CommitMetadata::cause).containsExactly(WaitCause.OTHER));
+            await().untilAsserted(() -> assertThat(task.poll().notes())
+                    .extracting(CommitMetadata::cause)
+                    .containsExactly(WaitCause.OTHER));
 
             String notDone = table.runbook(2, receiver.arrivals().get(1).body());
             await().until(() -> {

@@ -75,7 +75,7 @@ public final class SmtpSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected void checkOwn(OptionValues values, OptionRules rules) {
+    protected void checkSinkOptions(OptionValues values, OptionRules rules) {
         ConfigValidator.check(values, rules);
     }
 
@@ -85,13 +85,13 @@ public final class SmtpSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected void checkOwnOnlyInValidation(OptionValues values, OptionRules rules) {
+    protected void checkSinkOptionsOnlyInValidation(OptionValues values, OptionRules rules) {
         FormatOptions.requireCurrency(values, rules);
         AttachmentOptions.checkReferences(values, rules);
     }
 
     @Override
-    protected List<String> ownWarnings(OptionValues values) {
+    protected List<String> sinkWarnings(OptionValues values) {
         List<String> warnings = new ArrayList<>();
         for (String option : MailOptions.withPlaceholders(values)) {
             TemplateEncoding.warning(option, values.text(option)).ifPresent(warnings::add);

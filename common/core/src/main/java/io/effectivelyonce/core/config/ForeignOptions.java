@@ -59,7 +59,7 @@ public final class ForeignOptions {
      * Adds an option that is refused, unless it is empty or has a value that asks for what this connector always does.
      */
     public ForeignOptions refused(String key, String remedy, String... accepted) {
-        return checked(key, (name, props) -> refusal(props.get(name), remedy, accepted));
+        return checked(key, (name, props) -> whyUnsupported(props.get(name), remedy, accepted));
     }
 
     /** Adds an option with a rule of its own. */
@@ -69,7 +69,7 @@ public final class ForeignOptions {
     }
 
     /** Returns the message for a {@linkplain #refused refused} option, or empty if the value is accepted. */
-    public static Optional<String> refusal(String value, String remedy, String... accepted) {
+    public static Optional<String> whyUnsupported(String value, String remedy, String... accepted) {
         if (value.isBlank() || Stream.of(accepted).anyMatch(value.trim()::equalsIgnoreCase)) {
             return Optional.empty();
         }

@@ -147,7 +147,7 @@ public final class Misspellings {
      * Returns whether two words differ only in case and punctuation, and by at most two letters that are at most half
      * of the shorter word.
      */
-    public static boolean areSimilarWords(String word, String other) {
+    public static boolean areSimilarEventTypes(String word, String other) {
         String a = word.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
         String b = other.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
         return distance(a, b) <= Math.min(NEAR, Math.min(a.length(), b.length()) / 2);
@@ -157,7 +157,7 @@ public final class Misspellings {
      * Returns whether two names of fields differ only in case, underscores and hyphens, or, if they aren't short, also
      * by one letter.
      */
-    public static boolean areAlike(String name, String other) {
+    public static boolean areSimilarNames(String name, String other) {
         String a = name.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
         String b = other.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
         return a.equals(b) || (b.length() > 4 && Math.abs(a.length() - b.length()) <= 1 && distance(a, b) == 1);

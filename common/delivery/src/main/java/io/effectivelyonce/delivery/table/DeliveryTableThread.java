@@ -152,7 +152,7 @@ public final class DeliveryTableThread implements RequestStore {
                 caller.execute(callbacks);
                 parts.remove();
                 hasWritten = true;
-                outage.end();
+                outage.endAndLogRecovery();
             } catch (DatabaseException e) {
                 if (e.kind() == Kind.RECORD && part.canBeReduced()) {
                     LOG.debug("Splitting {}: {}", part, e.getMessage());

@@ -76,7 +76,7 @@ public final class TopicCollisions {
     }
 
     /** Returns a sentence if a transform hides whether these topics collide. */
-    public Optional<String> doubtAbout(List<String> topics) {
+    public Optional<String> warningIfNamesUnknown(List<String> topics) {
         boolean hidden = topics.size() > 1
                 && uses.stream().anyMatch(use -> use.scope() instanceof OffsetScope.ByName)
                 && topics.stream().map(names::of).anyMatch(Optional::isEmpty);

@@ -103,7 +103,7 @@ public final class SharedVersionWarning<E> implements RecordConverter<E> {
     }
 
     private void check(VersionedWrite write, SinkRecord record) {
-        long identity = write.identity();
+        long identity = write.rowAndVersionHash();
         int slot = Math.floorMod(identity, SLOTS);
         if (identities[slot] != identity) {
             identities[slot] = identity;

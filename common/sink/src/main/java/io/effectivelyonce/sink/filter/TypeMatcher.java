@@ -91,7 +91,9 @@ public final class TypeMatcher {
 
     /** Types are also similar if only one has a package or a namespace, as com.shop.OrderPaid and OrderPaid. */
     private static boolean areSimilar(String listed, String type) {
-        return Misspellings.areSimilarWords(listed, type) || isQualified(listed, type) || isQualified(type, listed);
+        return Misspellings.areSimilarEventTypes(listed, type)
+                || isQualified(listed, type)
+                || isQualified(type, listed);
     }
 
     private static boolean isQualified(String name, String simpleName) {

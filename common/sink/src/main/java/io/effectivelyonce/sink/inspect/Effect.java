@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param values the parameters, columns or headers in their order; null stands for SQL's null
  */
-public record Effect(String action, String sql, Map<String, String> values, String body, String note) {
+public record Effect(String action, String sql, Map<String, String> values, String body, String remark) {
 
     /** The action of a configured statement is this text, followed by the statement's name. */
     public static final String STATEMENT = "statement ";

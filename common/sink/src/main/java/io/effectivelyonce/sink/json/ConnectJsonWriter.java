@@ -163,7 +163,7 @@ public final class ConnectJsonWriter {
 
     private void json(String text) throws IOException {
         byte[] line = text.getBytes(StandardCharsets.UTF_8);
-        if (format.unavailable().isIn(line)) {
+        if (format.unavailable().occursInJson(line)) {
             throw format.unavailable().fault(pointer());
         }
         JsonText.Content content =

@@ -133,15 +133,15 @@ public final class UnavailableValue {
     }
 
     /** Returns whether the placeholder is this value or anywhere in it. */
-    public boolean isWithin(Object value) {
+    public boolean occursInValue(Object value) {
         if (bytes.length == 0 || value instanceof Number) {
             return false;
         }
         if (value instanceof String text) {
-            return is(text) || (text.startsWith("{") && isIn(text.getBytes(StandardCharsets.UTF_8)));
+            return is(text) || (text.startsWith("{") && occursInJson(text.getBytes(StandardCharsets.UTF_8)));
         }
         for (Object part : parts(value)) {
-            if (isWithin(part)) {
+            if (occursInValue(part)) {
                 return true;
             }
         }
@@ -189,7 +189,7 @@ public final class UnavailableValue {
     }
 
     /** Returns whether JSON in UTF-8 contains the placeholder as a value. */
-    public boolean isIn(byte[] json) {
+    public boolean occursInJson(byte[] json) {
         return !inJson.isEmpty() && inJson.stream().anyMatch(bytewise(json)::contains);
     }
 
@@ -204,7 +204,7 @@ public final class UnavailableValue {
      * @throws RecordException if they contain the placeholder
      */
     public byte[] requireNotIn(byte[] json) {
-        if (isIn(json)) {
+        if (occursInJson(json)) {
             throw fault("");
         }
         return json;

@@ -189,7 +189,7 @@ public final class InFlightLimit {
         }
 
         /** Ends a request that the server has refused as a whole because it is too busy. */
-        public void refused() {
+        public void tooBusy() {
             end(this, End.REFUSAL);
         }
 

@@ -61,12 +61,12 @@ public final class RestampedRecord extends SinkRecord {
      */
     public static void refuseIfRestamped(SinkRecord record, String use) {
         if (record instanceof RestampedRecord restamped) {
-            throw restamped.refusal(use);
+            throw restamped.timestampError(use);
         }
     }
 
     /** The error stops the task, because a rejection would only pass the dead letter on to a further queue. */
-    public RecordException refusal(String use) {
+    public RecordException timestampError(String use) {
         String position = originalTopic() + ":" + originalKafkaPartition() + ":" + originalKafkaOffset();
         return new RecordException(
                         Reaction.FAIL,

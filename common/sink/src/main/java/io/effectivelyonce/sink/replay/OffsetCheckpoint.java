@@ -19,9 +19,9 @@ import java.time.Instant;
  * @param to the offset of the last record that the mark covers
  * @param oldest no record from the offset {@code from} on had a lower timestamp
  * @param newest the highest timestamp that the sink has seen up to the offset {@code to}
- * @param passedAt a time by which the sink had passed the offset {@code to}
+ * @param readAt a time by which the sink had passed the offset {@code to}
  */
-public record OffsetCheckpoint(long from, long to, long oldest, long newest, long passedAt) {
+public record OffsetCheckpoint(long from, long to, long oldest, long newest, long readAt) {
 
     /** How far two clocks may differ without consequences. */
     static final long CLOCK_SKEW_MILLIS = 5_000;
@@ -39,16 +39,16 @@ public record OffsetCheckpoint(long from, long to, long oldest, long newest, lon
     }
 
     /** Returns the mark of a sink that had read up to this position at the given time. */
-    public static OffsetCheckpoint upTo(ReadPosition position, long passedAt) {
-        return new OffsetCheckpoint(UNKNOWN, position.offset(), Long.MIN_VALUE, position.newest(), passedAt);
+    public static OffsetCheckpoint upTo(ReadPosition position, long readAt) {
+        return new OffsetCheckpoint(UNKNOWN, position.offset(), Long.MIN_VALUE, position.newest(), readAt);
     }
 
     /**
      * Returns the mark of an offset that was stored without the records' timestamps. The time at which it was stored
      * takes their place. That time is from another clock, so this mark can only cause doubt.
      */
-    public static OffsetCheckpoint withoutTimestamps(long to, long passedAt) {
-        return new OffsetCheckpoint(UNKNOWN, to, Long.MIN_VALUE, passedAt + CLOCK_SKEW_MILLIS, UNKNOWN);
+    public static OffsetCheckpoint withoutTimestamps(long to, long readAt) {
+        return new OffsetCheckpoint(UNKNOWN, to, Long.MIN_VALUE, readAt + CLOCK_SKEW_MILLIS, UNKNOWN);
     }
 
     /** Returns whether the sink is known to have seen the record at an offset that the mark covers. */
@@ -62,8 +62,8 @@ public record OffsetCheckpoint(long from, long to, long oldest, long newest, lon
     }
 
     /** A timestamp in the future doesn't say when its record was made, unless earlier records were as far ahead. */
-    boolean wasPassedBefore(long timestamp, long now) {
-        return timestamp > passedAt && timestamp - Math.max(0, newest - passedAt) <= now + CLOCK_SKEW_MILLIS;
+    boolean wasReadBefore(long timestamp, long now) {
+        return timestamp > readAt && timestamp - Math.max(0, newest - readAt) <= now + CLOCK_SKEW_MILLIS;
     }
 
     /** Says how a record with this timestamp contradicts the mark. */

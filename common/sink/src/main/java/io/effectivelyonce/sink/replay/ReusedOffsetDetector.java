@@ -132,7 +132,8 @@ public final class ReusedOffsetDetector {
      */
     public void checkStale(SinkRecord record, boolean newPartition, Supplier<Optional<String>> textKey) {
         if (newPartition
-                || (record.timestamp() != null && record.timestamp() > startedAt + OffsetCheckpoint.CLOCK_SKEW_MILLIS)) {
+                || (record.timestamp() != null
+                        && record.timestamp() > startedAt + OffsetCheckpoint.CLOCK_SKEW_MILLIS)) {
             count.increment();
             if (warning.isDue("")) {
                 LOG.warn(

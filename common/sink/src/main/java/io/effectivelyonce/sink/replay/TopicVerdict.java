@@ -18,7 +18,7 @@ public sealed interface TopicVerdict {
     record Suspected(String evidence) implements TopicVerdict {}
 
     /** The record was made after the sink had passed its offset, unless its timestamp is wrong. A check will tell. */
-    record NeedsCheck(String evidence, ReadPosition mark) implements TopicVerdict {}
+    record NeedsCheck(String evidence, ReadPosition checkpoint) implements TopicVerdict {}
 
     /** The record is from another log. */
     record AnotherTopic(String evidence) implements TopicVerdict {}
@@ -32,8 +32,8 @@ public sealed interface TopicVerdict {
                 continue;
             }
             String evidence = mark.describe(timestamp);
-            boolean madeSince = mark.wasPassedBefore(timestamp, now);
-            Optional<Boolean> confirmed = record.assignment().confirmsMarkAt(mark.to());
+            boolean madeSince = mark.wasReadBefore(timestamp, now);
+            Optional<Boolean> confirmed = record.assignment().confirmsCheckpointAt(mark.to());
             if (mark.hasSeen(record.offset()) || (madeSince && confirmed.equals(Optional.of(false)))) {
                 return new AnotherTopic(evidence);
             }

@@ -123,7 +123,7 @@ public final class Selector {
             String wanted = path.get(depth);
             if (!names.contains(wanted)) {
                 return names.stream()
-                        .filter(name -> Misspellings.areAlike(name, wanted))
+                        .filter(name -> Misspellings.areSimilarNames(name, wanted))
                         .findFirst()
                         .map(name -> "the record has '" + name + "' instead of '" + wanted
                                 + "'; correct one of the two names");

@@ -87,7 +87,9 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         boolean withNotes = Boolean.parseBoolean(props.getOrDefault(CommitMetadata.OPTION, "true"));
         monitor = new ReadMonitor(
                 lost,
-                withNotes ? Optional.of(new CommitMetadataWriter(outcomes, metrics.waiting(), lost)) : Optional.empty());
+                withNotes
+                        ? Optional.of(new CommitMetadataWriter(outcomes, metrics.waiting(), lost))
+                        : Optional.empty());
         monitor.started();
         return started;
     }

@@ -51,11 +51,11 @@ public record CommitMetadata(State state, WaitCause cause, Instant since, Instan
      * The details of a note about one partition.
      *
      * @param rate the number of offsets that the task commits in a second; 0 if none
-     * @param passed an offset such that only transaction markers and aborted records lie between the committed offset
-     *     and it; 0 if that isn't known
+     * @param consumerPosition an offset such that only transaction markers and aborted records lie between the
+     *     committed offset and it; 0 if that isn't known
      * @param lost the largest gaps since the task started
      */
-    public record Reading(double rate, long passed, List<Gap> lost) {
+    public record Reading(double rate, long consumerPosition, List<Gap> lost) {
         static final Reading NONE = new Reading(0, 0, List.of());
 
         private static final Pattern WORD = Pattern.compile(" (rate|passed|lost)=([\\d.]+)(?:-(\\d+))?");
@@ -76,7 +76,7 @@ public record CommitMetadata(State state, WaitCause cause, Instant since, Instan
 
         private String text() {
             return (rate > 0 ? String.format(Locale.ROOT, " rate=%.2f", rate) : "")
-                    + (passed > 0 ? " passed=" + passed : "")
+                    + (consumerPosition > 0 ? " passed=" + consumerPosition : "")
                     + lost.stream()
                             .map(gap -> " lost=" + gap.from() + "-" + gap.until())
                             .collect(Collectors.joining());

@@ -60,14 +60,20 @@ final class CommitMetadataWriter {
         if (pending) {
             return Optional.of(waiting.longest()
                     .map(wait -> new CommitMetadata(
-                            CommitMetadata.State.WAITING, wait.cause(), Instant.ofEpochMilli(wait.since()), now, reading))
-                    .orElseGet(() -> new CommitMetadata(CommitMetadata.State.WORKING, WaitCause.OTHER, started, now, reading)));
+                            CommitMetadata.State.WAITING,
+                            wait.cause(),
+                            Instant.ofEpochMilli(wait.since()),
+                            now,
+                            reading))
+                    .orElseGet(() ->
+                            new CommitMetadata(CommitMetadata.State.WORKING, WaitCause.OTHER, started, now, reading)));
         }
         return withoutEffect()
                 .filter(state -> offset > 0)
-                .or(() -> Optional.of(CommitMetadata.State.WORKING).filter(state -> !reading.equals(CommitMetadata.Reading.NONE)))
-                .map(state ->
-                        new CommitMetadata(state, WaitCause.OTHER, started, reading.rate() > 0 ? now : started, reading));
+                .or(() -> Optional.of(CommitMetadata.State.WORKING)
+                        .filter(state -> !reading.equals(CommitMetadata.Reading.NONE)))
+                .map(state -> new CommitMetadata(
+                        state, WaitCause.OTHER, started, reading.rate() > 0 ? now : started, reading));
     }
 
     private Optional<CommitMetadata.State> withoutEffect() {

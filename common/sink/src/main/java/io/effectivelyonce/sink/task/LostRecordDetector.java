@@ -172,7 +172,8 @@ public final class LostRecordDetector {
         gaps.put(
                 partition,
                 Stream.concat(gaps(partition).stream(), Stream.of(gap))
-                        .sorted(Comparator.comparingLong(CommitMetadata.Gap::size).reversed())
+                        .sorted(Comparator.comparingLong(CommitMetadata.Gap::size)
+                                .reversed())
                         .limit(MOST_NOTED)
                         .toList());
         if (gap.size() == 1) {

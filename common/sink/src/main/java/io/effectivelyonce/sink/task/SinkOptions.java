@@ -49,13 +49,13 @@ public abstract class SinkOptions extends ConnectorOptions {
     }
 
     /** States the rules between the sink's own options. */
-    protected abstract void checkOwn(OptionValues values, OptionRules rules);
+    protected abstract void checkSinkOptions(OptionValues values, OptionRules rules);
 
     /** States the sink's own part of {@link #checkOnlyInValidation}. */
-    protected void checkOwnOnlyInValidation(OptionValues values, OptionRules rules) {}
+    protected void checkSinkOptionsOnlyInValidation(OptionValues values, OptionRules rules) {}
 
     /** States the sink's own part of {@link #checkIfRefused}. */
-    protected void checkOwnIfRefused(OptionValues values, OptionRules rules) {}
+    protected void checkSinkOptionsIfRefused(OptionValues values, OptionRules rules) {}
 
     /** Returns the options by which the sink makes ids or versions from offsets. Some of the values may be invalid. */
     protected abstract List<OffsetUse> offsetUses(OptionValues values);
@@ -79,7 +79,7 @@ public abstract class SinkOptions extends ConnectorOptions {
     }
 
     /** Returns the likely mistakes in the sink's own options, which are valid. */
-    protected List<String> ownWarnings(OptionValues values) {
+    protected List<String> sinkWarnings(OptionValues values) {
         return List.of();
     }
 
@@ -90,20 +90,20 @@ public abstract class SinkOptions extends ConnectorOptions {
 
     @Override
     protected final void check(OptionValues values, OptionRules rules) {
-        checkOwn(values, rules);
+        checkSinkOptions(values, rules);
         ErrorTolerance.check(values.configured(), rules);
     }
 
     @Override
     protected final void checkOnlyInValidation(OptionValues values, OptionRules rules) {
         collisions(values).refuse(rules);
-        checkOwnOnlyInValidation(values, rules);
+        checkSinkOptionsOnlyInValidation(values, rules);
     }
 
     @Override
     protected final void checkIfRefused(OptionValues values, OptionRules rules) {
         collisions(values).refuse(rules);
-        checkOwnIfRefused(values, rules);
+        checkSinkOptionsIfRefused(values, rules);
     }
 
     @Override
@@ -113,7 +113,7 @@ public abstract class SinkOptions extends ConnectorOptions {
 
     @Override
     protected final List<String> warnings(OptionValues values) {
-        List<String> warnings = new ArrayList<>(ownWarnings(values));
+        List<String> warnings = new ArrayList<>(sinkWarnings(values));
         ErrorTolerance.warning(values.configured()).ifPresent(warnings::add);
         RetryConfig.of(values).warning().ifPresent(warnings::add);
         warnings.addAll(TypeLists.warnings(values));

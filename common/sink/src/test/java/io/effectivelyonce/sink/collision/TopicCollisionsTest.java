@@ -43,7 +43,7 @@ class TopicCollisionsTest {
         set(options);
 
         assertThat(collisions().among(TOPICS)).hasSize(collide ? 1 : 0);
-        assertThat(collisions().doubtAbout(TOPICS)).isEmpty();
+        assertThat(collisions().warningIfNamesUnknown(TOPICS)).isEmpty();
     }
 
     @ParameterizedTest
@@ -59,8 +59,8 @@ class TopicCollisionsTest {
 
         assertThat(isRefused()).isFalse();
         assertThat(collisions().among(TOPICS)).isEmpty();
-        assertThat(collisions().doubtAbout(TOPICS)).isPresent();
-        assertThat(collisions().doubtAbout(List.of("eu.orders"))).isEmpty();
+        assertThat(collisions().warningIfNamesUnknown(TOPICS)).isPresent();
+        assertThat(collisions().warningIfNamesUnknown(List.of("eu.orders"))).isEmpty();
     }
 
     @ParameterizedTest

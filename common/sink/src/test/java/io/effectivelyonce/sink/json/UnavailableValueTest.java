@@ -85,11 +85,12 @@ class UnavailableValueTest {
         UnavailableValue none = new UnavailableValue("");
         assertThat(none.is("")).isFalse();
         assertThat(none.is(List.of())).isFalse();
-        assertThat(none.isIn("{\"a\":\"\"}".getBytes(StandardCharsets.UTF_8))).isFalse();
+        assertThat(none.occursInJson("{\"a\":\"\"}".getBytes(StandardCharsets.UTF_8)))
+                .isFalse();
     }
 
     private boolean isInJson(String json) {
-        return unavailable.isIn(json.getBytes(StandardCharsets.UTF_8));
+        return unavailable.occursInJson(json.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Struct decimal(int number) {

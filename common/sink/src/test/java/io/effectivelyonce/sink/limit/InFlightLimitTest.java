@@ -64,7 +64,7 @@ class InFlightLimitTest {
         limit.begin(100).succeeded();
 
         for (int refusals = 0; refusals < 5; refusals++) {
-            limit.begin(100).refused();
+            limit.begin(100).tooBusy();
         }
 
         assertThat(limit.tryAcquire(100).map(Work::records)).contains(100);

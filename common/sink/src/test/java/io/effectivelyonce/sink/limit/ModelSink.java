@@ -117,7 +117,7 @@ final class ModelSink {
                 ready(task, thread, 0);
             } else {
                 if (seconds < 0) {
-                    work.refused();
+                    work.tooBusy();
                 } else {
                     work.timedOut();
                 }

@@ -45,7 +45,8 @@ class LostBytesTest {
                 "windows-1251 | Иван Петров"
             })
     void recognisesTextInOtherEncoding(String encoding, String text) {
-        assertThat(looksLikeDamagedText(text.getBytes(Charset.forName(encoding)))).isTrue();
+        assertThat(looksLikeDamagedText(text.getBytes(Charset.forName(encoding))))
+                .isTrue();
     }
 
     private static boolean looksLikeDamagedText(byte[] bytes) {
@@ -57,6 +58,7 @@ class LostBytesTest {
         SelectedValue key = SelectedValue.of(SchemaBuilder.string().build(), "x\uFFFD/\uFFFD1");
 
         LostBytes.refuse(Selector.parse("key"), key);
-        assertThat(LostBytes.isDamagedTextOutsideOfIds(Selector.parse("key"), key)).isTrue();
+        assertThat(LostBytes.isDamagedTextOutsideOfIds(Selector.parse("key"), key))
+                .isTrue();
     }
 }

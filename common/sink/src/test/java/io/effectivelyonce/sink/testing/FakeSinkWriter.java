@@ -1,9 +1,9 @@
 package io.effectivelyonce.sink.testing;
 
+import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PartitionAssignment;
-import io.effectivelyonce.sink.AssignmentOffsets;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.Rewind;
@@ -88,7 +88,7 @@ public final class FakeSinkWriter implements SinkWriter<String>, OffsetStore<Str
     }
 
     @Override
-    public synchronized void progress(
+    public synchronized void offsetsChanged(
             Map<PartitionAssignment, AssignmentOffsets> changed, List<PendingRecord<String>> coming) {
         standings.putAll(changed);
         changed.keySet().forEach(assignment -> {

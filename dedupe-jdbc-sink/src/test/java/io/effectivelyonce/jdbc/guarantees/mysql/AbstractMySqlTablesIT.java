@@ -170,7 +170,7 @@ public abstract class AbstractMySqlTablesIT extends SuitePart {
             Effect effect =
                     inspector.preview(paidDaysAgo(1, 7, 0)).orElseThrow().get(0);
             assertThat(effect.values().values()).containsExactly(id(7).toString(), "7");
-            assertThat(effect.note()).contains("one statement for many rows");
+            assertThat(effect.remark()).contains("one statement for many rows");
 
             DedupeTable claims = inspector.table().orElseThrow();
             claims.dismiss(id(1).toString(), paidDaysAgo(1, 1, 5));
