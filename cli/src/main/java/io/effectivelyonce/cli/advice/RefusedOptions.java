@@ -19,7 +19,7 @@ public final class RefusedOptions {
     /** Returns a sentence for each refused option. A server that this machine can't use now only causes a warning. */
     public static List<String> of(Sink file) {
         Map<String, Sink.Problem> problems = file.problems(false);
-        if (file.cluster().hasOwnLogin()) {
+        if (file.cluster().usesOperatorsLogin()) {
             // An operator's own login has other privileges than the sink's, so it would find problems that the sink
             // doesn't have.
             file.skipped("the server", "with --command-config, the login may not be the sink's");

@@ -115,7 +115,7 @@ final class PreviewCommand extends AbstractCommand {
 
     /** Leaves out the findings that validation has already named. */
     private static void print(CollidingTopics colliding, List<String> refused, Report report) {
-        colliding.doubt().ifPresent(report::warn);
+        colliding.whyUnchecked().ifPresent(report::warn);
         List<String> findings = new ArrayList<>(colliding.findings());
         findings.removeAll(refused);
         report.sentences("collision", findings);

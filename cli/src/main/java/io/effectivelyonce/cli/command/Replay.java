@@ -147,7 +147,9 @@ final class Replay {
 
     private void move(List<OffsetRange> moved, List<Decision> outdated) {
         // A restarted task forgets that Kafka has removed unread records, so such losses are stored first.
-        new RemovedRecords(sink.cluster().deployedSink(connector)).keep().ifPresent(report::message);
+        new RemovedRecords(sink.cluster().deployedSink(connector))
+                .storeNewLosses()
+                .ifPresent(report::message);
         command.steps.store(
                 Stream.concat(outdated.stream(), checkAgain(moved).stream()).toList());
         OffsetMover.to(moved.stream().map(OffsetRange::first).toList(), sink);

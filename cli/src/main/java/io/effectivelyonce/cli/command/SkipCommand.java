@@ -13,7 +13,7 @@ import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.repair.EarlierRecord;
 import io.effectivelyonce.cli.sink.OffsetMover;
 import io.effectivelyonce.cli.sink.SinkOffsets;
-import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
+import io.effectivelyonce.cli.sink.SinkOffsets.ReadState;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.sink.Outcome;
@@ -74,10 +74,10 @@ final class SkipCommand extends AbstractRepairCommand {
         RecordEvidence record = choose(evidence, failedRecords);
         RecordPosition position = record.position();
         // If an earlier run has moved the offset and the sink runs, no task restarts, so there is nothing to check.
-        boolean keepsRunning = committed.of(position) == ReadProgress.PASSED
+        boolean keepsRunning = committed.of(position) == ReadState.COMMITTED_PAST
                 && !sink.connector().isStandingStill();
         SinkOffsets offsets = keepsRunning ? committed : withStoredOffsets(committed, all);
-        boolean isCommittedPast = offsets.of(position) == ReadProgress.PASSED;
+        boolean isCommittedPast = offsets.of(position) == ReadState.COMMITTED_PAST;
         if (!isCommittedPast) {
             offsets = checkUncommitted(record, failedRecords, offsets, rangeOf(position, all));
         }
@@ -123,7 +123,7 @@ final class SkipCommand extends AbstractRepairCommand {
 
     private void carryOut(RecordEvidence record, List<OffsetRange> all, boolean isCommittedPast) {
         // A restarted task forgets that Kafka has removed unread records, so such losses are stored first.
-        new RemovedRecords(sink).keep().ifPresent(report::message);
+        new RemovedRecords(sink).storeNewLosses().ifPresent(report::message);
         if (isCommittedPast) {
             restartFailedTasks();
         } else {
@@ -231,7 +231,7 @@ final class SkipCommand extends AbstractRepairCommand {
         EarlierRecord step = EarlierRecord.of(record, sink.settings());
         boolean wasDropped = step == EarlierRecord.UNREADABLE
                 && ReplayEffect.of(record) == ReplayEffect.UNREADABLE
-                && committed.of(record.position()) == ReadProgress.PASSED;
+                && committed.of(record.position()) == ReadState.COMMITTED_PAST;
         return wasDropped ? EarlierRecord.NOTHING_TO_WRITE : step;
     }
 
@@ -307,7 +307,7 @@ final class SkipCommand extends AbstractRepairCommand {
         RecordPosition position = record.position();
         SinkEvidence stopped = new SinkEvidence(sink);
         SinkOffsets offsets = withStoredOffsets(stopped.offsets(), all);
-        if (offsets.of(position) == ReadProgress.PASSED) {
+        if (offsets.of(position) == ReadState.COMMITTED_PAST) {
             return;
         }
         SinkEvidence evidence = stopped.withOffsets(offsets);

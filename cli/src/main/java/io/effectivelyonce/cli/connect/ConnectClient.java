@@ -151,7 +151,7 @@ public final class ConnectClient {
     }
 
     public void resume(String name) {
-        endStop(name, "resume", "resumed", now -> !now.is("STOPPED") && !now.is("PAUSED"));
+        leaveStoppedState(name, "resume", "resumed", now -> !now.is("STOPPED") && !now.is("PAUSED"));
     }
 
     /**
@@ -163,7 +163,7 @@ public final class ConnectClient {
             resume(before.name());
             return true;
         }
-        endStop(before.name(), "pause", "paused", now -> now.is("PAUSED"));
+        leaveStoppedState(before.name(), "pause", "paused", now -> now.is("PAUSED"));
         return false;
     }
 
@@ -199,7 +199,7 @@ public final class ConnectClient {
                 + " group " + sink.group() + " and on the sink's topics";
     }
 
-    private void endStop(String name, String action, String done, Predicate<Connector> condition) {
+    private void leaveStoppedState(String name, String action, String done, Predicate<Connector> condition) {
         try {
             changeState(name, action, done, condition);
         } catch (CommandException e) {

@@ -146,7 +146,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
 
     private Optional<SendFailure> sendFailureIn(String trace) {
         boolean isSource = status.orElseThrow().path("type").asText().equals("source");
-        return isSource && !isRefusedByKafka() ? SendFailure.in(trace) : Optional.empty();
+        return isSource && !isDeniedByKafka() ? SendFailure.in(trace) : Optional.empty();
     }
 
     private static String failureIn(String trace) {
@@ -172,7 +172,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     }
 
     /** Returns whether the connector or a task has failed because Kafka refuses its login or one of its requests. */
-    public boolean isRefusedByKafka() {
+    public boolean isDeniedByKafka() {
         return traces().anyMatch(REFUSAL.asPredicate());
     }
 

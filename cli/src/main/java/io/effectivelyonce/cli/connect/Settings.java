@@ -40,7 +40,7 @@ public final class Settings {
     }
 
     /** Returns the value as it is written, or its default. References are not resolved, so it can be printed. */
-    public String written(String option) {
+    public String writtenOrDefault(String option) {
         if (option.equals(Connector.GROUP)) {
             return connector.group();
         }
@@ -51,7 +51,7 @@ public final class Settings {
 
     /** Returns the {@link #value}, or the written text if a reference has no value here. It must not be printed. */
     public String comparable(String option) {
-        return CommandException.valueOr(() -> value(option), written(option));
+        return CommandException.valueOr(() -> value(option), writtenOrDefault(option));
     }
 
     /** Returns all options that are set, with those references resolved that have a value here. */
@@ -63,12 +63,12 @@ public final class Settings {
 
     /**
      * Returns the value with its references resolved, or the default if it is empty. It must not be printed, because a
-     * reference can hide a secret; print what {@link #written} returns.
+     * reference can hide a secret; print what {@link #writtenOrDefault} returns.
      *
      * @throws CommandException if a reference has no value here
      */
     public String value(String option) {
-        String value = visible(option, worker.resolve(option, written(option)));
+        String value = requireResolved(option, worker.resolve(option, writtenOrDefault(option)));
         return value.isEmpty() && has(option) ? connector.kind().defaultOf(option) : value;
     }
 
@@ -88,7 +88,7 @@ public final class Settings {
     }
 
     public String ofWorker(String option) {
-        return visible(
+        return requireResolved(
                 option, worker.option(option).orElseThrow(() -> new CommandException("--worker-config is missing")));
     }
 
@@ -103,7 +103,7 @@ public final class Settings {
                 || ofWorker("connector.client.config.override.policy").matches("|All|.*AllConnector\\w+");
     }
 
-    private static String visible(String option, String value) {
+    private static String requireResolved(String option, String value) {
         if (!WorkerConfig.referencesIn(value).isEmpty()) {
             throw new CommandException("a reference in " + option + " has no config provider in --worker-config");
         }

@@ -69,7 +69,7 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
 
     private void deliverAll(
             DetachedTask task, List<TestRecord> records, List<InspectedRecord> before, List<RecordResult> results) {
-        SharedIdentities identities = new SharedIdentities(sink);
+        SharedIdCheck identities = new SharedIdCheck(sink);
         for (int i = 0; i < records.size(); i++) {
             report.progress("delivering records", i, records.size());
             TestRecord record = records.get(i);

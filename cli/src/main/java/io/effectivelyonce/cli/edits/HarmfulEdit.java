@@ -38,7 +38,7 @@ public record HarmfulEdit(List<String> options, String edit, String consequence,
     }
 
     private static String quoted(String option, Sink sink) {
-        String value = sink.settings().written(option);
+        String value = sink.settings().writtenOrDefault(option);
         return value.isEmpty() ? "nothing" : "'" + value + "'";
     }
 

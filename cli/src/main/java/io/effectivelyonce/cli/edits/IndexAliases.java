@@ -26,7 +26,7 @@ final class IndexAliases {
         Map<String, String> config = new HashMap<>(after.connector().config());
         Targets.names(before)
                 .options()
-                .forEach(option -> config.put(option, before.settings().written(option)));
+                .forEach(option -> config.put(option, before.settings().writtenOrDefault(option)));
         return after.cluster().requireSink(new Connector(config, Optional.empty()));
     }
 

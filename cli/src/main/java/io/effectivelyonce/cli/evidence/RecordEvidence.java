@@ -7,7 +7,7 @@ import io.effectivelyonce.cli.decisions.Decision.Kind;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.InspectedRecord;
-import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
+import io.effectivelyonce.cli.sink.SinkOffsets.ReadState;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public record RecordEvidence(
         Evidence target,
         List<Decision> decisions,
         Optional<Rejection> rejection,
-        ReadProgress readState,
+        ReadState readState,
         Context context) {
 
     /**
@@ -97,7 +97,7 @@ public record RecordEvidence(
         Optional<String> id = record.id().or(corrected::id);
         Context context = new Context();
         context.byConfigHistory = sink.source().configHistory().judge(record, sink.offsets());
-        if (sink.offsets().of(record.position()) == ReadProgress.PASSED
+        if (sink.offsets().of(record.position()) == ReadState.COMMITTED_PAST
                 && fingerprint.flatMap(sink.queue()::rejection).isEmpty()) {
             sink.source().configHistory().warnIfUnreadable(record.evidence().finding());
         }
@@ -344,7 +344,7 @@ public record RecordEvidence(
 
     /** Returns whether the sink has committed past the record, or Kafka has removed the record. */
     public boolean isCommittedPast() {
-        return readState == ReadProgress.PASSED || readState == ReadProgress.EXPIRED;
+        return readState == ReadState.COMMITTED_PAST || readState == ReadState.EXPIRED;
     }
 
     /**
@@ -354,7 +354,7 @@ public record RecordEvidence(
     boolean isUnread() {
         // If the sink's table has rows, but only younger ones than the record, the sink has run and lost its offsets.
         boolean hasRunBefore = shows(Finding.UNCOVERED) && target.at().isPresent();
-        return readState == ReadProgress.UNCOMMITTED || (readState == ReadProgress.STARTING && !hasRunBefore);
+        return readState == ReadState.UNCOMMITTED || (readState == ReadState.STARTING && !hasRunBefore);
     }
 
     Optional<Decision> last(Predicate<Decision> condition) {
@@ -464,7 +464,7 @@ public record RecordEvidence(
     public Optional<Decision> dismissalOfClaim() {
         // Once the record has expired, a dismissal without an event id may be about another event.
         return dismissalWithin(SAME_MOMENT)
-                .filter(decision -> readState != ReadProgress.EXPIRED || !decision.lacksDetails());
+                .filter(decision -> readState != ReadState.EXPIRED || !decision.lacksDetails());
     }
 
     /**

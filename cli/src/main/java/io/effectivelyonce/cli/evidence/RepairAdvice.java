@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.evidence;
 
-import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
+import io.effectivelyonce.cli.sink.SinkOffsets.ReadState;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -37,7 +37,7 @@ public record RepairAdvice(RecordEvidence record) {
 
     private Optional<String> riskByItself() {
         if (record.shows(Finding.IN_DOUBT) || record.mayBeDelivered()) {
-            return Optional.of(record.sink().source().deliveryKind().doubt()
+            return Optional.of(record.sink().source().deliveryKind().possibleEffect()
                     + (record.shows(Finding.IN_DOUBT) ? "; see 'unknown list'" : ", as its dead letter says"));
         }
         if (record.shows(Finding.UNPROTECTED) || record.shows(Finding.TOO_OLD) || record.shows(Finding.STOPS_TASK)) {
@@ -70,7 +70,7 @@ public record RepairAdvice(RecordEvidence record) {
                     "earlier records of its key may undo it: its offset is not committed; wait until the sink has committed it");
         }
         // A sink that has committed nothing yet may have lost its offsets, and so may have written the record before.
-        boolean mayHaveLostOffsets = unread && record.readState() == ReadProgress.STARTING;
+        boolean mayHaveLostOffsets = unread && record.readState() == ReadState.STARTING;
         if (record.sink().decisions().readError().isPresent() || mayHaveLostOffsets) {
             return Optional.of(MAY_REPEAT + record.why());
         }

@@ -11,7 +11,7 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
-import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
+import io.effectivelyonce.cli.sink.SinkOffsets.ReadState;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.time.Duration;
@@ -157,7 +157,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
                 target,
                 related,
                 Optional.empty(),
-                ReadProgress.EXPIRED,
+                ReadState.EXPIRED,
                 new Context()));
     }
 

@@ -51,7 +51,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Returns whether the operator has their own Kafka login, and so isn't expected to have the worker's secrets. */
-    public boolean hasOwnLogin() {
+    public boolean usesOperatorsLogin() {
         return options.commandConfig.isPresent();
     }
 

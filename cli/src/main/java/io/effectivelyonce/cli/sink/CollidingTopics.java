@@ -11,9 +11,9 @@ import java.util.Optional;
  *
  * @param findings a sentence with a remedy for each option by which topics collide
  * @param urgent false if the findings are only warnings, because the sink is right while no two topics share a key
- * @param doubt why further topics may collide; empty if all of them were checked
+ * @param whyUnchecked why further topics may collide; empty if all of them were checked
  */
-public record CollidingTopics(List<String> findings, boolean urgent, Optional<String> doubt) {
+public record CollidingTopics(List<String> findings, boolean urgent, Optional<String> whyUnchecked) {
 
     /** Needs none of the sink's secrets, and asks Kafka only for a pattern of a sink that uses offsets. */
     public static CollidingTopics of(Sink sink) {

@@ -7,12 +7,12 @@ public enum DeliveryKind {
 
     private final String noun;
     private final String answer;
-    private final String doubt;
+    private final String possibleEffect;
 
     DeliveryKind(String noun, String answer, String doubt) {
         this.noun = noun;
         this.answer = answer;
-        this.doubt = doubt;
+        this.possibleEffect = doubt;
     }
 
     public String noun() {
@@ -29,7 +29,7 @@ public enum DeliveryKind {
     }
 
     /** Says what may have happened to a record whose outcome is unknown. */
-    public String doubt() {
-        return doubt;
+    public String possibleEffect() {
+        return possibleEffect;
     }
 }

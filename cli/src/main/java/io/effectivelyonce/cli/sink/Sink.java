@@ -188,7 +188,7 @@ public final class Sink implements AutoCloseable {
 
     /** Kafka lists only the topics that a login may describe, and the operator's login isn't the sink's. */
     public boolean mayHaveHiddenTopics() {
-        return settings.has("topics.regex") && cluster.hasOwnLogin();
+        return settings.has("topics.regex") && cluster.usesOperatorsLogin();
     }
 
     /** Returns false only if the two sinks are known to read different topics. */

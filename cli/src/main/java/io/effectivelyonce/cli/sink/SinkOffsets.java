@@ -19,9 +19,9 @@ public record SinkOffsets(Map<TopicPartition, Long> committed, String reset, boo
     public static final String EARLIEST = "earliest";
 
     /** Says whether the sink has read a record, as far as its committed offsets show. */
-    public enum ReadProgress {
+    public enum ReadState {
         /** The record is below the committed offset. */
-        PASSED,
+        COMMITTED_PAST,
         UNCOMMITTED,
         /** The sink reads from the beginning, and has committed nothing yet. */
         STARTING,
@@ -31,21 +31,21 @@ public record SinkOffsets(Map<TopicPartition, Long> committed, String reset, boo
         EXPIRED
     }
 
-    public ReadProgress of(RecordPosition position) {
+    public ReadState of(RecordPosition position) {
         Long commit = committed.get(position.partition());
         if (commit != null) {
-            return position.offset() < commit ? ReadProgress.PASSED : ReadProgress.UNCOMMITTED;
+            return position.offset() < commit ? ReadState.COMMITTED_PAST : ReadState.UNCOMMITTED;
         }
         if (!reset.equals(EARLIEST)) {
-            return ReadProgress.NO_OFFSET;
+            return ReadState.NO_OFFSET;
         }
         // The offsets of a topic expire together, so a partition without one among others has simply not been committed
         // yet.
         if (committed.keySet().stream()
                 .anyMatch(other -> other.topic().equals(position.partition().topic()))) {
-            return ReadProgress.UNCOMMITTED;
+            return ReadState.UNCOMMITTED;
         }
-        return running ? ReadProgress.STARTING : ReadProgress.NO_OFFSET;
+        return running ? ReadState.STARTING : ReadState.NO_OFFSET;
     }
 
     /** Returns whether a task that starts now gets its offset in this partition from {@code auto.offset.reset}. */

@@ -94,7 +94,7 @@ final class ConnectHealth {
         if (connector.failedWith(ConnectHttp.LEADER_UNREACHABLE)) {
             return "unless the leader was just restarting, " + ConnectHttp.LEADER_REMEDY + ". Then " + restart;
         }
-        if (connector.isRefusedByKafka()) {
+        if (connector.isDeniedByKafka()) {
             return "check its Kafka login and its grants (" + ClientSettings.GRANTS_PAGE + "), and " + restart;
         }
         Optional<String> repair = connector.sendFailure().map(SourceRemedies::of);

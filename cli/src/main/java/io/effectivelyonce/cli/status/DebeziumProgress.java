@@ -18,7 +18,8 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Watches a running Debezium connector for PostgreSQL, so that {@link ObservedProgress} can judge whether it publishes.
+ * Watches a running Debezium connector for PostgreSQL, so that {@link DebeziumObservation} can judge whether it
+ * publishes.
  */
 record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbeats) {
     static final String PAGE = "docs/operating/troubleshooting.md#debezium-publishes-nothing";
@@ -58,9 +59,9 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
                             + " every change",
                     "take a new snapshot, with the steps in " + DebeziumHealth.snapshotPage(connector)));
         }
-        ObservedProgress.Topics topics = watchTopics();
+        DebeziumObservation.Topics topics = watchTopics();
         OffsetSample after = sampleOffsets(database, slot);
-        return new ObservedProgress(heartbeats.maxOffsetAge(), before, after, topics).verdict();
+        return new DebeziumObservation(heartbeats.maxOffsetAge(), before, after, topics).verdict();
     }
 
     private OffsetSample sampleOffsets(Connection database, String slot) throws SQLException {
@@ -76,12 +77,12 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
         return new OffsetSample(offsets, now, isStarting);
     }
 
-    private ObservedProgress.Topics watchTopics() {
+    private DebeziumObservation.Topics watchTopics() {
         Set<String> topics = new OutboxTopics(connector, cluster).names();
         topics.add(heartbeats.topic());
         boolean haveGrown = grow(topics);
         List<OffsetRange> recent = heartbeatsWithin(heartbeats.period());
-        return new ObservedProgress.Topics(
+        return new DebeziumObservation.Topics(
                 haveGrown,
                 recent.stream().anyMatch(range -> range.size() > 0),
                 hasHeartbeatsBefore(recent),

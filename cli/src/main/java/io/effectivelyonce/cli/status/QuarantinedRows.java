@@ -41,7 +41,7 @@ final class QuarantinedRows {
             }
         } catch (CommandException | KafkaException e) {
             boolean lacksAddress = e instanceof CommandException failure && failure.exitCode() == ExitCodes.USAGE;
-            if (lacksAddress || (cluster.hasOwnLogin() && configured.contains("${"))) {
+            if (lacksAddress || (cluster.usesOperatorsLogin() && configured.contains("${"))) {
                 status.addUnchecked("its quarantine");
             } else {
                 status.add(Notice.Kind.QUARANTINED, "the rows can't be counted: " + Texts.messageOf(e), true);

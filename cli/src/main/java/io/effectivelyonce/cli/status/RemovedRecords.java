@@ -104,7 +104,7 @@ public final class RemovedRecords {
      * Stores new losses in the decisions topic, because a restarted task forgets them. Returns a warning if they could
      * not be stored.
      */
-    public Optional<String> keep() {
+    public Optional<String> storeNewLosses() {
         if (losses.toKeep().isEmpty()) {
             return Optional.empty();
         }
@@ -130,7 +130,7 @@ public final class RemovedRecords {
             String text = "Kafka removed " + describe(lost()) + " before the sink had finished them" + OTHER_CAUSE
                     + "; " + REMEDY + ", then run: effectively-once acknowledge " + sink.name();
             status.add(Notice.Kind.LOST, text, true);
-            keep().ifPresent(warning -> status.add(Notice.Kind.LOST, warning, true));
+            storeNewLosses().ifPresent(warning -> status.add(Notice.Kind.LOST, warning, true));
         } else if (!doubtful.isEmpty()) {
             String doubt = "that was no record if the topic is written in transactions";
             status.add(Notice.Kind.LOST, "Kafka removed " + describe(doubtful) + " unread; " + doubt, false);

@@ -27,7 +27,7 @@ import org.apache.kafka.common.TopicPartition;
  * Diagnoses whether a sink makes progress. It uses Connect's state, the committed offsets and the tasks' notes, and
  * queries the target last.
  */
-record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, UnsettledEvents unsettled) {
+record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, UnresolvedEvents unsettled) {
     /** Resumed tasks get this much time to start and to join their consumer group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
 

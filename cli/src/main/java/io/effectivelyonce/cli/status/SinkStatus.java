@@ -35,7 +35,7 @@ final class SinkStatus {
     Health check() {
         ConnectorServers servers = new ConnectorServers(
                 sink.connector(), sink.worker(), sink.cluster().report());
-        UnsettledEvents open = new UnsettledEvents(sink, servers, status);
+        UnresolvedEvents open = new UnresolvedEvents(sink, servers, status);
         Health health = new SinkHealth(sink, backlog, servers, open).diagnose();
         boolean works = health.state() == Health.State.IDLE || health.state() == Health.State.MOVING;
         status.lag = Optional.of(backlog.lag());
@@ -54,7 +54,7 @@ final class SinkStatus {
         colliding
                 .findings()
                 .forEach(finding -> status.add(new Notice(Notice.Kind.COLLISION, finding, colliding.urgent(), true)));
-        colliding.doubt().ifPresent(doubt -> status.add(Notice.Kind.COLLISION, doubt, false));
+        colliding.whyUnchecked().ifPresent(doubt -> status.add(Notice.Kind.COLLISION, doubt, false));
         DeadLetterRetention.of(sink, !open.areDeadLettersSettled && open.queued > 0)
                 .ifPresent(status::add);
         if (works) {

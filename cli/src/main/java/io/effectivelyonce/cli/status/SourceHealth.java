@@ -52,7 +52,7 @@ final class SourceHealth {
         WorkerConfig worker = cluster.worker();
         Connector connector = status.connector;
         Optional<Health> reported = ConnectHealth.of(connector);
-        if (cluster.hasOwnLogin()
+        if (cluster.usesOperatorsLogin()
                 && connector.isDeployed()
                 && CommandException.fails(() -> SourceDatabase.login(connector, worker))) {
             status.addUnchecked(NEEDS_LOGIN);

@@ -57,7 +57,7 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Stops outboxes in the ordinary ways and follows the remedies that {@code status} prints. It also runs healthy
  * outboxes that could look stopped. The cases run at the same time, because most of them wait for an offset to become
- * old. Each kind has one case here; {@code ObservedProgressTest} has the variants, and those that depend on timing.
+ * old. Each kind has one case here; {@code DebeziumObservationTest} has the variants, and those that depend on timing.
  */
 class StoppedOutboxIT {
     /** With the intervals of these tests, {@code status} regards an offset as old after this time. */

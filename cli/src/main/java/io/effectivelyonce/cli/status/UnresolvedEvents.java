@@ -20,7 +20,7 @@ import org.apache.kafka.common.KafkaException;
  * Counts a sink's events that need an operator: open dead letters, skipped records, and requests or mails whose result
  * is in doubt.
  */
-final class UnsettledEvents {
+final class UnresolvedEvents {
     /** Checking more dead letters than this would make {@code status} too slow. */
     private static final int MOST_DEAD_LETTERS = 5_000;
 
@@ -38,7 +38,7 @@ final class UnsettledEvents {
     private final ConnectorStatus status;
 
     /** Adds the counts to the connector's status, as notices and gauges. */
-    UnsettledEvents(Sink sink, ConnectorServers servers, ConnectorStatus status) {
+    UnresolvedEvents(Sink sink, ConnectorServers servers, ConnectorStatus status) {
         this.sink = sink;
         this.servers = servers;
         this.status = status;
@@ -61,7 +61,7 @@ final class UnsettledEvents {
     }
 
     private Optional<Long> countRequestsInDoubt() {
-        if (sink.cluster().hasOwnLogin() && CommandException.fails(sink::inspector)) {
+        if (sink.cluster().usesOperatorsLogin() && CommandException.fails(sink::inspector)) {
             status.addUnchecked("its " + sink.deliveryKind().pluralInDoubt());
             return Optional.empty();
         }
@@ -84,7 +84,7 @@ final class UnsettledEvents {
 
     /** Returns whether the operator has their own Kafka login, but not the sink's secrets or converters. */
     private boolean hasOnlyKafka() {
-        return sink.cluster().hasOwnLogin() && CommandException.fails(sink::records);
+        return sink.cluster().usesOperatorsLogin() && CommandException.fails(sink::records);
     }
 
     /** Counts without the target, which alone would show that a replay has applied a dead letter's record since. */

@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * Finds the records of a test that lose their effect because another event has their id, version or idempotency key.
  */
-final class SharedIdentities {
+final class SharedIdCheck {
     private static final String OWN_ID = "; set event.id.from to an id that each event has for itself";
 
     private record Line(int number, InspectedRecord record) {}
@@ -22,7 +22,7 @@ final class SharedIdentities {
     /** The first line that the sink has accepted for each event id, and for each version of a row or document. */
     private final Map<Object, Line> firstLines = new HashMap<>();
 
-    SharedIdentities(Sink sink) {
+    SharedIdCheck(Sink sink) {
         this.sink = sink;
     }
 

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param before the offsets at the start of the watch
  * @param after the offsets at the end of the watch
  */
-record ObservedProgress(Duration maxAge, OffsetSample before, OffsetSample after, Topics topics) {
+record DebeziumObservation(Duration maxAge, OffsetSample before, OffsetSample after, Topics topics) {
     /**
      * The state of the connector's topics.
      *

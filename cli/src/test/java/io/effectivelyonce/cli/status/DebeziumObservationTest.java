@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ObservedProgressTest {
+class DebeziumObservationTest {
     private static final Duration MAX_AGE = Duration.ofSeconds(200);
     private static final Instant NOW = Instant.EPOCH;
 
@@ -67,9 +67,9 @@ class ObservedProgressTest {
     }
 
     private static Optional<Health> verdict(String before, String after, String topics, String... missing) {
-        ObservedProgress.Topics seen = new ObservedProgress.Topics(
+        DebeziumObservation.Topics seen = new DebeziumObservation.Topics(
                 topics.contains("grown"), topics.contains("recent"), topics.contains("earlier"), List.of(missing));
-        return new ObservedProgress(MAX_AGE, sample(before), sample(after), seen).verdict();
+        return new DebeziumObservation(MAX_AGE, sample(before), sample(after), seen).verdict();
     }
 
     private static OffsetSample sample(String text) {
