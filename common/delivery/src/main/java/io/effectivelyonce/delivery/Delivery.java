@@ -115,13 +115,12 @@ public final class Delivery<R extends Request> {
         if (given.doubt().isPresent()) {
             ClaimResponse.Doubt stored = given.doubt().get();
             boolean otherTaskHasClaimed = given.attemptNumber() > attemptNumber + 1;
-            Doubt known = doubt.isPresent() && !otherTaskHasClaimed
-                    ? doubt.get()
-                    : new Doubt(
+            Doubt known = doubt.filter(earlier -> !otherTaskHasClaimed)
+                    .orElse(new Doubt(
                             asked - stored.age().toNanos(),
                             now,
                             "an earlier task sent it and recorded no result",
-                            Optional.empty());
+                            Optional.empty()));
             doubt = Optional.of(new Doubt(known.first(), known.latest(), known.reason(), stored.sentEvent()));
             earlierBody = stored.body().or(() -> earlierBody);
         } else if (given.attemptNumber() > attemptNumber) {

@@ -80,12 +80,9 @@ final class Reconciliation {
 
     /** Makes the control query, after the receiver has said "no" to {@code query}. */
     private void confirmNo(Delivery<DeliveryRequest> delivery, OutcomeQuery query, Consumer<AttemptResult> then) {
+        Consumer<Boolean> onControl = found -> then.accept(found ? onConfirmedNo(delivery) : onUnconfirmedNo());
         Optional<OutcomeQuery> control = controlQuery.or(() -> controlQueryFromTable(delivery, query));
-        if (control.isEmpty()) {
-            then.accept(onUnconfirmedNo());
-            return;
-        }
-        ask(delivery, control.get(), then, found -> then.accept(found ? onConfirmedNo(delivery) : onUnconfirmedNo()));
+        control.ifPresentOrElse(known -> ask(delivery, known, then, onControl), () -> onControl.accept(false));
     }
 
     /** Returns the query for another event, which the delivery table shows as sent; empty if none can be built. */
