@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** What one event writes to the database. All changes of a connector have the same type. */
 public sealed interface Change {
-    /** Returns the memory of the change's own objects. The values in those objects belong to the record. */
+    /** Estimates the bytes that the change's own objects take. The values in those objects belong to the record. */
     long memory();
 
     /** Returns whether the change is known to delete a row, and to do nothing else. */
@@ -21,16 +21,20 @@ public sealed interface Change {
     boolean omits(String table, String column, int position);
 
     /**
-     * Returns the row whose version the sink compares, if there is one. Only such a row can be stale or be overtaken.
+     * Returns the row whose version the sink compares, if there is one. Only such a row can be stale or be overtaken,
+     * which means that later records are written before it.
      */
     Optional<RowChange> versionedRow();
 
-    /** See {@link RowChange#mayBeOvertaken}. */
+    /**
+     * Returns whether later records of the same row may be written while this one waits. They then make this change
+     * stale.
+     */
     default boolean mayBeOvertaken() {
         return versionedRow().filter(RowChange::mayBeOvertaken).isPresent();
     }
 
-    /** See {@link RowChange#replacesEarlierChanges}. */
+    /** Returns whether this record alone determines the whole row, so that no earlier change of the row matters. */
     default boolean replacesEarlierChanges() {
         return versionedRow().filter(RowChange::replacesEarlierChanges).isPresent();
     }

@@ -46,7 +46,7 @@ final class StatementArguments {
         return arguments;
     }
 
-    /** A key counts as a row's identity. So does a header, unless it is text that the statement only stores. */
+    /** A key may identify a row. So may a header, unless it is text that the statement only stores. */
     private static boolean mayIdentifyRow(
             StatementConfig statement, int index, SelectorRoot root, SelectedValue argument) {
         if (root == SelectorRoot.HEADER && LostBytes.looksLikeDamagedText(argument)) {

@@ -20,8 +20,13 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Converts a record to the executions of the statements that match it, with their arguments. */
 final class StatementChangeConverter implements ChangeConverter {
     private final List<StatementConfig> statements;
+
+    /** The matcher of each statement, in the order of the statements. */
     private final List<TypeMatcher> matchers;
+
+    /** What happens to a record that no statement matches; empty to ignore it. */
     private final Optional<Reaction> onUnmatched;
+
     private final ShadowedFieldWarning shadowed;
     private final FilteredTypeLog filtered = new FilteredTypeLog("statements.NAME.when.in");
 

@@ -74,10 +74,10 @@ final class ConfigWarnings {
 
     private static Optional<String> aboutForeignPlaceholders(StatementConfig statement, JdbcSinkConfig config) {
         String key = StatementOptions.sqlOf(statement.name());
-        String withoutComments = statement.sql().tokens().stream()
+        String sql = statement.sql().tokens().stream()
                 .map(token -> withoutComments(token.gap()) + token.source())
                 .collect(Collectors.joining());
-        Matcher variable = AT_PARAMETER.matcher(withoutComments.replaceAll("'[^']*'", "''"));
+        Matcher variable = AT_PARAMETER.matcher(sql.replaceAll("'[^']*'", "''"));
         if (variable.find()
                 && config.statements().stream()
                         .noneMatch(each ->
@@ -86,10 +86,13 @@ final class ConfigWarnings {
                     + ", which is not a parameter here; for a value from the record, write :value."
                     + variable.group(1));
         }
-        return ForeignPlaceholders.SQL.warning(key, withoutComments);
+        return ForeignPlaceholders.SQL.warning(key, sql);
     }
 
-    /** Keeps a placeholder of MyBatis, with which MySQL begins a comment that hides the rest of the line. */
+    /**
+     * Reduces the white space and comments before a token to one space. It keeps a placeholder of MyBatis, with which
+     * MySQL begins a comment that hides the rest of the line.
+     */
     private static String withoutComments(String gap) {
         Matcher placeholder = HIDDEN_PLACEHOLDER.matcher(gap);
         if (placeholder.lookingAt()) {

@@ -244,6 +244,7 @@ public record JdbcSinkConfig(
                 ValueOptions.encoder(options));
     }
 
+    /** Parses the value of an option such as {@code behavior.on.unmatched}. The result is empty for {@code ignore}. */
     static Optional<Reaction> reaction(String word) {
         return word.equals("ignore") ? Optional.empty() : Optional.of(Reaction.valueOf(word.toUpperCase(Locale.ROOT)));
     }

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a configuration of the JDBC sink means. */
+/** Tells the checks that all sinks share, and the CLI, what a configuration of the JDBC sink means. */
 final class JdbcTraits extends SinkTraits {
     private static final IdTable CLAIMS =
             new IdTable(DedupeOptions.TABLE, DedupeOptions.CONSUMER, RetentionOptions.KEEP);
@@ -46,7 +46,7 @@ final class JdbcTraits extends SinkTraits {
     private final boolean deletesSoftly = deletes && values.is(DELETE_MODE, "soft");
 
     /** A hard delete leaves nothing behind, unless the table of deleted rows keeps its version. */
-    private final boolean guardsDeletes = deletes && !deletesSoftly && values.isSet(VERSION_FROM);
+    private final boolean remembersDeleted = deletes && !deletesSoftly && values.isSet(VERSION_FROM);
 
     JdbcTraits(OptionValues values) {
         super(values);
@@ -80,6 +80,7 @@ final class JdbcTraits extends SinkTraits {
         if (!isTableMode) {
             return !statements.stream().map(this::effectOf).allMatch(StatementEffect::onlyOverwrites);
         }
+        // Each event is a row of its own if it is inserted, or if its position or its event id is the key.
         return values.is(INSERT_MODE, "insert")
                 || values.is(PK_MODE, "kafka")
                 || (values.is(PK_MODE, "record_header") && values.is(PK_FIELDS, "id"));
@@ -114,7 +115,7 @@ final class JdbcTraits extends SinkTraits {
         if (!values.is(OffsetOptions.MODE, "none")) {
             options.add(OffsetOptions.CREATE);
         }
-        if (guardsDeletes) {
+        if (remembersDeleted) {
             options.add(GUARD_CREATE);
         }
         return options;
@@ -153,6 +154,10 @@ final class JdbcTraits extends SinkTraits {
         return isTableMode ? List.of(address()) : all;
     }
 
+    /**
+     * Each rule has the harm of an edit, the condition under which that harm can occur, and the options whose change
+     * causes it. This object is the configuration before the edit.
+     */
     @Override
     public List<EditRule> editRules(SinkTraits edited, boolean keepsTargets) {
         JdbcTraits later = (JdbcTraits) edited;
@@ -181,13 +186,13 @@ final class JdbcTraits extends SinkTraits {
                 new EditRule(Harm.OTHER_VERSIONS, this::hasVersions, VERSION_FROM),
                 new EditRule(Harm.OTHER_TABLE, () -> !keepsTargets, TARGET_OPTIONS),
                 new EditRule(Harm.OTHER_PLACE_OF_VERSIONS, () -> hasVersions() && later.hasVersions(), VERSION_COLUMN),
-                new EditRule(Harm.OTHER_PLACE_OF_VERSIONS, () -> guardsDeletes, GUARD_TABLE),
+                new EditRule(Harm.OTHER_PLACE_OF_VERSIONS, () -> remembersDeleted, GUARD_TABLE),
                 new EditRule(Harm.OTHER_PLACE_OF_VERSIONS, () -> deletesSoftly && later.deletesSoftly, DELETE_COLUMN),
                 new EditRule(Harm.OTHER_KEY, () -> writesByKey, PK_MODE),
                 new EditRule(Harm.OTHER_KEY, () -> writesByKey && !hasSameKeyFields, PK_FIELDS),
                 // The table of deleted rows has the values of a key in the order of its fields.
-                new EditRule(Harm.OTHER_DELETES, () -> guardsDeletes && hasSameKeyFields, PK_FIELDS),
-                new EditRule(Harm.OTHER_DELETES, () -> deletesSoftly || guardsDeletes, DELETE_MODE),
+                new EditRule(Harm.OTHER_DELETES, () -> remembersDeleted && hasSameKeyFields, PK_FIELDS),
+                new EditRule(Harm.OTHER_DELETES, () -> deletesSoftly || remembersDeleted, DELETE_MODE),
                 new EditRule(Harm.OTHER_DATABASE, () -> true, DatabaseOptions.URL));
     }
 

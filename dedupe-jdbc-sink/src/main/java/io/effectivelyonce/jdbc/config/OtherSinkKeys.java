@@ -19,6 +19,11 @@ final class OtherSinkKeys {
     private static final String RETRIES = "writes are retried until " + RetryConfig.TIMEOUT + " has passed";
     private static final String QUOTING = "use " + TableModeOptions.QUOTE + "=always or never";
 
+    /**
+     * A {@code refused} entry has the option, the advice, and then any values that are accepted all the same. An
+     * {@code ignored} entry has the reason and then the options. A {@code checked} entry is accepted if it agrees with
+     * this sink's option.
+     */
     static final ForeignOptions TABLE = new ForeignOptions(JdbcSinkOptions.INSTANCE.keys())
             .checked("connection.username", sameAs(DatabaseOptions.USER, ""))
             .refused("connection.provider", "connection.url chooses the driver")
@@ -90,7 +95,10 @@ final class OtherSinkKeys {
 
     private OtherSinkKeys() {}
 
-    /** Accepts another sink's key only if it has the same value as the equivalent option of this sink. */
+    /**
+     * Accepts another sink's key only if it has the same value as the equivalent option of this sink, or as
+     * {@code byDefault} if that option isn't set.
+     */
     private static ForeignOptions.Check sameAs(String option, String byDefault) {
         return (key, props) -> props.get(key)
                         .trim()

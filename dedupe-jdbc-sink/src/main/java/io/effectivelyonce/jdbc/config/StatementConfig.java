@@ -33,6 +33,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param rows how many rows each execution must affect
  * @param orderBy identifies the rows that an execution changes, for sorting; empty to keep executions in event order
  * @param unavailable Debezium's placeholder for an unchanged value, which the statement must not write
+ * @param encoder converts values to the texts that are sent to the database
  */
 public record StatementConfig(
         int position,

@@ -29,8 +29,9 @@ import java.util.Set;
  * @param onMissingRow what happens to an update that finds no row; empty to ignore it
  * @param unavailable the placeholder for a value that the source connector did not receive; empty if there is none
  * @param onNul what happens to the character NUL in the columns outside of the key
+ * @param encoder converts values to the texts that are sent to the database
  * @param topics the topics with which records reach the sink; empty if unknown
- * @param topicNames gives a topic the name with which its records reach the sink
+ * @param topicNames gives a topic the name that its records have after the transforms
  * @param replica whether foreign keys and triggers are switched off, if the role may do that
  * @param transactionPerEvent when an event gets a transaction of its own
  */
@@ -97,8 +98,8 @@ public record TableConfig(
             Selector from, String column, TableName deletedRowsTable, boolean createsDeletedRowsTable) {}
 
     /**
-     * Returns whether the versions of deleted rows are stored in the guard table, which is necessary with versions and
-     * hard deletes.
+     * Returns whether the versions of deleted rows are stored in the table of deleted rows, which is necessary with
+     * versions and hard deletes.
      */
     public boolean remembersDeleted() {
         return versioning.isPresent()
@@ -109,6 +110,7 @@ public record TableConfig(
         return versioning.isPresent() && versioning.get().from().root() == SelectorRoot.OFFSET;
     }
 
+    /** Returns whether the sink updates or deletes rows, and so has to find them by a unique key. */
     public boolean changesExistingRows() {
         return mode != InsertMode.INSERT || deletes.isPresent();
     }

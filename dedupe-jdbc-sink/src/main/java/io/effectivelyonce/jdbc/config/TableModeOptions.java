@@ -42,6 +42,11 @@ public final class TableModeOptions {
     public static final String GUARD_TABLE = "guard.table.name";
     public static final String GUARD_CREATE = "guard.table.create";
 
+    /**
+     * Every option that only table mode has. The list also decides the mode: setting any of these chooses table mode,
+     * and is refused together with statements. So a new option of table mode must be added here, and one that
+     * statements use too must not.
+     */
     static final List<String> ALL = List.of(
             INSERT_MODE,
             PK_MODE,
@@ -228,7 +233,7 @@ public final class TableModeOptions {
                 tables(options),
                 Set.copyOf(options.getList(FIELDS_WHITELIST)),
                 deletes(options),
-                guard(options),
+                versioning(options),
                 options.getBoolean(AUTO_CREATE),
                 options.getBoolean(AUTO_EVOLVE),
                 JdbcSinkConfig.reaction(options.text(ON_MISSING_ROW)),
@@ -259,7 +264,7 @@ public final class TableModeOptions {
                 : Optional.empty();
     }
 
-    private static Optional<TableConfig.Versioning> guard(OptionValues options) {
+    private static Optional<TableConfig.Versioning> versioning(OptionValues options) {
         return options.optional(VERSION_FROM)
                 .map(from -> new TableConfig.Versioning(
                         Selector.parse(from),

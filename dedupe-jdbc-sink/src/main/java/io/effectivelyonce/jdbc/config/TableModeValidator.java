@@ -33,6 +33,7 @@ final class TableModeValidator {
             checkVersions(values, rules);
             checkFields(values, rules);
             rules.parse(TABLE_NAME_FORMAT, format -> {
+                // Mapping a topic throws if the format is invalid, or if two topics get one table by shortening.
                 TableModeOptions.tables(values).of("topic");
                 TransformedTopicNames.in(values.configured()).forEach(TableModeOptions.tables(values)::of);
             });

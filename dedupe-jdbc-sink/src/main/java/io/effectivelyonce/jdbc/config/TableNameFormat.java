@@ -27,6 +27,8 @@ public final class TableNameFormat {
     private final boolean quoted;
     private final Optional<String> database;
     private final IdentifierSyntax syntax;
+
+    /** The table of each topic that {@link #of} has mapped. */
     private final Map<String, TableName> known = new HashMap<>();
 
     /** For each table whose name contains only a part of its topic, this map has the whole topic. */
@@ -87,12 +89,12 @@ public final class TableNameFormat {
 
     /** Returns the problem that {@link #of} would report if one of these topics had the table of a known topic. */
     public Optional<String> collision(TableName table, List<String> otherTopics) {
-        Optional<String> own = topicOf(table);
+        Optional<String> knownTopic = topicOf(table);
         for (String other : otherTopics) {
             TableNameFormat ofBoth = new TableNameFormat(format, quoted, database, syntax);
             // A topic without a valid table has no rows to overwrite.
-            if (own.isPresent() && ofBoth.problemOf(other).isEmpty()) {
-                Optional<String> collision = ofBoth.problemOf(own.get());
+            if (knownTopic.isPresent() && ofBoth.problemOf(other).isEmpty()) {
+                Optional<String> collision = ofBoth.problemOf(knownTopic.get());
                 if (collision.isPresent()) {
                     return collision;
                 }
@@ -127,25 +129,27 @@ public final class TableNameFormat {
     private TableName parse(String topic) {
         // Only the format may name a MySQL database. The database in a topic of Debezium is the source, which
         // may be on the same server.
-        int most = syntax.qualifiesByDatabase()
-                ? Math.min(SCHEMA_AND_TABLE, parts(topic, "table").size())
+        int mostParts = syntax.qualifiesByDatabase()
+                ? Math.min(SCHEMA_AND_TABLE, partsOfFormat(topic).size())
                 : SCHEMA_AND_TABLE;
-        String rest = topic;
-        List<String> parts = parts(topic, rest);
-        while (parts.size() > most) {
-            int dot = rest.indexOf('.');
+        String topicTail = topic;
+        List<String> parts = parts(topic, topicTail);
+        // The topic loses its leading parts until the name fits.
+        while (parts.size() > mostParts) {
+            int dot = topicTail.indexOf('.');
             if (dot < 0 || constant()) {
                 throw new IllegalArgumentException(problem(topic, parts.size() + " names separated by dots"));
             }
-            rest = rest.substring(dot + 1);
-            parts = parts(topic, rest);
+            topicTail = topicTail.substring(dot + 1);
+            parts = parts(topic, topicTail);
         }
-        if (!rest.equals(topic)) {
+        if (!topicTail.equals(topic)) {
             warnIfSchemaIsDropped(topic, parts);
         }
-        TableName named = new TableName(List.copyOf(parts), syntax);
-        TableName table = named.asStored();
-        boolean hasWholeTopic = format.contains(TOPIC) && rest.equals(topic) && table.equals(named);
+        TableName asWritten = new TableName(List.copyOf(parts), syntax);
+        // PostgreSQL silently truncates a long name.
+        TableName table = asWritten.asStored();
+        boolean hasWholeTopic = format.contains(TOPIC) && topicTail.equals(topic) && table.equals(asWritten);
         requireOneTopic(topic, table, !constant() && !hasWholeTopic);
         return table;
     }
@@ -155,7 +159,7 @@ public final class TableNameFormat {
      * the topic. Correcting that would move the tables of running sinks.
      */
     private void warnIfSchemaIsDropped(String topic, List<String> table) {
-        List<String> withoutDots = parts(topic, "table");
+        List<String> withoutDots = partsOfFormat(topic);
         String schema = withoutDots.get(0);
         if (withoutDots.size() == SCHEMA_AND_TABLE
                 && database.equals(Optional.of(schema))
@@ -190,14 +194,34 @@ public final class TableNameFormat {
         }
     }
 
-    private List<String> parts(String topic, String named) {
-        String text =
-                RecordTemplate.parse(format).fill(each -> each.ofTopic(named).orElseThrow(this::otherPlaceholder));
+    /**
+     * Fills in the format, and returns the schema, if there is one, and the table, or more names if there are too many
+     * dots.
+     *
+     * @param topic the whole topic, for error messages
+     * @param topicTail what stands for the topic: all of it, or its last parts
+     */
+    private List<String> parts(String topic, String topicTail) {
+        String text = RecordTemplate.parse(format)
+                .fill(each -> each.ofTopic(topicTail).orElseThrow(this::otherPlaceholder));
+        List<String> parts = splitAtUnquotedDots(topic, text);
+        boolean namesDatabase = parts.size() == SCHEMA_AND_TABLE + 1
+                && database.filter(parts.get(0)::equals).isPresent();
+        return namesDatabase ? parts.subList(1, parts.size()) : parts;
+    }
+
+    /** Returns the parts of the format itself, as for a topic without dots. */
+    private List<String> partsOfFormat(String topic) {
+        return parts(topic, "table");
+    }
+
+    /** Splits a name into its parts. A quoted part loses its quotes and keeps its case. */
+    private List<String> splitAtUnquotedDots(String topic, String text) {
         List<String> parts = new ArrayList<>();
-        char ownQuote = syntax.quoted("").charAt(0);
+        char quoteOfDatabase = syntax.quoted("").charAt(0);
         int at = 0;
         while (at <= text.length()) {
-            boolean quotedPart = at < text.length() && (text.charAt(at) == '"' || text.charAt(at) == ownQuote);
+            boolean quotedPart = at < text.length() && (text.charAt(at) == '"' || text.charAt(at) == quoteOfDatabase);
             int end = quotedPart ? text.indexOf(text.charAt(at), at + 1) : dotOrEnd(text, at);
             String part = end < 0 ? "" : text.substring(quotedPart ? at + 1 : at, end);
             int next = quotedPart ? end + 1 : end;
@@ -207,9 +231,7 @@ public final class TableNameFormat {
             parts.add(quotedPart ? part : column(part));
             at = next + 1;
         }
-        boolean namesDatabase = parts.size() == SCHEMA_AND_TABLE + 1
-                && database.filter(parts.get(0)::equals).isPresent();
-        return namesDatabase ? parts.subList(1, parts.size()) : parts;
+        return parts;
     }
 
     private IllegalArgumentException otherPlaceholder() {

@@ -16,13 +16,13 @@ import java.util.Set;
  *
  * @param keyNames the names of the key columns
  * @param fieldNames the names of all fields of the value
- * @param targets the fields that are written to columns outside of the key
+ * @param mappedFields the fields that are written to columns outside of the key
  */
-record ColumnMapping(List<String> keyNames, List<String> fieldNames, List<Target> targets) {
+record ColumnMapping(List<String> keyNames, List<String> fieldNames, List<MappedField> mappedFields) {
     static final ColumnMapping EMPTY = new ColumnMapping(List.of(), List.of(), List.of());
 
     /** The position of a field in the value, and the name of its column. */
-    record Target(int field, String column) {}
+    record MappedField(int field, String column) {}
 
     /**
      * Creates the mapping for records with these key columns and fields.
@@ -32,12 +32,12 @@ record ColumnMapping(List<String> keyNames, List<String> fieldNames, List<Target
     static ColumnMapping of(TableConfig config, List<ColumnValue> key, List<ColumnValue> fields) {
         List<String> keyNames = names(key);
         Set<String> reserved = new HashSet<>(keyNames);
-        config.versioning().ifPresent(guard -> reserved.add(guard.column()));
+        config.versioning().ifPresent(versioning -> reserved.add(versioning.column()));
         config.deletes().flatMap(TableConfig.Deletes::flag).ifPresent(reserved::add);
 
         warnIfNoneIsListed(config, fields);
         Set<String> used = new HashSet<>();
-        List<Target> targets = new ArrayList<>(fields.size());
+        List<MappedField> mappedFields = new ArrayList<>(fields.size());
         for (int i = 0; i < fields.size(); i++) {
             String field = fields.get(i).name();
             String name = config.tables().column(field);
@@ -54,10 +54,10 @@ record ColumnMapping(List<String> keyNames, List<String> fieldNames, List<Target
                     throw new RecordException("two fields of the value would be written to column " + name + "; set "
                             + TableModeOptions.QUOTE + "=always, or rename one");
                 }
-                targets.add(new Target(i, name));
+                mappedFields.add(new MappedField(i, name));
             }
         }
-        return new ColumnMapping(keyNames, names(fields), targets);
+        return new ColumnMapping(keyNames, names(fields), mappedFields);
     }
 
     private static void warnIfNoneIsListed(TableConfig config, List<ColumnValue> fields) {

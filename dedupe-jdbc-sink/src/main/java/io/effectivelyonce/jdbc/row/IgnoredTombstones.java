@@ -25,7 +25,7 @@ final class IgnoredTombstones {
     private final Set<Long> deletedKeys = new LinkedHashSet<>();
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
-    void noteDeleteEvent(SinkRecord event) {
+    void rememberDeleteEvent(SinkRecord event) {
         deletedKeys.add(keyOf(event));
         if (deletedKeys.size() > MOST_KEYS) {
             deletedKeys.remove(deletedKeys.iterator().next());

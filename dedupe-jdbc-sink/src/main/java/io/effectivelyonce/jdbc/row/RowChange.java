@@ -23,7 +23,11 @@ public final class RowChange {
     private final boolean keyChanged;
     private final boolean fromSourceTable;
     private final boolean whole;
+
+    /** Whether the record itself had a value for each column, before {@link #handOnTo} could fill any in. */
     private final boolean hadAllValues;
+
+    /** Whether {@link #handOnTo} has filled in values from an earlier change. */
     private boolean tookValues;
 
     /**
@@ -154,13 +158,13 @@ public final class RowChange {
     public RowChange asDeletion(long atVersion) {
         return new RowChange(
                 table,
-                true,
+                /* deletion= */ true,
                 mapping,
                 key,
                 List.of(),
                 OptionalLong.of(atVersion),
                 hasSchema,
-                false,
+                /* keyChanged= */ false,
                 fromSourceTable,
                 whole);
     }

@@ -33,7 +33,7 @@ public final class RowChangeConverter {
     private final Optional<TypeMatcher> deletions;
     private final SourceWarnings sourceWarnings = new SourceWarnings();
     private final IgnoredTombstones ignoredTombstones = new IgnoredTombstones();
-    private boolean warned;
+    private boolean warnedOfTombstone;
 
     /** The mapping of the previous record, which usually fits the next one too. */
     private ColumnMapping mapping = ColumnMapping.EMPTY;
@@ -41,7 +41,7 @@ public final class RowChangeConverter {
     public RowChangeConverter(TableConfig config) {
         this.config = config;
         this.keyExtractor = new RowKeyExtractor(config);
-        this.versions = config.versioning().map(guard -> new VersionExtractor(guard.from(), Reaction.REJECT));
+        this.versions = config.versioning().map(versioning -> new VersionExtractor(versioning.from(), Reaction.REJECT));
         this.unavailable = new UnavailableValue(config.unavailable());
         this.deletions = config.deletes()
                 .filter(deletes -> !deletes.when().in().isEmpty())
@@ -64,7 +64,7 @@ public final class RowChangeConverter {
             return Optional.empty();
         }
         if (deletion && record.value() != null) {
-            ignoredTombstones.noteDeleteEvent(record);
+            ignoredTombstones.rememberDeleteEvent(record);
         }
         List<ColumnValue> key = keyExtractor.of(record);
         checkKey(key);
@@ -75,7 +75,7 @@ public final class RowChangeConverter {
         if (!mapping.fits(key, fields)) {
             mapping = ColumnMapping.of(config, key, fields);
         }
-        List<ColumnValue> others = others(record, fields);
+        List<ColumnValue> others = columnsOutsideKey(record, fields);
         if (key.isEmpty() && others.isEmpty()) {
             throw new RecordException(
                     "the record has no field to write; correct it, or " + TableModeOptions.FIELDS_WHITELIST);
@@ -91,10 +91,10 @@ public final class RowChangeConverter {
                 key,
                 others,
                 version,
-                record.value() instanceof Struct,
-                record.headers().lastWithName(OLD_KEY) != null,
+                /* hasSchema= */ record.value() instanceof Struct,
+                /* keyChanged= */ record.headers().lastWithName(OLD_KEY) != null,
                 fromSourceTable,
-                isOfDebezium(record)));
+                /* whole= */ isOfDebezium(record)));
     }
 
     /** Debezium names the schema of a row {@code prefix.schema.table.Value}. */
@@ -103,6 +103,10 @@ public final class RowChangeConverter {
                 && String.valueOf(row.schema().name()).endsWith(".Value");
     }
 
+    /**
+     * Returns whether the record is a captured row of another table. A sink with offsets as versions is taken for a
+     * copy.
+     */
     private boolean isFromSourceTable(SinkRecord record) {
         return record.value() instanceof Struct && (config.offsetsAreVersions() || isOfDebezium(record));
     }
@@ -116,7 +120,7 @@ public final class RowChangeConverter {
                 && deletions.isPresent()
                 && (config.keyMode() == TableConfig.KeyMode.RECORD_VALUE
                         || config.versioning()
-                                .filter(guard -> guard.from().root() == SelectorRoot.VALUE)
+                                .filter(versioning -> versioning.from().root() == SelectorRoot.VALUE)
                                 .isPresent());
     }
 
@@ -126,8 +130,8 @@ public final class RowChangeConverter {
     }
 
     private void warnOfTombstone() {
-        if (!warned) {
-            warned = true;
+        if (!warnedOfTombstone) {
+            warnedOfTombstone = true;
             LOG.warn(
                     "Ignored a tombstone because {} is false (counted as filtered). Set it to true to delete rows.",
                     TableModeOptions.DELETE_ENABLED);
@@ -157,16 +161,19 @@ public final class RowChangeConverter {
         }
     }
 
-    private List<ColumnValue> others(SinkRecord record, List<ColumnValue> fields) {
-        List<ColumnValue> others = new ArrayList<>(mapping.targets().size());
-        for (ColumnMapping.Target target : mapping.targets()) {
-            SelectedValue value = fields.get(target.field()).value();
-            others.add(new ColumnValue(target.column(), available(record, target.column(), value)));
+    private List<ColumnValue> columnsOutsideKey(SinkRecord record, List<ColumnValue> fields) {
+        List<ColumnValue> others = new ArrayList<>(mapping.mappedFields().size());
+        for (ColumnMapping.MappedField mapped : mapping.mappedFields()) {
+            SelectedValue value = fields.get(mapped.field()).value();
+            others.add(new ColumnValue(mapped.column(), valueToWrite(record, mapped.column(), value)));
         }
         return others;
     }
 
-    private SelectedValue available(SinkRecord record, String name, SelectedValue value) {
+    /**
+     * Returns a missing value for Debezium's placeholder of an unchanged value, so that the column keeps what it has.
+     */
+    private SelectedValue valueToWrite(SinkRecord record, String name, SelectedValue value) {
         if (!unavailable.is(value.value())) {
             return config.onNul().apply(value);
         }

@@ -77,13 +77,13 @@ public final class RowKeyExtractor {
                     "the record key is a single value without fields, but " + TableModeOptions.PK_FIELDS + " names "
                             + config.keyFields().size() + " columns; name the one column for it");
         }
-        return List.of(checked(config.keyFields().get(0), KEY, KEY.select(record)));
+        return List.of(checkedColumn(config.keyFields().get(0), KEY, KEY.select(record)));
     }
 
     private List<ColumnValue> ofHeaders(SinkRecord record) {
         List<ColumnValue> key = new ArrayList<>(headers.size());
         for (int i = 0; i < headers.size(); i++) {
-            key.add(checked(
+            key.add(checkedColumn(
                     config.keyFields().get(i), headers.get(i), headers.get(i).select(record)));
         }
         return key;
@@ -94,18 +94,19 @@ public final class RowKeyExtractor {
             // The columns are sorted, because maps and other versions of the schema may have the fields in another
             // order.
             return fields.stream()
-                    .map(field -> checked(field.name(), parent.field(field.name()), field.value()))
+                    .map(field -> checkedColumn(field.name(), parent.field(field.name()), field.value()))
                     .sorted(Comparator.comparing(ColumnValue::name))
                     .toList();
         }
         Map<String, SelectedValue> byName = new HashMap<>();
         fields.forEach(field -> byName.put(field.name(), field.value()));
         return config.keyFields().stream()
-                .map(name -> checked(name, parent.field(name), byName.getOrDefault(name, SelectedValue.missing())))
+                .map(name ->
+                        checkedColumn(name, parent.field(name), byName.getOrDefault(name, SelectedValue.missing())))
                 .toList();
     }
 
-    private ColumnValue checked(String name, Selector from, SelectedValue value) {
+    private ColumnValue checkedColumn(String name, Selector from, SelectedValue value) {
         LostBytes.refuseInDatabase(from, value);
         boolean convertedHeader = from.root() == SelectorRoot.HEADER && !(value.value() instanceof String);
         return new ColumnValue(config.tables().column(name), withoutUnions(value), convertedHeader);

@@ -21,11 +21,11 @@ final class CaseInsensitiveKeyWarning {
 
     private static final Logger LOG = LoggerFactory.getLogger(CaseInsensitiveKeyWarning.class);
 
-    private final TableModeContext access;
+    private final TableModeContext context;
     private final Set<String> warned = new HashSet<>();
 
-    CaseInsensitiveKeyWarning(TableModeContext access) {
-        this.access = access;
+    CaseInsensitiveKeyWarning(TableModeContext context) {
+        this.context = context;
     }
 
     /** Logs the warning about the table's key, at most once for each table. */
@@ -39,7 +39,7 @@ final class CaseInsensitiveKeyWarning {
         }
         List<String> remedies = new ArrayList<>();
         for (ColumnValue column : change.key()) {
-            access.catalog().exactComparisonSql(table, column.name()).ifPresent(remedies::add);
+            context.catalog().exactComparisonSql(table, column.name()).ifPresent(remedies::add);
         }
         return remedies.isEmpty()
                 ? Optional.empty()
@@ -51,7 +51,7 @@ final class CaseInsensitiveKeyWarning {
     }
 
     private boolean mayBeCopy(RowChange change) {
-        TableConfig config = access.config();
+        TableConfig config = context.config();
         return config.changesExistingRows()
                 && (change.fromSourceTable() || config.deletes().isPresent() || config.offsetsAreVersions());
     }

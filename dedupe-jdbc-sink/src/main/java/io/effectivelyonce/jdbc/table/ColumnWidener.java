@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class ColumnWidener {
     private static final Logger LOG = LoggerFactory.getLogger(ColumnWidener.class);
 
-    private final TableModeContext access;
+    private final TableModeContext context;
     private final SchemaEvolver evolver;
     private final TableConfig config;
     private final ColumnTypeRules rules;
@@ -48,25 +48,32 @@ final class ColumnWidener {
 
     private record Widening(String column, String type) {}
 
-    ColumnWidener(TableModeContext access) {
-        this.access = access;
-        this.evolver = access.evolver();
-        this.config = access.config();
-        this.rules = access.columns();
-        this.narrowColumns = new NarrowColumnWarning(access);
+    ColumnWidener(TableModeContext context) {
+        this.context = context;
+        this.evolver = context.evolver();
+        this.config = context.config();
+        this.rules = context.columns();
+        this.narrowColumns = new NarrowColumnWarning(context);
     }
 
+    /**
+     * Returns whether the change can be written without widening a column. It may log warnings about narrow columns.
+     */
     boolean fits(TableDefinition table, RowChange change) {
-        return needed(table, change).isEmpty() || stale.contains(change);
+        return neededWidening(table, change).isEmpty() || stale.contains(change);
     }
 
-    private Optional<Widening> needed(TableDefinition table, RowChange change) {
+    /**
+     * Returns the first column that has to be widened. For a row of a source table, that is any column that is too
+     * narrow. Otherwise it is only a column that grows with its field, and the others get a warning.
+     */
+    private Optional<Widening> neededWidening(TableDefinition table, RowChange change) {
         return change.fromSourceTable() || (config.evolve() && change.hasSchema())
-                ? needed(table, change, change.key()).or(() -> needed(table, change, change.others()))
+                ? neededWidening(table, change, change.key()).or(() -> neededWidening(table, change, change.others()))
                 : Optional.empty();
     }
 
-    private Optional<Widening> needed(TableDefinition table, RowChange change, List<ColumnValue> columns) {
+    private Optional<Widening> neededWidening(TableDefinition table, RowChange change, List<ColumnValue> columns) {
         for (ColumnValue column : columns) {
             ColumnShape shape = table.column(column.name());
             if (shape == null || column.value().schema() == null) {
@@ -109,8 +116,8 @@ final class ColumnWidener {
     boolean widen(TableName name, TableDefinition table, List<RowChange> changes)
             throws SQLException, DatabaseException {
         for (RowChange change : changes) {
-            if (!fits(table, change) && !isStale(table, change)) {
-                Widening widening = needed(table, change).orElseThrow();
+            if (!fits(table, change) && !rememberIfStale(table, change)) {
+                Widening widening = neededWidening(table, change).orElseThrow();
                 warnOfDeletedKeys(table, change, widening);
                 alter(name, table, widening);
                 return true;
@@ -119,20 +126,25 @@ final class ColumnWidener {
         return false;
     }
 
-    private boolean isStale(TableDefinition table, RowChange change) throws SQLException {
-        return needed(table, change, change.key()).isEmpty()
-                && access.readAndRollBack(() -> access.outcomeIfLate(table, change))
-                        .isPresent()
-                && stale.add(change);
+    /**
+     * Returns true, and remembers the change, if its key fits and its row has already had its version or a higher one.
+     */
+    private boolean rememberIfStale(TableDefinition table, RowChange change) throws SQLException {
+        if (neededWidening(table, change, change.key()).isPresent()) {
+            return false;
+        }
+        boolean isLate = context.readAndRollBack(() -> context.outcomeIfLate(table, change))
+                .isPresent();
+        return isLate && stale.add(change);
     }
 
     private void warnOfDeletedKeys(TableDefinition table, RowChange change, Widening widening) throws SQLException {
         if (!change.keyNames().contains(widening.column())
-                || access.deletedRows().isEmpty()) {
+                || context.deletedRows().isEmpty()) {
             return;
         }
-        DeletedRowsTable deletedRows = access.deletedRows().get();
-        Optional<String> remedy = access.readAndRollBack(() -> deletedRows.exists(access.connection())
+        DeletedRowsTable deletedRows = context.deletedRows().get();
+        Optional<String> remedy = context.readAndRollBack(() -> deletedRows.exists(context.connection())
                 ? deletedRows.remedyForNewKeyType(table, change.keyNames(), widening.column(), widening.type())
                 : Optional.empty());
         if (remedy.isPresent()) {
@@ -145,6 +157,10 @@ final class ColumnWidener {
         }
     }
 
+    /**
+     * Widens the column if {@code auto.evolve} allows it. Otherwise, or if that fails, throws an error with the
+     * obstacle and the SQL for the operator.
+     */
     private void alter(TableName name, TableDefinition table, Widening widening)
             throws SQLException, DatabaseException {
         String statement = evolver.widenColumnSql(table, widening.column(), widening.type());
@@ -152,15 +168,15 @@ final class ColumnWidener {
             throw tooManyDigits(name, widening);
         }
         String obstacle = TableModeOptions.AUTO_EVOLVE + " is false";
-        String byHand = access.readAndRollBack(
-                () -> evolver.manualWideningSql(access.connection(), table, widening.column(), widening.type()));
+        String manualSql = context.readAndRollBack(
+                () -> evolver.manualWideningSql(context.connection(), table, widening.column(), widening.type()));
         String remedy = "widen it with: ";
         if (config.evolve()) {
             try {
                 evolver.alterColumn(name, widening.column(), table.column(widening.column()), statement);
                 return;
             } catch (SQLException e) {
-                DatabaseException failure = SqlStateClassifier.ofStatement(access.kind(), "widening it", e);
+                DatabaseException failure = SqlStateClassifier.ofStatement(context.kind(), "widening it", e);
                 if (failure.reason() == FailureCause.OUT_OF_RANGE) {
                     outOfRange.add(statement);
                     throw tooManyDigits(name, widening);
@@ -168,10 +184,12 @@ final class ColumnWidener {
                 // The server's message is shown unless an existing row caused the error, because it would then quote
                 // that row.
                 boolean quotesRow = failure.kind() == DatabaseException.Kind.RECORD;
-                obstacle = (quotesRow ? failure : SqlStateClassifier.beforeAnyRecord(access.kind(), "widening it", e))
+                obstacle = (quotesRow ? failure : SqlStateClassifier.beforeAnyRecord(context.kind(), "widening it", e))
                         .getMessage();
-                boolean isPlain = byHand.equals(evolver.printedWideningSql(table, widening.column(), widening.type()));
-                if (isPlain && failure.kind() != DatabaseException.Kind.ENVIRONMENT) {
+                // The manual SQL is longer if it also removes the views or foreign keys that are in the way.
+                boolean needsOnlyAlterTable =
+                        manualSql.equals(evolver.printedWideningSql(table, widening.column(), widening.type()));
+                if (needsOnlyAlterTable && failure.kind() != DatabaseException.Kind.ENVIRONMENT) {
                     remedy = "remove that obstacle; the sink then tries again, or you run: ";
                 }
             }
@@ -180,7 +198,7 @@ final class ColumnWidener {
                 FailureCause.COLUMN_TOO_NARROW,
                 "",
                 "column " + ColumnValue.quoted(widening.column()) + " of table " + name
-                        + " would change or refuse a value of its source, and " + obstacle + "; " + remedy + byHand);
+                        + " would change or refuse a value of its source, and " + obstacle + "; " + remedy + manualSql);
     }
 
     private static RecordException tooManyDigits(TableName table, Widening widening) {

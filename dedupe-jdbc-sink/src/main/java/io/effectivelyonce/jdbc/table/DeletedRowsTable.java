@@ -15,21 +15,21 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
- * The guard table, which stores the versions of deleted rows so that an older event can't restore a deleted row. All
+ * The table of deleted rows, which stores their versions so that an older event can't restore a deleted row. All
  * changes that are passed to one call must have the same table and the same key columns.
  */
 public abstract class DeletedRowsTable extends PluginTable {
-    protected DeletedRowsTable(Database database, TableConfig.Versioning guard) {
+    protected DeletedRowsTable(Database database, TableConfig.Versioning versioning) {
         super(
                 database,
                 "table of deleted rows",
-                guard.deletedRowsTable(),
-                unless(guard.createsDeletedRowsTable(), TableModeOptions.GUARD_CREATE));
+                versioning.deletedRowsTable(),
+                unless(versioning.createsDeletedRowsTable(), TableModeOptions.GUARD_CREATE));
     }
 
     /**
-     * Returns the names and types of the columns that the guard table must have. The first two columns are its primary
-     * key.
+     * Returns the names and types of the columns that the table of deleted rows must have. The first two columns are
+     * its primary key.
      */
     protected abstract List<String> columns();
 

@@ -53,11 +53,11 @@ public record EncodedChange(
             NamedValueEncoder encoder) {
         List<String> names = new ArrayList<>(others.size());
         List<String> textValues = new ArrayList<>(others.size());
-        List<String> kept = new ArrayList<>(0);
+        List<String> unavailableColumns = new ArrayList<>(0);
         for (ColumnValue column : others) {
             ColumnShape shape = definition.column(column.name());
             if (!column.value().present()) {
-                kept.add(column.name());
+                unavailableColumns.add(column.name());
             } else if (shape != null && !shape.generated()) {
                 names.add(column.name());
                 textValues.add(text(
@@ -80,7 +80,7 @@ public record EncodedChange(
                 key,
                 names,
                 textValues,
-                kept,
+                unavailableColumns,
                 change.keyChanged());
     }
 

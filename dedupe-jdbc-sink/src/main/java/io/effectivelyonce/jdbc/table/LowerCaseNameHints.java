@@ -23,10 +23,10 @@ final class LowerCaseNameHints {
     }
 
     /** Returns the existing table whose name is that of the missing table in lower case, if there is one. */
-    static Optional<String> existingTable(TableModeContext access, TableName missing) throws SQLException {
+    static Optional<String> existingTable(TableModeContext context, TableName missing) throws SQLException {
         TableName folded = new TableName(
                 missing.parts().stream().map(part -> of(part).orElse(part)).toList(), missing.syntax());
-        return !folded.equals(missing) && access.kind().database().exists(access.connection(), folded)
+        return !folded.equals(missing) && context.kind().database().exists(context.connection(), folded)
                 ? Optional.of(folded.toString())
                 : Optional.empty();
     }

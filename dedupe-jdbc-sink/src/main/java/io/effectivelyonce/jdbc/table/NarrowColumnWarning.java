@@ -14,29 +14,29 @@ import java.util.Set;
 final class NarrowColumnWarning {
     private record Column(String table, String name) {}
 
-    private final TableModeContext access;
+    private final TableModeContext context;
     private final Set<Column> warned = new HashSet<>();
 
-    NarrowColumnWarning(TableModeContext access) {
-        this.access = access;
+    NarrowColumnWarning(TableModeContext context) {
+        this.context = context;
     }
 
     void check(TableDefinition table, ColumnValue column, ColumnShape shape) {
         // An encoding that checks the limits has warnings of its own.
-        if (access.rows().encodingChecksLimits()
+        if (context.rows().encodingChecksLimits()
                 || (!warned.isEmpty() && warned.contains(new Column(table.sql(), column.name())))) {
             return;
         }
         neededType(column, shape).ifPresent(type -> {
             warned.add(new Column(table.sql(), column.name()));
-            access.config()
+            context.config()
                     .encoder()
                     .warnOnce(
                             TableModeOptions.AUTO_EVOLVE + " doesn't widen column " + ColumnValue.quoted(column.name())
                                     + " of table " + table.sql(),
                             "its type " + shape.type().name()
                                     + " changes or refuses a value of the field. If that isn't intended, run: "
-                                    + access.evolver().printedWideningSql(table, column.name(), type));
+                                    + context.evolver().printedWideningSql(table, column.name(), type));
         });
     }
 
@@ -46,7 +46,7 @@ final class NarrowColumnWarning {
             return Optional.empty();
         }
         try {
-            return access.columns().neededType(column.value(), shape);
+            return context.columns().neededType(column.value(), shape);
         } catch (RuntimeException malformedValue) {
             // Only the write decides what becomes of a record.
             return Optional.empty();

@@ -18,20 +18,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Shows the statement that a task would run for a change, without writing, locking or altering anything. */
+/**
+ * Shows the statement that a task would run for a change, without writing, locking or altering anything.
+ *
+ * <p>The connection is in auto-commit mode, except while the catalog is read, because those reads end with a rollback.
+ */
 public final class RowPreview {
-    private final TableModeContext access;
+    private final TableModeContext context;
     private final TableConfig config;
 
     /**
      * The preview can't create or alter a table, because the connection factory that it supplies for such statements
      * always throws.
      */
-    public RowPreview(TableName table, Function<ConnectionFactory, TableModeContext> access) {
-        this.access = access.apply(() -> {
+    public RowPreview(TableName table, Function<ConnectionFactory, TableModeContext> context) {
+        this.context = context.apply(() -> {
             throw new ConnectException("the task would first create or alter table " + table);
         });
-        this.config = this.access.config();
+        this.config = this.context.config();
     }
 
     /**
@@ -42,31 +46,35 @@ public final class RowPreview {
      */
     public Effect of(String action, RowChange change) throws SQLException, DatabaseException {
         TableDefinition table = definition(change);
-        Effect effect = planned(action, table, change);
-        access.connection().setAutoCommit(false);
+        Effect effect = plannedStatement(action, table, change);
+        context.connection().setAutoCommit(false);
         WrittenColumns columns = new WrittenColumns(config);
         columns.add(change);
-        String way = access.explain(access.batchRestriction(change.table(), columns));
-        access.connection().setAutoCommit(true);
-        return withNote(
+        String batching = context.explain(context.batchRestriction(change.table(), columns));
+        context.connection().setAutoCommit(true);
+        return withRemark(
                 effect,
                 Stream.of(
                                 Optional.of(effect.remark()),
-                                Optional.of(way),
-                                new CaseInsensitiveKeyWarning(access).warning(table, change))
+                                Optional.of(batching),
+                                new CaseInsensitiveKeyWarning(context).warning(table, change))
                         .flatMap(Optional::stream)
                         .collect(Collectors.joining(" ")));
     }
 
-    private Effect planned(String action, TableDefinition table, RowChange change) throws SQLException {
+    private Effect plannedStatement(String action, TableDefinition table, RowChange change) throws SQLException {
         EncodedChange row = EncodedChange.of(0, change, table, config.encoder());
         boolean newer = isNewer(table, change);
         List<WritePlanner.Step> steps = new ArrayList<>();
         WritePlanner plan = new WritePlanner(config, steps);
         if (TableWriter.mustLock(config, List.of(row))) {
-            boolean exists =
-                    !newer || access.rows().read(List.of(row), false).get(0).exists();
-            plan.add(row, new RowState(0, exists, OptionalLong.empty(), OptionalLong.empty()));
+            // A late change is planned as if its row existed without a version, so that there is a statement to show.
+            boolean exists = !newer
+                    || context.rows()
+                            .read(List.of(row), /* lock= */ false)
+                            .get(0)
+                            .exists();
+            plan.add(row, new RowState(/* rowNumber= */ 0, exists, OptionalLong.empty(), OptionalLong.empty()));
         } else {
             plan.addWithoutState(row);
         }
@@ -75,30 +83,32 @@ public final class RowPreview {
                 .map(WritePlanner.Step::write)
                 .filter(RowWrite::hasEffect)
                 .findFirst()
-                .map(write -> access.rows().preview(action, write))
+                .map(write -> context.rows().preview(action, write))
                 .map(effect -> newer
                         ? effect
-                        : withNote(effect, "It would not run now: the row has had this version or a higher one."))
+                        : withRemark(effect, "It would not run now: the row has had this version or a higher one."))
                 .orElseGet(() -> new Effect(action, "", Map.of(), "", "There is no row or column to change."));
     }
 
     private TableDefinition definition(RowChange change) throws SQLException, DatabaseException {
-        TableDefinitions definitions = new TableDefinitions(access);
-        access.connection().setAutoCommit(false);
+        TableDefinitions definitions = new TableDefinitions(context);
+        context.connection().setAutoCommit(false);
         definitions.prepare(List.of(change));
-        access.connection().setAutoCommit(true);
+        context.connection().setAutoCommit(true);
         return definitions.of(change.table());
     }
 
     /**
-     * Before a task has first started, the guard table doesn't exist, and every change counts as newer than its row.
+     * Before a task has first started, the table of deleted rows doesn't exist, and every change counts as newer than
+     * its row.
      */
     private boolean isNewer(TableDefinition table, RowChange change) throws SQLException {
-        return (config.remembersDeleted() && !access.deletedRows().orElseThrow().exists(access.connection()))
-                || access.outcomeIfLate(table, change).isEmpty();
+        return (config.remembersDeleted()
+                        && !context.deletedRows().orElseThrow().exists(context.connection()))
+                || context.outcomeIfLate(table, change).isEmpty();
     }
 
-    private static Effect withNote(Effect effect, String note) {
-        return new Effect(effect.action(), effect.sql(), effect.values(), "", note);
+    private static Effect withRemark(Effect effect, String remark) {
+        return new Effect(effect.action(), effect.sql(), effect.values(), "", remark);
     }
 }

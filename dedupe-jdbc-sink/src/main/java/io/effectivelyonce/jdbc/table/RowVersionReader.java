@@ -24,11 +24,17 @@ public final class RowVersionReader {
 
     private record Group(TableName table, List<String> keyNames) {}
 
-    private final TableModeContext access;
+    private final TableModeContext context;
+
+    /** The results of the changes whose rows could be looked up. */
     private final IdentityHashMap<RowChange, RowVersion> found = new IdentityHashMap<>();
 
-    public RowVersionReader(Function<ConnectionFactory, TableModeContext> access) {
-        this.access = access.apply(() -> {
+    /**
+     * @param context builds table mode's parts from the connection factory for altering tables, which here always
+     *     throws
+     */
+    public RowVersionReader(Function<ConnectionFactory, TableModeContext> context) {
+        this.context = context.apply(() -> {
             throw new ConnectException("reading the versions of rows changes no table");
         });
     }
@@ -40,9 +46,11 @@ public final class RowVersionReader {
         Map<Group, List<RowChange>> groups =
                 changes.stream().collect(Collectors.groupingBy(each -> new Group(each.table(), each.keyNames())));
         for (List<RowChange> group : groups.values()) {
-            access.connection().setAutoCommit(false);
-            Optional<TableDefinition> table = new TableDefinitions(access).existing(group.get(0));
-            access.connection().setAutoCommit(true);
+            // Reading a definition ends with a rollback, and so needs a transaction. The rows are read without one,
+            // because the error of an invalid key would abort it.
+            context.connection().setAutoCommit(false);
+            Optional<TableDefinition> table = new TableDefinitions(context).existing(group.get(0));
+            context.connection().setAutoCommit(true);
             for (int from = 0; table.isPresent() && from < group.size(); from += KEYS_PER_QUERY) {
                 readValid(table.get(), group.subList(from, Math.min(from + KEYS_PER_QUERY, group.size())));
             }
@@ -64,8 +72,8 @@ public final class RowVersionReader {
         try {
             List<EncodedChange> keys = new ArrayList<>();
             changes.forEach(change ->
-                    keys.add(EncodedChange.keyOf(change, table, access.config().encoder())));
-            List<RowState> rows = states(keys);
+                    keys.add(EncodedChange.keyOf(change, table, context.config().encoder())));
+            List<RowState> rows = readStates(keys);
             for (int i = 0; i < changes.size(); i++) {
                 found.put(changes.get(i), versionOf(keys.get(i), rows.get(i)));
             }
@@ -73,18 +81,20 @@ public final class RowVersionReader {
         } catch (RecordException invalidKey) {
             return false;
         } catch (SQLException e) {
-            if (SqlStateClassifier.causeOf(access.kind(), e).kind() != DatabaseException.Kind.RECORD) {
+            if (SqlStateClassifier.causeOf(context.kind(), e).kind() != DatabaseException.Kind.RECORD) {
                 throw e;
             }
             return false;
         }
     }
 
-    /** Before a task has first started, the guard table doesn't exist. */
-    private List<RowState> states(List<EncodedChange> keys) throws SQLException {
+    /** Before a task has first started, the table of deleted rows doesn't exist. */
+    private List<RowState> readStates(List<EncodedChange> keys) throws SQLException {
         boolean remembersDeletes =
-                access.deletedRows().isPresent() && access.deletedRows().get().exists(access.connection());
-        return remembersDeletes ? access.states(keys, false) : access.rows().read(keys, false);
+                context.deletedRows().isPresent() && context.deletedRows().get().exists(context.connection());
+        return remembersDeletes
+                ? context.states(keys, /* lock= */ false)
+                : context.rows().read(keys, /* lock= */ false);
     }
 
     private RowVersion versionOf(EncodedChange key, RowState row) {
@@ -92,9 +102,11 @@ public final class RowVersionReader {
             return new RowVersion.Higher(row.highestVersion().orElseThrow());
         }
         if (row.exists()) {
+            // No record has a null or negative version, so such a version doesn't show whether the record was written.
             return row.version().orElse(-1) < 0 ? new RowVersion.Cleared() : new RowVersion.NotHigher();
         }
-        return access.config().deletes().isPresent() && row.deletedVersion().isEmpty() && !key.deletion()
+        // A missing row without a stored deletion may have been deleted by another sink after this record.
+        return context.config().deletes().isPresent() && row.deletedVersion().isEmpty() && !key.deletion()
                 ? new RowVersion.MayBeDeleted()
                 : new RowVersion.NotHigher();
     }

@@ -21,25 +21,39 @@ import java.util.Set;
 /**
  * Detects altered tables by a digest of each definition, so that no transaction commits whose statements were built
  * from an outdated definition.
+ *
+ * <p>{@link #read} stores the digests between transactions. A transaction then calls {@link #beforeWrite} and
+ * {@link #afterWrite} around its writes, and is repeated if a digest differs.
  */
 final class SchemaChangeDetector {
 
-    private final TableModeContext access;
+    private final TableModeContext context;
     private final TableDefinitions definitions;
-    private final Map<TableName, String> digests = new HashMap<>();
-    private final Map<TableName, String> definitionDigests = new HashMap<>();
+
+    /** The digests that a batch compares. They also cover what decides how rows may be batched, such as triggers. */
+    private final Map<TableName, String> batchDigests = new HashMap<>();
+
+    /** The digests that a single event compares. They cover only what the write of one row depends on. */
+    private final Map<TableName, String> singleEventDigests = new HashMap<>();
+
+    /** For each table, the columns as this session has first seen them. */
     private final Map<TableName, Map<String, ColumnShape>> firstColumns = new HashMap<>();
+
     private final TableRestrictions restrictions;
+
+    /**
+     * Tells a migration from a change that the event itself makes to the table, by comparing before the repeated write.
+     */
     private final SingleEventMigrationCheck singleEvents = new SingleEventMigrationCheck();
 
-    SchemaChangeDetector(TableModeContext access, TableDefinitions definitions, TableRestrictions restrictions) {
-        this.access = access;
+    SchemaChangeDetector(TableModeContext context, TableDefinitions definitions, TableRestrictions restrictions) {
+        this.context = context;
         this.definitions = definitions;
         this.restrictions = restrictions;
     }
 
     boolean areKnown(List<RowChange> changes) {
-        return digests.keySet().containsAll(tables(changes));
+        return batchDigests.keySet().containsAll(tables(changes));
     }
 
     /**
@@ -48,22 +62,22 @@ final class SchemaChangeDetector {
      */
     void read(List<RowChange> changes) throws SQLException, DatabaseException {
         // These are read first, so that a migration between the two queries leaves them outdated.
-        Map<TableName, String> ofDefinitions =
-                access.readAndRollBack(() -> access.catalog().definitionDigests(tables(changes)));
+        Map<TableName, String> currentForSingleEvents =
+                context.readAndRollBack(() -> context.catalog().definitionDigests(tables(changes)));
         Map<TableName, String> current =
-                access.readAndRollBack(() -> access.catalog().digests(tables(changes)));
-        if (access.config().replica() && !digests.entrySet().containsAll(current.entrySet())) {
+                context.readAndRollBack(() -> context.catalog().digests(tables(changes)));
+        if (context.config().replica() && !batchDigests.entrySet().containsAll(current.entrySet())) {
             refuseCascadesOfReplica();
         }
         for (Map.Entry<TableName, String> table : current.entrySet()) {
-            if (!table.getValue().equals(digests.get(table.getKey()))) {
-                definitions.hasChangedSinceRead(table.getKey());
+            if (!table.getValue().equals(batchDigests.get(table.getKey()))) {
+                definitions.reread(table.getKey());
                 reconnectIfTypeChanged(table.getKey());
                 restrictions.forget(table.getKey());
-                digests.put(table.getKey(), table.getValue());
+                batchDigests.put(table.getKey(), table.getValue());
             }
         }
-        definitionDigests.putAll(ofDefinitions);
+        singleEventDigests.putAll(currentForSingleEvents);
     }
 
     /**
@@ -72,34 +86,39 @@ final class SchemaChangeDetector {
      */
     private void reconnectIfTypeChanged(TableName table) throws RepeatException {
         TableDefinition definition = definitions.of(table);
-        if (access.kind() != DatabaseKind.POSTGRES || definition == null) {
+        if (context.kind() != DatabaseKind.POSTGRES || definition == null) {
             return;
         }
         Map<String, ColumnShape> first = firstColumns.computeIfAbsent(table, name -> new HashMap<>());
         definition.columns().forEach(first::putIfAbsent);
         if (!first.entrySet().containsAll(definition.columns().entrySet())) {
-            Sql.closeQuietly(access.connection());
+            Sql.closeQuietly(context.connection());
             throw new RepeatException(RepeatReason.COLUMN_TYPE_CHANGED, table.toString());
         }
     }
 
     /** A new session refuses such cascades too, but a migration can add one at any time. */
     private void refuseCascadesOfReplica() throws SQLException, DatabaseException {
-        Optional<String> problem = access.readAndRollBack(() -> access.catalog().replicaProblem(access.config()));
+        Optional<String> problem =
+                context.readAndRollBack(() -> context.catalog().replicaProblem(context.config()));
         if (problem.isPresent()) {
             throw DatabaseException.configuration(problem.get());
         }
     }
 
+    /**
+     * Requests a repeat if a single event has found a different digest before, and the difference has outlasted its
+     * rollback.
+     */
     void beforeWrite(List<RowChange> changes) throws DatabaseException {
-        if (changes.size() == 1 && singleEvents.confirmsMigration(() -> areDefinitionsCurrent(changes))) {
-            throw readAgain(changes);
+        if (changes.size() == 1 && singleEvents.confirmsMigration(() -> areSingleEventDigestsCurrent(changes))) {
+            throw forgetAndRepeat(changes);
         }
     }
 
     void afterWrite(List<RowChange> changes) throws DatabaseException {
         if (changes.size() == 1) {
-            singleEvents.afterWrite(() -> areDefinitionsCurrent(changes));
+            singleEvents.afterWrite(() -> areSingleEventDigestsCurrent(changes));
         } else {
             check(changes);
         }
@@ -107,33 +126,34 @@ final class SchemaChangeDetector {
 
     /** Requests a repeat if one of the changes' tables has been altered. */
     void check(List<RowChange> changes) throws DatabaseException {
-        if (!areCurrent(changes)) {
-            throw readAgain(changes);
+        if (!areBatchDigestsCurrent(changes)) {
+            throw forgetAndRepeat(changes);
         }
     }
 
-    private boolean areCurrent(List<RowChange> changes) throws DatabaseException {
+    private boolean areBatchDigestsCurrent(List<RowChange> changes) throws DatabaseException {
         try {
-            return digests.entrySet()
-                    .containsAll(access.catalog().digests(tables(changes)).entrySet());
+            return batchDigests
+                    .entrySet()
+                    .containsAll(context.catalog().digests(tables(changes)).entrySet());
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofPluginSql(access.kind(), "looking for altered tables", e);
+            throw SqlStateClassifier.ofPluginSql(context.kind(), "looking for altered tables", e);
         }
     }
 
-    private boolean areDefinitionsCurrent(List<RowChange> changes) throws DatabaseException {
+    private boolean areSingleEventDigestsCurrent(List<RowChange> changes) throws DatabaseException {
         try {
-            return definitionDigests
+            return singleEventDigests
                     .entrySet()
                     .containsAll(
-                            access.catalog().definitionDigests(tables(changes)).entrySet());
+                            context.catalog().definitionDigests(tables(changes)).entrySet());
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofPluginSql(access.kind(), "looking for altered tables", e);
+            throw SqlStateClassifier.ofPluginSql(context.kind(), "looking for altered tables", e);
         }
     }
 
-    private RepeatException readAgain(List<RowChange> changes) {
-        digests.keySet().removeAll(tables(changes));
+    private RepeatException forgetAndRepeat(List<RowChange> changes) {
+        batchDigests.keySet().removeAll(tables(changes));
         return new RepeatException(RepeatReason.TABLE_ALTERED);
     }
 

@@ -61,8 +61,8 @@ public abstract class SchemaEvolver {
     protected abstract String widenColumnSql(TableDefinition table, String column, String type);
 
     /**
-     * Returns that statement as an operator runs it. The operator's session may have another time zone than UTC, in
-     * which the sink converts times.
+     * Returns the statement of {@link #widenColumnSql} as an operator runs it. The operator's session may have another
+     * time zone than UTC, in which the sink converts times.
      */
     protected abstract String printedWideningSql(TableDefinition table, String column, String type);
 
@@ -91,7 +91,7 @@ public abstract class SchemaEvolver {
                     + rules.keyTypeOf(column.value().schema(), example.key().size()) + " NOT NULL");
         }
         example.others().forEach(column -> columns.add(definition(column)));
-        columns.addAll(own(name -> true));
+        columns.addAll(versionAndFlagColumns(name -> true));
         if (!example.key().isEmpty()) {
             columns.add(example.key().stream()
                     .map(column -> names.quoted(column.name()))
@@ -113,7 +113,7 @@ public abstract class SchemaEvolver {
                         columns.stream()
                                 .filter(column -> !table.has(column.name()))
                                 .map(this::definition),
-                        own(name -> !table.has(name)).stream())
+                        versionAndFlagColumns(name -> !table.has(name)).stream())
                 .map(this::addColumn)
                 .reduce((first, next) -> first + ", " + next)
                 .map(clauses -> "ALTER TABLE " + table.sql() + " " + clauses);
@@ -133,17 +133,17 @@ public abstract class SchemaEvolver {
     }
 
     /** Returns the definitions of the version column and the soft-delete flag, which the sink fills itself. */
-    private List<String> own(Predicate<String> wanted) {
-        List<String> own = new ArrayList<>();
+    private List<String> versionAndFlagColumns(Predicate<String> wanted) {
+        List<String> definitions = new ArrayList<>();
         config.versioning()
                 .map(TableConfig.Versioning::column)
                 .filter(wanted)
-                .ifPresent(version -> own.add(names.quoted(version) + " bigint"));
+                .ifPresent(version -> definitions.add(names.quoted(version) + " bigint"));
         config.deletes()
                 .flatMap(TableConfig.Deletes::flag)
                 .filter(wanted)
-                .ifPresent(flag -> own.add(names.quoted(flag) + " boolean NOT NULL DEFAULT false"));
-        return own;
+                .ifPresent(flag -> definitions.add(names.quoted(flag) + " boolean NOT NULL DEFAULT false"));
+        return definitions;
     }
 
     /**

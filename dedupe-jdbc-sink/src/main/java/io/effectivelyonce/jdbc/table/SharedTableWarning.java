@@ -20,25 +20,25 @@ public final class SharedTableWarning {
         List<String> read() throws SQLException;
     }
 
-    private final TableModeContext access;
+    private final TableModeContext context;
     private final WrittenTopics writtenTopics;
     private final Set<TableName> checked = new HashSet<>();
 
-    SharedTableWarning(TableModeContext access, WrittenTopics writtenTopics) {
-        this.access = access;
+    SharedTableWarning(TableModeContext context, WrittenTopics writtenTopics) {
+        this.context = context;
         this.writtenTopics = writtenTopics;
     }
 
     /** Checks each table when the session first writes it. Must be called between transactions. */
     void check(List<RowChange> changes) throws SQLException {
-        TableConfig config = access.config();
+        TableConfig config = context.config();
         // Validation has compared the topics that the configuration lists.
         if (config.tables().constant() || !config.topics().isEmpty()) {
             return;
         }
         for (RowChange change : changes) {
             if (checked.add(change.table())) {
-                List<String> topics = access.readAndRollBack(writtenTopics::read).stream()
+                List<String> topics = context.readAndRollBack(writtenTopics::read).stream()
                         .map(config.topicNames()::of)
                         .flatMap(Optional::stream)
                         .toList();

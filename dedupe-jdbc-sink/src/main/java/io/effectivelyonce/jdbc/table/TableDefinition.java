@@ -92,13 +92,13 @@ public record TableDefinition(
     }
 
     public boolean unique(Set<String> key) {
-        return keys.stream().anyMatch(own -> own.size() == key.size() && own.containsAll(key));
+        return keys.stream().anyMatch(unique -> unique.size() == key.size() && unique.containsAll(key));
     }
 
     /** Returns the order of rows whose values begin with these key columns. The key's index says which comes first. */
     public KeySort orderOf(List<String> key) {
         List<String> index = keys.stream()
-                .filter(own -> own.size() == key.size() && own.containsAll(key))
+                .filter(unique -> unique.size() == key.size() && unique.containsAll(key))
                 .findFirst()
                 .map(List::copyOf)
                 .orElse(key);

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * record has a field for which the cached definition has no column.
  */
 public final class TableDefinitions {
-    private final TableModeContext access;
+    private final TableModeContext context;
     private final TableRequirements requirements;
     private final TableConfig config;
     private final SchemaEvolver evolver;
@@ -36,14 +36,14 @@ public final class TableDefinitions {
     /** For each table, the lists of key columns that have already been checked against its unique indexes. */
     private final Map<TableName, Set<List<String>>> checkedKeys = new HashMap<>();
 
-    TableDefinitions(TableModeContext access) {
-        this.access = access;
-        this.config = access.config();
-        this.evolver = access.evolver();
+    TableDefinitions(TableModeContext context) {
+        this.context = context;
+        this.config = context.config();
+        this.evolver = context.evolver();
 
-        this.requirements = new TableRequirements(access);
-        this.widener = new ColumnWidener(access);
-        this.inexactKeys = new CaseInsensitiveKeyWarning(access);
+        this.requirements = new TableRequirements(context);
+        this.widener = new ColumnWidener(context);
+        this.inexactKeys = new CaseInsensitiveKeyWarning(context);
     }
 
     /** Returns the cached definition of a table that {@link #prepare} has read. */
@@ -107,14 +107,16 @@ public final class TableDefinitions {
         if (!known.containsKey(table)) {
             create(table, changes);
         }
-        List<MissingColumn> missing = missing(table, changes);
+        List<MissingColumn> missing = missingColumns(table, changes);
         if (!missing.isEmpty()) {
             evolve(table, missing);
         } else if (config.evolve()) {
-            add(table, List.of());
+            // The version column or the flag for soft deletes may still be missing.
+            addColumns(table, List.of());
         }
         checkKeys(table, changes);
-        if (widener.widen(table, definition(table), changes)) {
+        if (widener.widen(table, requireDefinition(table), changes)) {
+            // Only one column is widened at a time, and the definition is outdated now.
             prepare(table, changes);
         }
     }
@@ -128,7 +130,7 @@ public final class TableDefinitions {
                 addViewKey(table, Set.copyOf(key));
                 checked.add(key);
                 Optional<TableRequirements.Problem> problem =
-                        requirements.problem(table, definition(table), Set.copyOf(key));
+                        requirements.problem(table, requireDefinition(table), Set.copyOf(key));
                 if (problem.isPresent()) {
                     checkedKeys.remove(table);
                     throw DatabaseException.configuration(problem.get().message()
@@ -137,28 +139,30 @@ public final class TableDefinitions {
                                     .map(sql -> "; add it with: " + sql)
                                     .orElse(""));
                 }
-                inexactKeys.warn(definition(table), change);
-                warnOfHiddenDeletes(definition(table));
+                inexactKeys.warn(requireDefinition(table), change);
+                warnOfHiddenDeletes(requireDefinition(table));
             }
         }
     }
 
     private void warnOfHiddenDeletes(TableDefinition table) throws SQLException {
+        // A table that counts its rows reliably has no row security.
         if (config.deletes().isPresent() && !table.countsRows()) {
-            access.readAndRollBack(() -> access.catalog()
+            context.readAndRollBack(() -> context.catalog()
                             .hiddenDeletesWarning(table, config.deletes().get()))
                     .ifPresent(warning -> config.encoder().warnOnce("Table " + table.sql(), warning));
         }
     }
 
-    private TableDefinition definition(TableName table) throws SQLException, DatabaseException {
+    /** Returns the cached definition, or throws an error with remedies if the table doesn't exist. */
+    private TableDefinition requireDefinition(TableName table) throws SQLException, DatabaseException {
         TableDefinition definition = known.get(table);
         if (definition == null) {
-            Optional<String> underscored = underscored(table);
+            Optional<String> underscored = problemIfUnderscored(table);
             if (underscored.isPresent()) {
                 throw DatabaseException.configuration(underscored.get());
             }
-            String remedy = LowerCaseNameHints.remedy(folded(table));
+            String remedy = LowerCaseNameHints.remedy(existingInLowerCase(table));
             throw DatabaseException.configuration(
                     config.create()
                             ? "table " + table
@@ -173,33 +177,44 @@ public final class TableDefinitions {
         return definition;
     }
 
-    private Optional<String> folded(TableName table) throws SQLException {
-        return access.readAndRollBack(() -> LowerCaseNameHints.existingTable(access, table));
+    private Optional<String> existingInLowerCase(TableName table) throws SQLException {
+        return context.readAndRollBack(() -> LowerCaseNameHints.existingTable(context, table));
     }
 
-    private Optional<String> underscored(TableName table) throws SQLException {
-        return access.readAndRollBack(() -> UnderscoredTableHints.problem(access, table));
+    private Optional<String> problemIfUnderscored(TableName table) throws SQLException {
+        return context.readAndRollBack(() -> UnderscoredTableHints.problem(context, table));
     }
 
     private void read(TableName table) throws SQLException, DatabaseException {
         try {
             Optional<TableDefinition> current =
-                    access.readAndRollBack(() -> access.catalog().read(table));
+                    context.readAndRollBack(() -> context.catalog().read(table));
             checkedKeys.remove(table);
             current.ifPresentOrElse(definition -> known.put(table, definition), () -> known.remove(table));
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord(access.kind(), "looking at table " + table, e);
+            throw SqlStateClassifier.beforeAnyRecord(context.kind(), "looking at table " + table, e);
         }
     }
 
+    /**
+     * Adds the key to a view's cached definition if its underlying table has that key. The catalog lists no keys for a
+     * view.
+     */
     private void addViewKey(TableName table, Set<String> key) throws SQLException {
         if (config.changesExistingRows() && known.get(table).view()) {
-            known.put(table, access.readAndRollBack(() -> access.catalog().withKey(known.get(table), key)));
+            known.put(table, context.readAndRollBack(() -> context.catalog().withKey(known.get(table), key)));
         }
     }
 
     /** Reads the table again and returns whether its definition has changed. Must be called between transactions. */
     boolean hasChangedSinceRead(TableName table) throws SQLException, DatabaseException {
+        TableDefinition before = known.get(table);
+        reread(table);
+        return before != null && !before.equals(known.get(table));
+    }
+
+    /** Reads the table again, with the keys that were found for a view. Must be called between transactions. */
+    void reread(TableName table) throws SQLException, DatabaseException {
         TableDefinition before = known.get(table);
         Set<List<String>> keys = checkedKeys.getOrDefault(table, Set.of());
         read(table);
@@ -208,31 +223,30 @@ public final class TableDefinitions {
                 addViewKey(table, key);
             }
         }
-        boolean same = before != null && before.equals(known.get(table));
-        if (same) {
-            // The keys stay marked as checked. Otherwise each of many invalid records would cause a further read of
+        if (before != null && before.equals(known.get(table))) {
+            // The keys still count as checked. Otherwise each of many invalid records would cause a further read of
             // the table.
             checkedKeys.put(table, new HashSet<>(keys));
         }
-        return before != null && !same;
     }
 
+    /** Creates the table if that is configured and a change describes it. Otherwise the table stays unknown. */
     private void create(TableName table, List<RowChange> changes) throws SQLException, DatabaseException {
         Optional<RowChange> example =
                 config.create() ? changes.stream().filter(this::describesTable).findFirst() : Optional.empty();
         if (example.isPresent()) {
             NewColumnValidator.validate(
-                    access.columns(), example.get(), example.get().key());
+                    context.columns(), example.get(), example.get().key());
             NewColumnValidator.validate(
-                    access.columns(), example.get(), example.get().others());
-            LowerCaseNameHints.warnOfSecond("table " + table, folded(table));
-            Optional<String> underscored = underscored(table);
+                    context.columns(), example.get(), example.get().others());
+            LowerCaseNameHints.warnOfSecond("table " + table, existingInLowerCase(table));
+            Optional<String> underscored = problemIfUnderscored(table);
             try {
                 evolver.create(table, example.get());
                 underscored.ifPresent(UnderscoredTableHints::warnOfSecond);
             } catch (SQLException e) {
                 DatabaseException failure =
-                        SqlStateClassifier.beforeAnyRecord(access.kind(), "creating table " + table, e);
+                        SqlStateClassifier.beforeAnyRecord(context.kind(), "creating table " + table, e);
                 if (failure.reason() != FailureCause.MISCONFIGURED) {
                     throw failure;
                 }
@@ -258,15 +272,15 @@ public final class TableDefinitions {
     /** A field of a record for which the table has no column. */
     private record MissingColumn(ColumnValue column, boolean hasSchema) {}
 
-    private List<MissingColumn> missing(TableName table, List<RowChange> changes)
+    private List<MissingColumn> missingColumns(TableName table, List<RowChange> changes)
             throws SQLException, DatabaseException {
-        TableDefinition definition = definition(table);
+        TableDefinition definition = requireDefinition(table);
         List<MissingColumn> missing = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         for (RowChange change : changes) {
             for (ColumnValue column : change.others()) {
                 if (!definition.has(column.name()) && seen.add(column.name())) {
-                    NewColumnValidator.validate(access.columns(), change, List.of(column));
+                    NewColumnValidator.validate(context.columns(), change, List.of(column));
                     missing.add(new MissingColumn(column, change.hasSchema()));
                 }
             }
@@ -282,7 +296,7 @@ public final class TableDefinitions {
                     + ColumnValue.quoted(undescribed.get().column().name())
                     + " for a field of the record; "
                     + SimilarColumnHints.remedy(
-                            definition(table), undescribed.get().column().name())
+                            requireDefinition(table), undescribed.get().column().name())
                     + "correct the record, add the column, or name the fields to write with "
                     + TableModeOptions.FIELDS_WHITELIST);
         }
@@ -291,17 +305,17 @@ public final class TableDefinitions {
                     + ColumnValue.quoted(missing.get(0).column().name())
                     + " for a field of the records' schema; "
                     + SimilarColumnHints.remedy(
-                            definition(table), missing.get(0).column().name())
+                            requireDefinition(table), missing.get(0).column().name())
                     + "add the column, set " + TableModeOptions.AUTO_EVOLVE
                     + "=true, or name the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
         }
         for (MissingColumn added : missing) {
             SimilarColumnHints.warnOfSecond(
-                    table, definition(table), added.column().name());
+                    table, requireDefinition(table), added.column().name());
         }
-        add(table, missing.stream().map(MissingColumn::column).toList());
+        addColumns(table, missing.stream().map(MissingColumn::column).toList());
         for (MissingColumn added : missing) {
-            if (!definition(table).has(added.column().name())) {
+            if (!requireDefinition(table).has(added.column().name())) {
                 throw DatabaseException.configuration(
                         "column " + ColumnValue.quoted(added.column().name()) + " was added to table " + table
                                 + " but is missing; look for something that removes it, such as an event trigger");
@@ -309,14 +323,14 @@ public final class TableDefinitions {
         }
     }
 
-    private void add(TableName table, List<ColumnValue> columns) throws SQLException, DatabaseException {
-        Optional<String> statement = evolver.addColumnsSql(definition(table), columns);
+    private void addColumns(TableName table, List<ColumnValue> columns) throws SQLException, DatabaseException {
+        Optional<String> statement = evolver.addColumnsSql(requireDefinition(table), columns);
         if (statement.isPresent()) {
             try {
                 evolver.add(table, columns);
             } catch (SQLException e) {
                 throw SqlStateClassifier.beforeAnyRecord(
-                        access.kind(), "adding columns to table " + table + " (" + statement.get() + ")", e);
+                        context.kind(), "adding columns to table " + table + " (" + statement.get() + ")", e);
             }
             read(table);
         }

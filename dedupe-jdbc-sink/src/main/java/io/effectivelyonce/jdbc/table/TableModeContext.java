@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * The database-specific parts of table mode, bound to one connection.
  *
- * @param deletedRows the guard table; empty unless the versions of deleted rows are stored
+ * @param deletedRows the table of deleted rows; empty unless the versions of deleted rows are stored
  */
 public record TableModeContext(
         DatabaseKind kind,
@@ -51,7 +51,8 @@ public record TableModeContext(
             return Optional.empty();
         }
         EncodedChange key = EncodedChange.keyOf(change, table, config.encoder());
-        return WritePlanner.outcomeIfLate(key, states(List.of(key), false).get(0));
+        return WritePlanner.outcomeIfLate(
+                key, states(List.of(key), /* lock= */ false).get(0));
     }
 
     /**

@@ -20,19 +20,19 @@ final class TableRequirements {
     private final ColumnTypeRules rules;
     private final SchemaEvolver evolver;
 
-    TableRequirements(TableModeContext access) {
-        this.config = access.config();
-        this.rules = access.columns();
-        this.evolver = access.evolver();
+    TableRequirements(TableModeContext context) {
+        this.config = context.config();
+        this.rules = context.columns();
+        this.evolver = context.evolver();
     }
 
     /**
      * A way in which a table doesn't fit the configuration.
      *
-     * @param key the name of the option under which the problem is reported
+     * @param option the name of the option under which the problem is reported
      * @param sql the statement that adds a missing column or privilege
      */
-    record Problem(String key, String message, Optional<String> sql) {}
+    record Problem(String option, String message, Optional<String> sql) {}
 
     /**
      * Returns the first problem with the table for rows with these key columns. The key isn't checked if no columns are
@@ -53,7 +53,7 @@ final class TableRequirements {
             return List.of(unusable.get());
         }
         Optional<Problem> ofColumns = config.versioning()
-                .flatMap(guard -> versionProblem(table, definition, guard))
+                .flatMap(versioning -> versionProblem(table, definition, versioning))
                 .or(() -> config.deletes()
                         .flatMap(TableConfig.Deletes::flag)
                         .flatMap(flag -> flagProblem(table, definition, flag)));
@@ -88,11 +88,11 @@ final class TableRequirements {
     }
 
     private Optional<Problem> versionProblem(
-            TableName table, TableDefinition definition, TableConfig.Versioning guard) {
+            TableName table, TableDefinition definition, TableConfig.Versioning versioning) {
         return columnProblem(
                 table,
                 definition,
-                guard.column(),
+                versioning.column(),
                 rules::holdsVersions,
                 TableModeOptions.VERSION_COLUMN,
                 "a version needs a column of type bigint (or integer)");
@@ -105,7 +105,7 @@ final class TableRequirements {
                 flag,
                 rules::holdsBooleans,
                 TableModeOptions.DELETE_COLUMN,
-                "the mark of deleted rows needs a column of type boolean");
+                "the flag for soft deletes needs a column of type boolean");
     }
 
     private Optional<Problem> columnProblem(
@@ -113,12 +113,12 @@ final class TableRequirements {
             TableDefinition definition,
             String name,
             Predicate<ColumnType> fits,
-            String key,
+            String option,
             String requirement) {
         if (!definition.has(name)) {
             return Optional.of(new Problem(
-                    key,
-                    "table " + table + " has no column " + ColumnValue.quoted(name) + ", which " + key + " names; "
+                    option,
+                    "table " + table + " has no column " + ColumnValue.quoted(name) + ", which " + option + " names; "
                             + requirement,
                     evolver.addColumnsSql(definition, List.of())));
         }
@@ -126,13 +126,13 @@ final class TableRequirements {
         return fits.test(column.type()) && !column.generated()
                 ? Optional.empty()
                 : problem(
-                        key,
+                        option,
                         "column " + ColumnValue.quoted(name) + " of table " + table + " is of type "
                                 + column.type().name() + (column.generated() ? " and computed" : "") + "; "
                                 + requirement);
     }
 
-    private static Optional<Problem> problem(String key, String message) {
-        return Optional.of(new Problem(key, message, Optional.empty()));
+    private static Optional<Problem> problem(String option, String message) {
+        return Optional.of(new Problem(option, message, Optional.empty()));
     }
 }

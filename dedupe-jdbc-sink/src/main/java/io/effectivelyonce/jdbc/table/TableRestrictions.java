@@ -19,21 +19,23 @@ final class TableRestrictions {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableRestrictions.class);
 
-    private final TableModeContext access;
+    private final TableModeContext context;
     private final TableDefinitions definitions;
 
     /** The key is the table's name with its schema, because records may name one table in several ways. */
     private final Map<String, Decision> decisions = new HashMap<>();
 
     private final class Decision {
-        final WrittenColumns columns = new WrittenColumns(access.config());
+        final WrittenColumns columns = new WrittenColumns(context.config());
         Optional<BatchRestriction> restriction = Optional.empty();
         String logged = "";
+
+        /** False until the decision is made, and again when it is outdated. */
         boolean current;
     }
 
-    TableRestrictions(TableModeContext access, TableDefinitions definitions) {
-        this.access = access;
+    TableRestrictions(TableModeContext context, TableDefinitions definitions) {
+        this.context = context;
         this.definitions = definitions;
     }
 
@@ -74,9 +76,9 @@ final class TableRestrictions {
         for (TableName table : changes.stream().map(RowChange::table).distinct().toList()) {
             Decision decision = decision(table);
             if (!decision.current) {
-                decision.restriction = access.batchRestriction(table, decision.columns);
+                decision.restriction = context.batchRestriction(table, decision.columns);
                 decision.current = true;
-                String explanation = access.explain(decision.restriction);
+                String explanation = context.explain(decision.restriction);
                 if (!explanation.equals(decision.logged)) {
                     decision.logged = explanation;
                     LOG.info("Table {}: {}", table, explanation);

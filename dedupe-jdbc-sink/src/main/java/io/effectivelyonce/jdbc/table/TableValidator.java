@@ -25,17 +25,17 @@ public final class TableValidator {
     private static final Logger LOG = LoggerFactory.getLogger(TableValidator.class);
 
     private final TableConfig config;
-    private final TableModeContext access;
+    private final TableModeContext context;
     private final TableCatalog catalog;
     private final Map<String, String> problems = new LinkedHashMap<>();
 
     /** For each option, the statements that correct its problem in all tables that have been checked so far. */
     private final Map<String, List<String>> remedies = new HashMap<>();
 
-    public TableValidator(TableModeContext access) {
-        this.config = access.config();
-        this.access = access;
-        this.catalog = access.catalog();
+    public TableValidator(TableModeContext context) {
+        this.config = context.config();
+        this.context = context;
+        this.catalog = context.catalog();
     }
 
     /**
@@ -43,6 +43,7 @@ public final class TableValidator {
      * known yet.
      */
     public static List<TableName> tables(TableConfig config) {
+        // A constant name gives the same table for any topic.
         List<String> topics = config.tables().constant() ? List.of("topic") : config.topics();
         return topics.stream().map(config.tables()::of).distinct().toList();
     }
@@ -52,51 +53,52 @@ public final class TableValidator {
 
         Optional<TableDefinition> definition = catalog.read(table);
         if (definition.isEmpty()) {
-            missing(table);
+            checkMissingTable(table);
             return problems;
         }
-        boolean adds = config.evolve() && catalog.mayAlter(table);
+        boolean sinkAddsColumns = config.evolve() && catalog.mayAlter(table);
         Set<String> key = Set.copyOf(keyColumns());
         // A sink that only inserts needs no unique key, and its role may lack the privilege to look for one.
         TableDefinition withKey =
                 config.changesExistingRows() ? catalog.withKey(definition.get(), key) : definition.get();
-        new TableRequirements(access)
+        // A problem with SQL is a missing column, which the sink may be able to add itself.
+        new TableRequirements(context)
                 .problems(table, withKey, key).stream()
-                        .filter(problem -> !adds || problem.sql().isEmpty())
+                        .filter(problem -> !sinkAddsColumns || problem.sql().isEmpty())
                         .forEach(this::report);
-        fields(table, definition.get());
+        checkListedFields(table, definition.get());
         if (definition.get().problem().isEmpty()) {
-            privileges(table);
+            checkPrivileges(table);
         }
         return problems;
     }
 
     private void report(Problem problem) {
-        List<String> statements = remedies.computeIfAbsent(problem.key(), first -> new ArrayList<>());
+        List<String> statements = remedies.computeIfAbsent(problem.option(), first -> new ArrayList<>());
         problem.sql().ifPresent(statements::add);
         problems.put(
-                problem.key(),
+                problem.option(),
                 problem.message()
                         + (statements.isEmpty() ? "" : ". For all tables, run: " + String.join("; ", statements)));
     }
 
-    private void reportPrivilege(String key, String message, String privilege, TableName table) throws SQLException {
-        String role = access.kind().database().grantee(access.connection());
-        report(new Problem(key, message, Optional.of("GRANT " + privilege + " ON " + table.sql() + " TO " + role)));
+    private void reportPrivilege(String option, String message, String privilege, TableName table) throws SQLException {
+        String role = context.kind().database().grantee(context.connection());
+        report(new Problem(option, message, Optional.of("GRANT " + privilege + " ON " + table.sql() + " TO " + role)));
     }
 
-    private void missing(TableName table) throws SQLException {
-        Optional<String> underscored = UnderscoredTableHints.problem(access, table);
+    private void checkMissingTable(TableName table) throws SQLException {
+        Optional<String> underscored = UnderscoredTableHints.problem(context, table);
         if (!config.create()) {
             problems.put(
                     TableModeOptions.TABLE_NAME_FORMAT,
                     underscored.orElse("table " + table + " does not exist; "
-                            + LowerCaseNameHints.remedy(LowerCaseNameHints.existingTable(access, table))
+                            + LowerCaseNameHints.remedy(LowerCaseNameHints.existingTable(context, table))
                             + "create it, correct " + TableModeOptions.TABLE_NAME_FORMAT
                             + ", or set " + TableModeOptions.AUTO_CREATE + "=true"));
             return;
         }
-        Optional<String> reason = access.kind().database().reasonNotCreatable(access.connection(), table);
+        Optional<String> reason = context.kind().database().reasonNotCreatable(context.connection(), table);
         if (reason.isEmpty()) {
             underscored.ifPresent(UnderscoredTableHints::warnOfSecond);
             return;
@@ -117,7 +119,7 @@ public final class TableValidator {
         return fields.stream().map(config.tables()::column).toList();
     }
 
-    private void fields(TableName table, TableDefinition definition) {
+    private void checkListedFields(TableName table, TableDefinition definition) {
         for (String field : config.fields()) {
             String column = config.tables().column(field);
             if (!config.evolve() && !definition.has(column)) {
@@ -130,8 +132,8 @@ public final class TableValidator {
         }
     }
 
-    private void privileges(TableName table) throws SQLException {
-        boolean hard =
+    private void checkPrivileges(TableName table) throws SQLException {
+        boolean deletesHard =
                 config.deletes().filter(deletes -> deletes.flag().isEmpty()).isPresent();
         List<String> needed = new ArrayList<>();
         if (config.mode() != InsertMode.UPDATE) {
@@ -154,16 +156,17 @@ public final class TableValidator {
                         table);
             }
         }
-        boolean insertsDeletions =
-                config.deletes().isPresent() && !hard && config.versioning().isPresent();
+        boolean insertsDeletions = config.deletes().isPresent()
+                && !deletesHard
+                && config.versioning().isPresent();
         if (insertsDeletions && config.mode() == InsertMode.UPDATE && !catalog.isGranted("INSERT", table)) {
             LOG.warn(
                     "A soft delete that finds no row inserts one, to store its version, so the task would stop there. Run:"
                             + " GRANT INSERT ON {} TO {}",
                     table.sql(),
-                    access.kind().database().grantee(access.connection()));
+                    context.kind().database().grantee(context.connection()));
         }
-        if (hard && !catalog.isGranted("DELETE", table)) {
+        if (deletesHard && !catalog.isGranted("DELETE", table)) {
             reportPrivilege(
                     TableModeOptions.DELETE_ENABLED, "the role needs DELETE on table " + table, "DELETE", table);
         }

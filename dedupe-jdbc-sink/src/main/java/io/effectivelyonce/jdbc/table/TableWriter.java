@@ -25,50 +25,74 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Writes rows on one connection, inside the transaction that also claims their events. */
+/**
+ * Writes rows on one connection, inside the transaction that also claims their events.
+ *
+ * <p>Between transactions, the caller calls {@link #prepare} unless {@link #isPrepared} is true. Rows are then written
+ * in one of these ways:
+ *
+ * <ul>
+ *   <li>Optimistic: the store writes a large batch without reading its rows, and requests a repeat if it was wrong
+ *       about them.
+ *   <li>Locked: the rows are locked and read, and {@link WritePlanner} chooses each write from the state of its row.
+ *       Both steps are left out if no write depends on that state.
+ *   <li>In the server's commit loop, which gets its plans from {@link #planEach}.
+ * </ul>
+ */
 public final class TableWriter {
     /**
-     * After a missing row had to be deleted, this many transactions take the guard table's exclusive lock from their
-     * start.
+     * After a missing row had to be deleted, this many transactions take the exclusive lock of the deleted rows from
+     * their start.
      */
     private static final int EXCLUSIVE_TRANSACTIONS = 20;
+
+    /**
+     * Stands in {@link #exclusiveTransactionsLeft} for a table of which the current transaction has only the shared
+     * lock.
+     */
+    private static final int ONLY_SHARED_LOCK = -1;
 
     /** After this many consecutive conflicts, the writer reads its tables again. */
     private static final int CONFLICTS_BEFORE_REREAD = 3;
 
-    private final TableModeContext access;
+    private final TableModeContext context;
     private final TableConfig config;
     private final TableDefinitions definitions;
     private final RowStore store;
     private final Optional<DeletedRowsTable> deletedRows;
 
     private final TableRestrictions restrictions;
-    private final SchemaChangeDetector versions;
+    private final SchemaChangeDetector schemaChanges;
     private final SharedTableWarning sharedTables;
 
-    private final Map<String, Integer> exclusiveFor = new HashMap<>();
-    private int conflicts;
+    /**
+     * For each table's name in SQL, how many transactions after the current one take the exclusive lock of its deleted
+     * rows. With 0, the current transaction is the last one that has it.
+     */
+    private final Map<String, Integer> exclusiveTransactionsLeft = new HashMap<>();
+
+    private int consecutiveConflicts;
 
     /** Creates a writer that knows only the topics of its own task. */
-    public TableWriter(TableModeContext access) {
-        this(access, List::of);
+    public TableWriter(TableModeContext context) {
+        this(context, List::of);
     }
 
-    public TableWriter(TableModeContext access, SharedTableWarning.WrittenTopics writtenTopics) {
-        this.sharedTables = new SharedTableWarning(access, writtenTopics);
-        this.access = access;
-        this.config = access.config();
-        this.definitions = new TableDefinitions(access);
-        this.store = access.rows();
-        this.deletedRows = access.deletedRows();
+    public TableWriter(TableModeContext context, SharedTableWarning.WrittenTopics writtenTopics) {
+        this.sharedTables = new SharedTableWarning(context, writtenTopics);
+        this.context = context;
+        this.config = context.config();
+        this.definitions = new TableDefinitions(context);
+        this.store = context.rows();
+        this.deletedRows = context.deletedRows();
 
-        this.restrictions = new TableRestrictions(access, definitions);
-        this.versions = new SchemaChangeDetector(access, definitions, restrictions);
+        this.restrictions = new TableRestrictions(context, definitions);
+        this.schemaChanges = new SchemaChangeDetector(context, definitions, restrictions);
     }
 
     /**
-     * Checks or creates the guard table, if one is needed; see {@link PluginTable#prepare}. Must be called before the
-     * first transaction.
+     * Checks or creates the table of deleted rows, if one is needed; see {@link PluginTable#prepare}. Must be called
+     * before the first transaction.
      */
     public void prepareDeletedRowsTable(Connection connection, boolean existed, PluginTable.Traces traces)
             throws DatabaseException {
@@ -80,7 +104,7 @@ public final class TableWriter {
     /** Returns whether the tables have all the columns that the changes need, according to the cached definitions. */
     public boolean isPrepared(List<RowChange> changes) {
         List<RowChange> differing = RowChange.withoutRepeatedColumns(changes);
-        return definitions.isPrepared(changes) && versions.areKnown(differing) && restrictions.areKnown(differing);
+        return definitions.isPrepared(changes) && schemaChanges.areKnown(differing) && restrictions.areKnown(differing);
     }
 
     /**
@@ -94,11 +118,11 @@ public final class TableWriter {
         try {
             store.forgetTables();
             definitions.prepare(changes);
-            versions.read(changes);
+            schemaChanges.read(changes);
             restrictions.read(changes);
             sharedTables.check(changes);
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofPluginSql(access.kind(), "checking that the tables fit", e);
+            throw SqlStateClassifier.ofPluginSql(context.kind(), "checking that the tables fit", e);
         }
     }
 
@@ -118,7 +142,7 @@ public final class TableWriter {
         try {
             return definitions.hasChangedSinceRead(change.table());
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofPluginSql(access.kind(), "looking for altered tables", e);
+            throw SqlStateClassifier.ofPluginSql(context.kind(), "looking for altered tables", e);
         }
     }
 
@@ -128,7 +152,7 @@ public final class TableWriter {
     }
 
     /** Returns the names and types of the columns that a change writes, for error messages. */
-    private List<BoundValue> given(RowChange change) {
+    private List<BoundValue> boundColumns(RowChange change) {
         TableDefinition table = definitions.of(change.table());
         return change.columnNames().stream()
                 .filter(table::has)
@@ -150,8 +174,8 @@ public final class TableWriter {
         } catch (SQLException e) {
             // A batch whose SQL the server can't parse is only split, because single changes may have simpler SQL.
             throw changes.size() == 1
-                    ? SqlStateClassifier.ofPluginSql(access.kind(), store.target(), given(changes.get(0)), e)
-                    : SqlStateClassifier.ofStatement(access.kind(), store.target(), e);
+                    ? SqlStateClassifier.ofPluginSql(context.kind(), store.target(), boundColumns(changes.get(0)), e)
+                    : SqlStateClassifier.ofStatement(context.kind(), store.target(), e);
         }
     }
 
@@ -165,18 +189,19 @@ public final class TableWriter {
                 if (changes.size() > 1 || !store.encodingChecksLimits()) {
                     throw error;
                 }
-                return List.of(access.outcomeIfLate(table, change).orElseThrow(() -> error));
+                // A value that doesn't fit its column is no error if the change is too old to be written.
+                return List.of(context.outcomeIfLate(table, change).orElseThrow(() -> error));
             }
         }
         try {
-            versions.beforeWrite(changes);
+            schemaChanges.beforeWrite(changes);
             List<Outcome> outcomes = writeRows(rows);
-            versions.afterWrite(changes);
-            conflicts = 0;
+            schemaChanges.afterWrite(changes);
+            consecutiveConflicts = 0;
             return outcomes;
         } catch (DatabaseException error) {
-            conflicts++;
-            if (conflicts >= CONFLICTS_BEFORE_REREAD) {
+            consecutiveConflicts++;
+            if (consecutiveConflicts >= CONFLICTS_BEFORE_REREAD) {
                 // A new trigger that skips rows looks like another session's change, so the tables are read again.
                 changes.forEach(change -> restrictions.forget(change.table()));
             }
@@ -209,16 +234,22 @@ public final class TableWriter {
         }
     }
 
+    /**
+     * Returns whether the write or the outcome of any change depends on the state of its row, which then has to be
+     * locked and read.
+     */
     static boolean mustLock(TableConfig config, List<EncodedChange> rows) {
-        boolean flags = config.deletes().flatMap(TableConfig.Deletes::flag).isPresent();
+        boolean softDeletes =
+                config.deletes().flatMap(TableConfig.Deletes::flag).isPresent();
         return config.versioning().isPresent()
                 || config.mode() == InsertMode.UPDATE
-                || rows.stream()
-                        .anyMatch(row -> row.deletion()
-                                ? flags
-                                : config.mode() == InsertMode.UPSERT
-                                        && (row.lacksRequired()
-                                                || !row.definition().upserts()));
+                || rows.stream().anyMatch(row -> row.deletion() ? softDeletes : needsStateForUpsert(config, row));
+    }
+
+    /** Returns whether an upsert must be written as an UPDATE or an INSERT, depending on whether its row exists. */
+    private static boolean needsStateForUpsert(TableConfig config, EncodedChange row) {
+        return config.mode() == InsertMode.UPSERT
+                && (row.lacksRequired() || !row.definition().upserts());
     }
 
     private List<Outcome> writeWithoutLocks(List<EncodedChange> rows) throws SQLException, DatabaseException {
@@ -226,9 +257,9 @@ public final class TableWriter {
         WritePlanner plan = new WritePlanner(config, steps);
         List<Outcome> outcomes = rows.stream().map(plan::addWithoutState).toList();
         if (rows.size() > 1) {
-            store.avoidDeadlocks(groups(rows).values(), false);
+            store.avoidDeadlocks(groups(rows).values(), /* readsFirst= */ false);
         }
-        store.write(steps, false);
+        store.write(steps, /* locked= */ false);
         return outcomes;
     }
 
@@ -239,6 +270,7 @@ public final class TableWriter {
         }
     }
 
+    /** Returns the groups in a fixed order, so that all tasks lock their tables in that order. */
     private static Map<Group, List<EncodedChange>> groups(List<EncodedChange> rows) {
         Map<Group, List<EncodedChange>> sorted = new TreeMap<>(Comparator.comparing(Group::table)
                 .thenComparing(group -> group.key().toString()));
@@ -255,9 +287,10 @@ public final class TableWriter {
     public List<PlannedRow> planEach(List<RowChange> changes) throws DatabaseException {
         List<PlannedRow> planned = new ArrayList<>();
         try {
-            versions.check(changes);
+            schemaChanges.check(changes);
             List<EncodedChange> rows = encodedUntilInvalid(changes);
-            List<RowState> states = mustLock(config, rows) ? states(groups(rows), rows.size(), false) : List.of();
+            List<RowState> states =
+                    mustLock(config, rows) ? readStates(groups(rows), rows.size(), /* lock= */ false) : List.of();
             List<WritePlanner.Step> steps = new ArrayList<>();
             Map<Group, WritePlanner> plans = new HashMap<>();
             for (EncodedChange row : rows) {
@@ -266,7 +299,7 @@ public final class TableWriter {
                         row, states.isEmpty() ? Optional.empty() : Optional.of(states.get(row.index())), plan, steps));
             }
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofPluginSql(access.kind(), "looking at the rows", e);
+            throw SqlStateClassifier.ofPluginSql(context.kind(), "looking at the rows", e);
         } catch (RecordException invalid) {
             // The invalid change is rejected later, when it is written alone and fails again.
         }
@@ -285,6 +318,12 @@ public final class TableWriter {
         return rows;
     }
 
+    /**
+     * Plans one change of {@link #planEach}.
+     *
+     * @param initial the row's state before the batch; empty if no row was read
+     * @param steps the list to which the planner adds its writes, which is emptied for each change
+     */
     private PlannedRow planAlone(
             EncodedChange row, Optional<RowState> initial, WritePlanner plan, List<WritePlanner.Step> steps) {
         Optional<RowState> expected = initial.map(plan::current);
@@ -309,18 +348,18 @@ public final class TableWriter {
         Map<Group, List<EncodedChange>> groups = groups(rows);
         lockDeletedRows(groups);
         if (rows.size() > 1) {
-            store.avoidDeadlocks(groups.values(), true);
+            store.avoidDeadlocks(groups.values(), /* readsFirst= */ true);
         }
         List<WritePlanner.Step> steps = new ArrayList<>(rows.size());
         Map<Group, WritePlanner> plans = new LinkedHashMap<>();
-        List<RowState> states = states(groups, rows.size(), true);
+        List<RowState> states = readStates(groups, rows.size(), /* lock= */ true);
         List<Outcome> outcomes = new ArrayList<>(rows.size());
         for (EncodedChange row : rows) {
             WritePlanner plan = plans.computeIfAbsent(Group.of(row), group -> new WritePlanner(config, steps));
             outcomes.add(plan.add(row, states.get(row.index())));
         }
         requireExclusiveLock(plans);
-        store.write(steps, true);
+        store.write(steps, /* locked= */ true);
         if (deletedRows.isPresent()) {
             for (WritePlanner plan : plans.values()) {
                 updateDeletedRows(deletedRows.get(), plan);
@@ -335,17 +374,18 @@ public final class TableWriter {
             groups.forEach(
                     (group, rows) -> tables.put(group.table(), rows.get(0).definition()));
             for (TableDefinition table : tables.values()) {
-                int left = exclusiveFor.getOrDefault(table.sql(), 0);
-                deletedRows.get().lock(table, left > 0);
-                exclusiveFor.put(table.sql(), Math.max(-1, left - 1));
+                int left = exclusiveTransactionsLeft.getOrDefault(table.sql(), 0);
+                deletedRows.get().lock(table, /* exclusive= */ left > 0);
+                exclusiveTransactionsLeft.put(table.sql(), Math.max(ONLY_SHARED_LOCK, left - 1));
             }
         }
     }
 
-    private List<RowState> states(Map<Group, List<EncodedChange>> groups, int size, boolean lock) throws SQLException {
+    private List<RowState> readStates(Map<Group, List<EncodedChange>> groups, int size, boolean lock)
+            throws SQLException {
         List<RowState> states = new ArrayList<>(Collections.nCopies(size, null));
         for (List<EncodedChange> group : groups.values()) {
-            List<RowState> found = access.states(group, lock);
+            List<RowState> found = context.states(group, lock);
             for (int i = 0; i < group.size(); i++) {
                 states.set(group.get(i).index(), found.get(i));
             }
@@ -353,11 +393,17 @@ public final class TableWriter {
         return states;
     }
 
+    /**
+     * Requests a repeat with the exclusive lock if a missing row is deleted. Without a row to lock, only that lock
+     * keeps another session from inserting an older version meanwhile.
+     */
     private void requireExclusiveLock(Map<Group, WritePlanner> plans) throws DatabaseException {
         for (Map.Entry<Group, WritePlanner> plan : plans.entrySet()) {
             String table = plan.getKey().table();
-            if (deletedRows.isPresent() && plan.getValue().deletesMissingRow() && exclusiveFor.get(table) < 0) {
-                exclusiveFor.put(table, EXCLUSIVE_TRANSACTIONS);
+            if (deletedRows.isPresent()
+                    && plan.getValue().deletesMissingRow()
+                    && exclusiveTransactionsLeft.get(table) == ONLY_SHARED_LOCK) {
+                exclusiveTransactionsLeft.put(table, EXCLUSIVE_TRANSACTIONS);
                 throw new RepeatException(RepeatReason.EXCLUSIVE_LOCK_NEEDED, table);
             }
         }

@@ -20,15 +20,15 @@ final class UnderscoredTableHints {
     private UnderscoredTableHints() {}
 
     /** Returns the whole message for a missing table, or empty if there is no table with underscores either. */
-    static Optional<String> problem(TableModeContext access, TableName missing) throws SQLException {
-        Optional<String> topic = access.config().tables().topicOf(missing);
+    static Optional<String> problem(TableModeContext context, TableName missing) throws SQLException {
+        Optional<String> topic = context.config().tables().topicOf(missing);
         Optional<TableName> other =
-                topic.flatMap(access.config().tables()::withUnderscores).filter(name -> !name.equals(missing));
-        if (other.isEmpty() || !access.kind().database().exists(access.connection(), other.get())) {
+                topic.flatMap(context.config().tables()::withUnderscores).filter(name -> !name.equals(missing));
+        if (other.isEmpty() || !context.kind().database().exists(context.connection(), other.get())) {
             return Optional.empty();
         }
         // A fixed name would send the records of all topics to this table.
-        String remedy = access.config().topics().size() == 1
+        String remedy = context.config().topics().size() == 1
                 ? "set " + TableModeOptions.TABLE_NAME_FORMAT + "=" + other.get()
                 : renaming(topic.get());
         return Optional.of("table " + missing + " does not exist, but " + other.get()

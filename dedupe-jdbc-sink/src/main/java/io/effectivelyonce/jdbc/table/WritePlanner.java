@@ -25,7 +25,12 @@ import org.slf4j.LoggerFactory;
 public final class WritePlanner {
     private static final Logger LOG = LoggerFactory.getLogger(WritePlanner.class);
 
-    /** A planned write, with the change that it comes from and a key that identifies its row. */
+    /**
+     * A planned write, with the change that it comes from.
+     *
+     * @param key identifies the row: its {@link RowState#rowNumber} if the row was read, and otherwise the texts of its
+     *     key
+     */
     public record Step(EncodedChange row, Object key, RowWrite write) {
         public boolean hasFormOf(Step other) {
             return write.form().equals(other.write.form());
@@ -34,7 +39,13 @@ public final class WritePlanner {
 
     private final TableConfig config;
     private final List<Step> steps;
+
+    /**
+     * The state of each row after the changes that were planned so far. This map and the next two are keyed by
+     * {@link RowState#rowNumber}.
+     */
     private final Map<Object, RowState> states = new HashMap<>();
+
     private final Map<Object, EncodedChange> inserted = new HashMap<>();
     private final Map<Object, EncodedChange> deleted = new HashMap<>();
     private boolean deletesMissingRow;
@@ -73,9 +84,9 @@ public final class WritePlanner {
     /** Plans a change without knowing the state of its row, which was neither read nor locked. */
     public Outcome addWithoutState(EncodedChange row) {
         if (row.deletion()) {
-            step(row, row.key(), Kind.DELETE, List.of(), List.of());
+            addStep(row, row.key(), Kind.DELETE, List.of(), List.of());
         } else {
-            write(row, row.key(), config.mode() == InsertMode.INSERT ? Kind.INSERT : Kind.UPSERT);
+            addWrite(row, row.key(), config.mode() == InsertMode.INSERT ? Kind.INSERT : Kind.UPSERT);
         }
         return Outcome.APPLIED;
     }
@@ -96,7 +107,7 @@ public final class WritePlanner {
         if (row.deletion()) {
             states.put(initial.rowNumber(), delete(row, state));
         } else if (config.mode() == InsertMode.UPDATE && !state.exists()) {
-            missing();
+            failUnlessMissingRowsAreIgnored();
         } else if (!state.exists() && !row.unavailableColumns().isEmpty()) {
             throw new RecordException(
                     "column " + ColumnValue.quoted(row.unavailableColumns().get(0))
@@ -104,11 +115,8 @@ public final class WritePlanner {
                             + " is no row that has it; take a new snapshot of the source table (see "
                             + MessageParts.REPAIR_OF_COPY + "). " + UnavailableValue.REMEDY);
         } else {
-            boolean update = config.mode() == InsertMode.UPDATE || (state.exists() && row.lacksRequired());
-            write(
-                    row,
-                    initial.rowNumber(),
-                    update ? Kind.UPDATE : config.mode() == InsertMode.INSERT ? Kind.INSERT : upsert(row, state));
+
+            addWrite(row, initial.rowNumber(), kindOfWrite(row, state));
             if (!initial.exists()) {
                 inserted.putIfAbsent(initial.rowNumber(), row);
             }
@@ -129,11 +137,11 @@ public final class WritePlanner {
                 && state.deletedVersion().isPresent()) {
             return Optional.of(Outcome.STALE);
         }
-        OptionalLong floor = state.highestVersion();
-        if (row.version().isEmpty() || floor.isEmpty() || row.version().getAsLong() > floor.getAsLong()) {
+        OptionalLong highest = state.highestVersion();
+        if (row.version().isEmpty() || highest.isEmpty() || row.version().getAsLong() > highest.getAsLong()) {
             return Optional.empty();
         }
-        return Optional.of(row.version().getAsLong() == floor.getAsLong() ? Outcome.DUPLICATE : Outcome.STALE);
+        return Optional.of(row.version().getAsLong() == highest.getAsLong() ? Outcome.DUPLICATE : Outcome.STALE);
     }
 
     /** The record that has inserted the row again may have been rejected, and then this update is lost. */
@@ -152,14 +160,21 @@ public final class WritePlanner {
         }
     }
 
-    private static Kind upsert(EncodedChange row, RowState state) {
+    private Kind kindOfWrite(EncodedChange row, RowState state) {
+        if (config.mode() == InsertMode.UPDATE || (state.exists() && row.lacksRequired())) {
+            return Kind.UPDATE;
+        }
+        return config.mode() == InsertMode.INSERT ? Kind.INSERT : upsertKind(row, state);
+    }
+
+    private static Kind upsertKind(EncodedChange row, RowState state) {
         if (row.definition().upserts()) {
             return Kind.UPSERT;
         }
         return state.exists() ? Kind.UPDATE : Kind.INSERT;
     }
 
-    private void missing() {
+    private void failUnlessMissingRowsAreIgnored() {
         if (config.onMissingRow().isPresent()) {
             throw new RecordException(
                     config.onMissingRow().get(),
@@ -171,10 +186,10 @@ public final class WritePlanner {
     private RowState delete(EncodedChange row, RowState state) {
         Object key = state.rowNumber();
         if (config.deletes().flatMap(TableConfig.Deletes::flag).isPresent()) {
-            return flag(row, state);
+            return softDelete(row, state);
         }
         if (state.exists()) {
-            step(row, key, Kind.DELETE, List.of(), List.of());
+            addStep(row, key, Kind.DELETE, List.of(), List.of());
         } else {
             deletesMissingRow = true;
         }
@@ -186,34 +201,34 @@ public final class WritePlanner {
      * Plans a soft delete, which sets the row's flag. A missing row is inserted as deleted only if there is a version
      * to store.
      */
-    private RowState flag(EncodedChange row, RowState state) {
+    private RowState softDelete(EncodedChange row, RowState state) {
         if (!state.exists() && row.version().isEmpty()) {
             return state;
         }
-        write(row, state.rowNumber(), state.exists() ? Kind.UPDATE : upsert(row, state));
+        addWrite(row, state.rowNumber(), state.exists() ? Kind.UPDATE : upsertKind(row, state));
         return state.written(row.version());
     }
 
-    private void write(EncodedChange row, Object key, Kind kind) {
+    private void addWrite(EncodedChange row, Object key, Kind kind) {
         Optional<String> flag = config.deletes().flatMap(TableConfig.Deletes::flag);
         if (flag.isEmpty()) {
-            step(row, key, kind, row.names(), row.textValues());
+            addStep(row, key, kind, row.names(), row.textValues());
             return;
         }
         List<String> names = new ArrayList<>(row.names());
         List<String> textValues = new ArrayList<>(row.textValues());
         names.add(flag.get());
         textValues.add(row.deletion() ? "1" : "0");
-        step(row, key, kind, names, textValues);
+        addStep(row, key, kind, names, textValues);
     }
 
-    private void step(EncodedChange row, Object key, Kind kind, List<String> names, List<String> textValues) {
+    private void addStep(EncodedChange row, Object key, Kind kind, List<String> names, List<String> textValues) {
         List<String> columns = new ArrayList<>(row.keyNames());
         List<String> values = new ArrayList<>(row.key());
         columns.addAll(names);
         values.addAll(textValues);
-        config.versioning().ifPresent(guard -> {
-            columns.add(guard.column());
+        config.versioning().ifPresent(versioning -> {
+            columns.add(versioning.column());
             values.add(Long.toString(row.version().orElseThrow()));
         });
         steps.add(new Step(

@@ -9,38 +9,41 @@ import java.util.Set;
 
 /**
  * Collects the columns that the changes of one table have written so far. These decide which defaults, triggers and
- * cascades the writes can run. One set only grows and the other only shrinks, so both soon stop changing.
+ * cascades the writes can run. The changed columns only grow and the supplied columns only shrink, so both soon stop
+ * changing.
  */
 public final class WrittenColumns {
 
     /** The version column and the flag for soft deletes, which the sink adds to every row. */
-    private final Set<String> ownColumns = new HashSet<>();
+    private final Set<String> versionAndFlag = new HashSet<>();
 
     private final boolean softDeletes;
     private final Set<String> changed = new HashSet<>();
     private final Set<String> supplied = new HashSet<>();
+
+    /** Whether any change has been added, so that {@code supplied} has a meaning. */
     private boolean hasRow;
 
     WrittenColumns(TableConfig config) {
         Optional<String> flag = config.deletes().flatMap(TableConfig.Deletes::flag);
         this.softDeletes = flag.isPresent();
-        flag.ifPresent(ownColumns::add);
-        config.versioning().ifPresent(guard -> ownColumns.add(guard.column()));
+        flag.ifPresent(versionAndFlag::add);
+        config.versioning().ifPresent(versioning -> versionAndFlag.add(versioning.column()));
     }
 
     /** Returns the columns that any change has had outside of its key. */
     public Set<String> changed() {
-        return withOwnColumns(changed);
+        return withVersionAndFlag(changed);
     }
 
     /** Returns the columns for which every change has had a value; absent if the changes have only deleted rows. */
     public Optional<Set<String>> supplied() {
-        return hasRow ? Optional.of(withOwnColumns(supplied)) : Optional.empty();
+        return hasRow ? Optional.of(withVersionAndFlag(supplied)) : Optional.empty();
     }
 
-    private Set<String> withOwnColumns(Set<String> columns) {
+    private Set<String> withVersionAndFlag(Set<String> columns) {
         Set<String> all = new HashSet<>(columns);
-        all.addAll(ownColumns);
+        all.addAll(versionAndFlag);
         return all;
     }
 
@@ -49,17 +52,17 @@ public final class WrittenColumns {
         if (change.deletion() && !softDeletes) {
             return true;
         }
-        int found = 0;
+        int suppliedWithValue = 0;
         for (ColumnValue column : change.key()) {
-            found += supplied.contains(column.name()) ? 1 : 0;
+            suppliedWithValue += supplied.contains(column.name()) ? 1 : 0;
         }
         for (ColumnValue column : change.others()) {
             if (!changed.contains(column.name())) {
                 return false;
             }
-            found += column.value().present() && supplied.contains(column.name()) ? 1 : 0;
+            suppliedWithValue += column.value().present() && supplied.contains(column.name()) ? 1 : 0;
         }
-        return hasRow && found >= supplied.size();
+        return hasRow && suppliedWithValue >= supplied.size();
     }
 
     /** Adds the columns of a change, and returns whether that has changed one of the sets. */

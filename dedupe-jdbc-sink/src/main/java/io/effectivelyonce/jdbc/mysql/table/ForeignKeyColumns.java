@@ -19,6 +19,7 @@ import java.util.Optional;
  * them.
  */
 final class ForeignKeyColumns {
+    /** Selects the foreign keys from and to a column. The parameters are its database, table and name, twice. */
     private static final String LINKS = """
             SELECT constraint_name, table_schema, table_name, column_name,
                 referenced_table_schema, referenced_table_name, referenced_column_name
@@ -28,6 +29,7 @@ final class ForeignKeyColumns {
 
     record Column(TableDefinition table, String name) {}
 
+    /** A column at one end of a foreign key. */
     private record End(TableName table, String column) {}
 
     private record Key(TableName table, String name) {}
@@ -43,6 +45,7 @@ final class ForeignKeyColumns {
         MySqlTableCatalog catalog = new MySqlTableCatalog(connection, new HiddenTriggerWarning());
         List<End> ends =
                 new ArrayList<>(List.of(new End(TableName.parse(table.sql(), IdentifierSyntax.MYSQL), column)));
+        // The list grows during the loop, until every linked column has been visited.
         for (int i = 0; i < ends.size(); i++) {
             End end = ends.get(i);
             Optional<TableDefinition> definition = catalog.read(end.table());

@@ -25,6 +25,7 @@ record LockedRowBatching(boolean plain, Set<String> firstKey, boolean cascades) 
 
     private static final String PRIMARY_KEY = "  primary key (";
 
+    /** Reads the lines of SHOW CREATE TABLE, which the entry has in lower case. */
     static LockedRowBatching of(TableCatalogEntry table) {
         List<String> lines = table.definition();
         // InnoDB begins an insert with the primary key. MariaDB checks these two kinds of keys outside of InnoDB, so
@@ -68,7 +69,7 @@ record LockedRowBatching(boolean plain, Set<String> firstKey, boolean cascades) 
     }
 
     /** Returns whether the write has null for an AUTO_INCREMENT column, which only an UPDATE would refuse. */
-    static boolean hasNullNumber(RowWrite write) {
+    static boolean hasNullForAutoIncrement(RowWrite write) {
         for (int i = 0; i < write.columns().size(); i++) {
             if (write.textValues().get(i) == null
                     && write.definition().orderedDefaults().stream()

@@ -22,7 +22,10 @@ import org.apache.kafka.connect.data.Schema;
 final class MySqlColumnTypeRules implements ColumnTypeRules {
     private static final String TEXT = "longtext CHARACTER SET utf8mb4";
     private static final String BLOB = "longblob";
+
+    /** InnoDB's limit for the columns of one index. A character of utf8mb4 counts as 4 bytes. */
     private static final int KEY_BYTES = 3072;
+
     private static final int LONGEST_NAME = 64;
     private static final int MOST_DIGITS = 65;
     private static final int MOST_PLACES = 30;
@@ -85,6 +88,8 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     @Override
     public Optional<String> neededType(SelectedValue value, ColumnShape column) {
         MySqlType type = (MySqlType) column.type();
+        // The definition lacks the declared type if SHOW CREATE TABLE didn't show the column, which then can't be
+        // altered.
         if (!value.hasValue()
                 || column.generated()
                 || type.holds(value)
@@ -101,8 +106,8 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
         return Stream.of(
                         wider(type, value.schema()),
                         withAllCharacters(type, value.schema()),
-                        Stream.of(TEXT).filter(text -> becameText))
-                .flatMap(types -> types)
+                        becameText ? Stream.of(TEXT) : Stream.<String>empty())
+                .flatMap(candidates -> candidates)
                 .filter(wider -> type.changedTo(wider).holds(value))
                 .findFirst();
     }
@@ -152,10 +157,10 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
         }
         boolean hasCounterpart =
                 type.charset().startsWith("utf8") || type.collation().endsWith("_bin");
-        String rules =
+        String collationSuffix =
                 hasCounterpart ? type.collation().substring(type.charset().length()) : "_general_ci";
         return Stream.concat(Stream.of(type.declared()), wider(type, field))
-                .map(wider -> wider + " CHARACTER SET utf8mb4 COLLATE utf8mb4" + rules);
+                .map(wider -> wider + " CHARACTER SET utf8mb4 COLLATE utf8mb4" + collationSuffix);
     }
 
     /**

@@ -25,9 +25,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The guard table in MySQL and MariaDB, which stores the versions of deleted rows. {@code table_name} is the target
- * table's name in SQL. It includes the database only if that differs from the guard table's, so that a dump can be
- * restored under any name. {@code row_key} is a JSON array of the key's encoded values, and is only for people to read.
+ * The table of deleted rows in MySQL and MariaDB, which stores their versions. {@code table_name} is the target table's
+ * name in SQL. It includes the database only if that differs from that of the table of deleted rows, so that a dump can
+ * be restored under any name. {@code row_key} is a JSON array of the key's encoded values, and is only for people to
+ * read.
  *
  * <p>A version is found by {@code key_hash}, the SHA-256 of the key's values in UTF-8, each preceded by its length in
  * bytes and a colon. If {@link KeyNormalizer} changes the key, the version is stored under both hashes: the normalized
@@ -38,10 +39,12 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
     private static final int MOST_ROWS = 500;
 
     private final SqlRunner runner;
-    private String ownDatabase;
 
-    MySqlDeletedRowsTable(SqlRunner runner, TableConfig.Versioning guard) {
-        super(new MySqlDatabase(), guard);
+    /** The quoted database of this table with a dot after it; null until {@link #nameOf} has read it. */
+    private String databasePrefix;
+
+    MySqlDeletedRowsTable(SqlRunner runner, TableConfig.Versioning versioning) {
+        super(new MySqlDatabase(), versioning);
         this.runner = runner;
     }
 
@@ -66,16 +69,32 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
     /**
      * Locks the target table's lock row, and inserts that row if it is missing, which locks it exclusively. The row's
      * date in the year 9999 keeps it from being deleted together with old versions.
+     *
+     * <pre>{@code
+     * SELECT key_hash, version FROM deleted_rows WHERE table_name = ? AND key_hash = '' LOCK IN SHARE MODE
+     * INSERT INTO deleted_rows (table_name, key_hash, row_key, version, deleted_at)
+     *     VALUES (?, '', '[]', 0, '9999-12-31') ON DUPLICATE KEY UPDATE version = 0
+     * }</pre>
      */
     @Override
     public void lock(TableDefinition table, boolean exclusive) throws SQLException {
-        if (runner.query(select(table).add("= '' " + (exclusive ? "FOR UPDATE" : "LOCK IN SHARE MODE")), row -> {})
+        if (runner.query(
+                        selectWhereKeyHash(table).add("= '' " + (exclusive ? "FOR UPDATE" : "LOCK IN SHARE MODE")),
+                        row -> {})
                 == 0) {
-            runner.update(insert().bind(nameOf(table))
+            runner.update(insertUpToValues()
+                    .bind(nameOf(table))
                     .add(", '', '[]', 0, '9999-12-31') ON DUPLICATE KEY UPDATE version = 0"));
         }
     }
 
+    /**
+     * Returns for each change the highest version that is stored under one of its hashes.
+     *
+     * <pre>{@code
+     * SELECT key_hash, version FROM deleted_rows WHERE table_name = ? AND key_hash IN (x'1f...',x'a0...')
+     * }</pre>
+     */
     @Override
     protected List<OptionalLong> versions(List<EncodedChange> rows) throws SQLException {
         List<List<String>> hashes = hashes(rows);
@@ -83,7 +102,7 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
         for (List<String> part :
                 runner.split(hashes.stream().flatMap(List::stream).distinct().toList(), MOST_ROWS, MySqlValues::size)) {
             runner.query(
-                    select(rows.get(0).definition()).add("IN (x'" + String.join("',x'", part) + "')"),
+                    selectWhereKeyHash(rows.get(0).definition()).add("IN (x'" + String.join("',x'", part) + "')"),
                     row -> stored.put(HexFormat.of().formatHex(row.getBytes(1)), row.getLong(2)));
         }
         return hashes.stream()
@@ -94,6 +113,14 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
                 .toList();
     }
 
+    /**
+     * Stores each version under all hashes of its key, in the order of the hashes.
+     *
+     * <pre>{@code
+     * INSERT INTO deleted_rows (table_name, key_hash, row_key, version, deleted_at) VALUES (?,?,?,?,now(6)),(?,?,?,?,now(6))
+     *     ON DUPLICATE KEY UPDATE version = greatest(version, VALUES(version)), deleted_at = now(6)
+     * }</pre>
+     */
     @Override
     public void saveVersions(List<EncodedChange> deleted) throws SQLException {
         String table = nameOf(deleted.get(0).definition());
@@ -112,7 +139,7 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
             }
         }
         for (List<List<Object>> part : runner.split(List.copyOf(rows.values()), MOST_ROWS, RowStatementBuilder::size)) {
-            BoundSql sql = insert();
+            BoundSql sql = insertUpToValues();
             sql.list(part.size(), "),(", i -> {
                 part.get(i).forEach(value -> sql.bind(value).add(","));
                 sql.add("now(6)");
@@ -122,19 +149,22 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
         }
     }
 
-    /** A whole number has the same encoding as its text. SQL can't spell a fraction as the sink does. */
+    /**
+     * Returns a remedy if the new type encodes the key differently and the table has entries. A whole number has the
+     * same encoding as its text. SQL can't spell a fraction as the sink does.
+     */
     @Override
     protected Optional<String> remedyForNewKeyType(TableDefinition table, List<String> key, String column, String type)
             throws SQLException {
-        MySqlType before = (MySqlType) table.column(column).type();
-        boolean changesEncoding = before.family() != MySqlType.Family.INTEGER
-                && before.family() != MySqlType.Family.OTHER
-                && before.family() != before.changedTo(type).family();
-        if (!changesEncoding || runner.query(select(table).add("<> '' LIMIT 1"), row -> {}) == 0) {
+        MySqlType oldType = (MySqlType) table.column(column).type();
+        boolean changesEncoding = oldType.family() != MySqlType.Family.INTEGER
+                && oldType.family() != MySqlType.Family.OTHER
+                && oldType.family() != oldType.changedTo(type).family();
+        if (!changesEncoding || runner.query(selectWhereKeyHash(table).add("<> '' LIMIT 1"), row -> {}) == 0) {
             return Optional.empty();
         }
         return Optional.of(
-                before.family() == MySqlType.Family.DATE
+                oldType.family() == MySqlType.Family.DATE
                         ? "After the change, run: " + addMidnightSql(table, key, column)
                         : "After a replay or a re-drive of older events, look for extra rows with verify --rows.");
     }
@@ -155,25 +185,28 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
                 + MySqlLiterals.of(nameOf(table)) + " AND key_hash <> ''";
     }
 
-    private BoundSql select(TableDefinition table) throws SQLException {
+    /** Begins a query for a target table's entries. The caller adds the comparison for {@code key_hash}. */
+    private BoundSql selectWhereKeyHash(TableDefinition table) throws SQLException {
         return new BoundSql("SELECT key_hash, version FROM " + name.sql() + " WHERE table_name = ")
                 .bind(nameOf(table))
                 .add(" AND key_hash ");
     }
 
-    private BoundSql insert() {
+    /** Begins an INSERT, up to the opening parenthesis of its first row. */
+    private BoundSql insertUpToValues() {
         return new BoundSql(
                 "INSERT INTO " + name.sql() + " (table_name, key_hash, row_key, version, deleted_at) VALUES (");
     }
 
+    /** Returns the target table's name as {@code table_name} stores it. */
     private String nameOf(TableDefinition table) throws SQLException {
-        if (ownDatabase == null) {
+        if (databasePrefix == null) {
             BoundSql sql = new BoundSql("SELECT IF(@@lower_case_table_names = 0, d, lower(d)) FROM (SELECT coalesce(")
                     .bind(name.schema().orElse(null))
-                    .add(", database()) AS d) AS own");
-            runner.query(sql, row -> ownDatabase = BoundSql.quoted(row.getString(1)) + ".");
+                    .add(", database()) AS d) AS given");
+            runner.query(sql, row -> databasePrefix = BoundSql.quoted(row.getString(1)) + ".");
         }
-        return table.sql().startsWith(ownDatabase) ? table.sql().substring(ownDatabase.length()) : table.sql();
+        return table.sql().startsWith(databasePrefix) ? table.sql().substring(databasePrefix.length()) : table.sql();
     }
 
     /** Returns for each change the hash of its key, and also the hash of its normalized key if that differs. */

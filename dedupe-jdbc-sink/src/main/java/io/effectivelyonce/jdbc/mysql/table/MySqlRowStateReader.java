@@ -48,19 +48,18 @@ final class MySqlRowStateReader {
         List<List<String>> keys = KeyNormalizer.of(runner, rows);
         Map<List<String>, List<Object>> parameters = new HashMap<>();
         Map<List<String>, RowState> states = new HashMap<>();
+        // Each row counts as missing until the query finds it. All spellings of a key share one state.
         for (int i = 0; i < rows.size(); i++) {
             parameters.put(keys.get(i), statements.row(rows.get(i).key()));
-            states.put(keys.get(i), new RowState(i, false, OptionalLong.empty(), OptionalLong.empty()));
+            states.put(keys.get(i), new RowState(i, /* exists= */ false, OptionalLong.empty(), OptionalLong.empty()));
         }
         List<List<String>> sorted =
                 first.definition().orderOf(first.keyNames()).sorted(List.copyOf(states.keySet()), List::get);
-        find(
-                        first.definition(),
-                        first.keyNames(),
-                        sorted.stream().map(parameters::get).toList(),
-                        lock)
-                .forEach((position, stored) ->
-                        states.compute(sorted.get(position), (key, state) -> state.written(stored)));
+        List<List<Object>> sortedParameters =
+                sorted.stream().map(parameters::get).toList();
+        Map<Integer, OptionalLong> existing = find(first.definition(), first.keyNames(), sortedParameters, lock);
+        existing.forEach(
+                (position, stored) -> states.compute(sorted.get(position), (key, state) -> state.written(stored)));
         return keys.stream().map(states::get).toList();
     }
 
@@ -89,6 +88,13 @@ final class MySqlRowStateReader {
         return versions;
     }
 
+    /**
+     * Builds this query, in which {@code k.n} is the position of a key in its part, counted from 1:
+     *
+     * <pre>{@code
+     * SELECT k.n, t.version FROM JSON_TABLE(?, ...) AS k STRAIGHT_JOIN orders AS t FORCE INDEX (PRIMARY) ON t.id = ... FOR UPDATE
+     * }</pre>
+     */
     private BoundSql query(TableDefinition table, List<String> keyNames, List<String> keys, boolean lock)
             throws SQLException {
         BoundSql sql = new BoundSql("SELECT k.n, " + version + " FROM ")

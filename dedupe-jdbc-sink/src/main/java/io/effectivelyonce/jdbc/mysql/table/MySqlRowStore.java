@@ -44,8 +44,9 @@ final class MySqlRowStore implements RowStore {
     private final MySqlRowStateReader states;
 
     /** For each table, the columns that statements of this session have written. */
-    private final Map<String, Set<String>> named = new HashMap<>();
+    private final Map<String, Set<String>> writtenColumns = new HashMap<>();
 
+    /** The table that is being read or written, for error messages. */
     private String target = "no table";
 
     MySqlRowStore(SqlRunner runner, MySqlTableCatalog catalog, IndexHints hints, TableConfig config) {
@@ -100,10 +101,17 @@ final class MySqlRowStore implements RowStore {
         return step.write().kind() == RowWrite.Kind.UPDATE ? step.key() : null;
     }
 
+    /**
+     * Writes rows with the same kind, table and columns. The first write stands for that <em>form</em> here and in the
+     * methods below.
+     *
+     * @param mayCascade whether the batch deletes rows or writes other tables, so that a cascade could remove a locked
+     *     row
+     */
     private void writeAlike(List<RowWrite> writes, boolean mayCascade) throws SQLException, DatabaseException {
         RowWrite form = writes.get(0);
         target = "table " + form.definition().sql();
-        noteColumns(form);
+        checkAndRememberColumns(form);
         RowStatementBuilder statements = statementsFor(form);
         List<List<Object>> rows =
                 writes.stream().map(write -> statements.row(write.textValues())).toList();
@@ -111,7 +119,7 @@ final class MySqlRowStore implements RowStore {
                 && rows.size() > 1
                 && config.mode() == TableConfig.InsertMode.UPSERT
                 && catalog.batching(form.definition()).upsertFindsRow(form, mayCascade)
-                && writes.stream().noneMatch(LockedRowBatching::hasNullNumber)) {
+                && writes.stream().noneMatch(LockedRowBatching::hasNullForAutoIncrement)) {
             rows = rows.subList(updateByUpsert(statements, rows), rows.size());
         }
         String hint = form.kind() == RowWrite.Kind.UPDATE ? hints.of(form.definition(), keyNames(form)) : "";
@@ -121,8 +129,8 @@ final class MySqlRowStore implements RowStore {
         };
         for (List<List<Object>> part : parts) {
             try {
-                if (runner.update(statement(form, statements, part, hint)) != part.size()
-                        && form.kind() == RowWrite.Kind.UPDATE) {
+                int matched = runner.update(statement(form, statements, part, hint));
+                if (matched != part.size() && form.kind() == RowWrite.Kind.UPDATE) {
                     throw conflict();
                 }
             } catch (SQLException e) {
@@ -178,7 +186,7 @@ final class MySqlRowStore implements RowStore {
         };
     }
 
-    private void noteColumns(RowWrite form) {
+    private void checkAndRememberColumns(RowWrite form) {
         Set<String> columns = MySqlTableCatalog.inAnyCase(List.of());
         for (String column : form.columns()) {
             if (!columns.add(column)) {
@@ -187,7 +195,8 @@ final class MySqlRowStore implements RowStore {
                         + " alike in the key, the value and the options, or rename a field");
             }
         }
-        named.computeIfAbsent(form.definition().sql(), table -> MySqlTableCatalog.inAnyCase(List.of()))
+        writtenColumns
+                .computeIfAbsent(form.definition().sql(), table -> MySqlTableCatalog.inAnyCase(List.of()))
                 .addAll(columns);
     }
 
@@ -204,7 +213,8 @@ final class MySqlRowStore implements RowStore {
         }
         List<List<Object>> keys =
                 rows.stream().map(row -> row.subList(0, form.keyColumns())).toList();
-        return !states.find(form.definition(), keyNames(form), keys, false).isEmpty();
+        return !states.find(form.definition(), keyNames(form), keys, /* lock= */ false)
+                .isEmpty();
     }
 
     /**
@@ -237,7 +247,7 @@ final class MySqlRowStore implements RowStore {
 
     @Override
     public boolean hasWrittenColumn(TableDefinition table, String column) {
-        return named.getOrDefault(table.sql(), Set.of()).contains(column);
+        return writtenColumns.getOrDefault(table.sql(), Set.of()).contains(column);
     }
 
     @Override

@@ -22,13 +22,14 @@ import java.util.regex.Pattern;
 
 /** Alters tables under a named lock, because MySQL has no {@code ADD COLUMN IF NOT EXISTS}. */
 final class MySqlSchemaEvolver extends SchemaEvolver {
-    private static final Pattern NOW = Pattern.compile("(?i)( DEFAULT| ON UPDATE) current_timestamp(\\(\\d?\\))?");
+    private static final Pattern CURRENT_TIMESTAMP_CLAUSE =
+            Pattern.compile("(?i)( DEFAULT| ON UPDATE) current_timestamp(\\(\\d?\\))?");
 
     /**
      * These SQL modes are strict but allow zero dates, so that a table with zero dates in its rows or defaults can be
      * altered.
      */
-    private static final String MODES =
+    private static final String ALLOW_ZERO_DATES =
             "SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION'";
 
     private static final String IN_UTC = "SET time_zone = '+00:00'";
@@ -44,7 +45,7 @@ final class MySqlSchemaEvolver extends SchemaEvolver {
     @Override
     protected void exclusively(Connection connection, TableName table, Sql.Work work) throws SQLException {
         Sql.execute(connection, "SET SESSION lock_wait_timeout = ?", LOCK_TIMEOUT.toSeconds());
-        Sql.run(connection, MODES);
+        Sql.run(connection, ALLOW_ZERO_DATES);
         new NamedLock(table).run(connection, work);
     }
 
@@ -71,6 +72,7 @@ final class MySqlSchemaEvolver extends SchemaEvolver {
     @Override
     protected String widenColumnSql(TableDefinition table, String column, String type) {
         ColumnShape shape = table.column(column);
+        // sqlType is the whole definition from SHOW CREATE TABLE, such as "varchar(20) NOT NULL DEFAULT ''".
         String attributes = shape.sqlType().replaceFirst(Pattern.quote(((MySqlType) shape.type()).declared()), "");
         if (type.contains(" COLLATE ")) {
             attributes = attributes.replaceFirst("^( CHARACTER SET \\w+)?( COLLATE \\w+)?", "");
@@ -80,7 +82,7 @@ final class MySqlSchemaEvolver extends SchemaEvolver {
             attributes = LITERAL_DEFAULT.matcher(attributes).replaceFirst("$1($2)");
         }
         return "ALTER TABLE " + table.sql() + " MODIFY " + BoundSql.quoted(column) + " " + type
-                + NOW.matcher(attributes).replaceAll("$1 CURRENT_TIMESTAMP(6)");
+                + CURRENT_TIMESTAMP_CLAUSE.matcher(attributes).replaceAll("$1 CURRENT_TIMESTAMP(6)");
     }
 
     @Override
@@ -95,7 +97,7 @@ final class MySqlSchemaEvolver extends SchemaEvolver {
         ForeignKeyColumns linked = new ForeignKeyColumns(connection, table, column);
         List<String> statements = new ArrayList<>();
         if (linked.columns().stream().anyMatch(each -> hasZeroDate(each.table()))) {
-            statements.add(MODES);
+            statements.add(ALLOW_ZERO_DATES);
         }
         if (convertsTimes(table, column, type)) {
             statements.add(IN_UTC);

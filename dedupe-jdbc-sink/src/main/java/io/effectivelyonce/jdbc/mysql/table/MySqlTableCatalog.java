@@ -39,8 +39,11 @@ final class MySqlTableCatalog implements TableCatalog {
 
     private final Connection connection;
     private final HiddenTriggerWarning hiddenTriggers;
-    private final Map<String, TableName> names = new HashMap<>();
-    private final Map<String, Boolean> sharing = new HashMap<>();
+
+    /** The tables that {@link #read} has found. This map and the next two are keyed by a table's name in SQL. */
+    private final Map<String, TableName> tableNames = new HashMap<>();
+
+    private final Map<String, Boolean> sharesStatements = new HashMap<>();
     private final Map<String, LockedRowBatching> batching = new HashMap<>();
 
     MySqlTableCatalog(Connection connection, HiddenTriggerWarning hiddenTriggers) {
@@ -61,7 +64,7 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     private TableDefinition read(TableName table, Entry entry) throws SQLException {
-        names.put(entry.name().sql(), entry.name());
+        tableNames.put(entry.name().sql(), entry.name());
         boolean view = entry.type().equals("VIEW");
         Optional<String> problem = view
                 ? Optional.of(table
@@ -82,26 +85,27 @@ final class MySqlTableCatalog implements TableCatalog {
                 new ColumnShape(
                         definitionOf(column.name(), lines),
                         MySqlType.of(column),
-                        false,
+                        /* identity= */ false,
                         column.isGenerated(),
-                        true,
-                        -1)));
-        List<String> numbered = names(all, Column::isAutoIncrement);
+                        /* deterministic= */ true,
+                        /* modifier= */ -1)));
+        List<String> autoIncrement = names(all, Column::isAutoIncrement);
         List<Set<String>> keys = keys(table);
         // An upsert would match any unique key, and would waste an AUTO_INCREMENT number for each row that already
         // exists.
-        boolean upserts = keys.size() == 1 && keys.get(0).containsAll(numbered);
+        boolean upserts = keys.size() == 1 && keys.get(0).containsAll(autoIncrement);
+        // Only PostgreSQL's writer acts on the four constants. The binary log may capture any table.
         return new TableDefinition(
                 entry.name().sql(),
                 columns,
                 names(all, Column::isRequired),
                 keys,
-                false,
-                false,
-                numbered,
+                /* countsRows= */ false,
+                /* hasForeignKeys= */ false,
+                autoIncrement,
                 view,
-                false,
-                true,
+                /* partitioned= */ false,
+                /* captured= */ true,
                 upserts,
                 problem);
     }
@@ -161,24 +165,28 @@ final class MySqlTableCatalog implements TableCatalog {
         return !columns.isEmpty() && MySqlCatalog.isGranted(connection, table, privilege, columns);
     }
 
+    /**
+     * Returns the restrictions, and also stores what {@link #sharesStatements} and {@link #batching} return for the
+     * table.
+     */
     @Override
     public List<BatchRestriction> batchRestriction(TableName table, TableConfig config, WrittenColumns columns)
             throws SQLException {
         List<TableCatalogEntry> found = TableCatalogEntry.read(connection, table, new MySqlGrants(connection)).stream()
                 .toList();
         hiddenTriggers.warn(connection, found);
-        List<BatchRestriction> shared =
+        List<BatchRestriction> restrictions =
                 found.stream().flatMap(TableCatalogEntry::batchRestrictions).toList();
         read(table).ifPresent(definition -> {
-            sharing.put(definition.sql(), shared.isEmpty());
+            sharesStatements.put(definition.sql(), restrictions.isEmpty());
             found.forEach(entry -> batching.put(definition.sql(), LockedRowBatching.of(entry)));
         });
-        return shared;
+        return restrictions;
     }
 
     /** Returns the name of a table that this catalog has read. */
     TableName nameOf(TableDefinition table) {
-        return names.get(table.sql());
+        return tableNames.get(table.sql());
     }
 
     /** Returns how locked rows of the table may be written, according to the last call of {@link #batchRestriction}. */
@@ -191,7 +199,7 @@ final class MySqlTableCatalog implements TableCatalog {
      * {@link #batchRestriction}.
      */
     boolean sharesStatements(TableDefinition table) {
-        return sharing.getOrDefault(table.sql(), false);
+        return sharesStatements.getOrDefault(table.sql(), false);
     }
 
     @Override

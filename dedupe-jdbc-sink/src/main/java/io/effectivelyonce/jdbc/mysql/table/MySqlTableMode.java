@@ -29,8 +29,8 @@ public final class MySqlTableMode {
         MySqlTableCatalog catalog = new MySqlTableCatalog(connection, hiddenTriggers);
         ColumnTypeRules columns = new MySqlColumnTypeRules();
         Optional<DeletedRowsTable> deletedRows = config.versioning()
-                .filter(guard -> config.remembersDeleted())
-                .map(guard -> new MySqlDeletedRowsTable(runner, guard));
+                .filter(versioning -> config.remembersDeleted())
+                .map(versioning -> new MySqlDeletedRowsTable(runner, versioning));
         return new TableModeContext(
                 DatabaseKind.MYSQL,
                 connection,

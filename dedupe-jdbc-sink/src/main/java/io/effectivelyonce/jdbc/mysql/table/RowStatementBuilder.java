@@ -16,6 +16,9 @@ import java.util.function.IntConsumer;
 /**
  * Builds MySQL statements for any number of rows with the same columns. The server handles the rows in the given order,
  * each with its triggers and constraints, so the result is the same as with one statement per row.
+ *
+ * <p>The examples are for two rows of the table {@code t}, with the key {@code id}, the column {@code name} and the
+ * version column {@code v}.
  */
 final class RowStatementBuilder {
     /**
@@ -24,10 +27,10 @@ final class RowStatementBuilder {
      */
     static final int MOST_KEYS = 64;
 
-    private static final String LARGEST = "18446744073709551615";
+    private static final String MAX_UNSIGNED_BIGINT = "18446744073709551615";
 
     /** The bytes that are reserved for a column's name and the keywords of one comparison. */
-    private static final int COMPARISON = 220;
+    private static final int BYTES_PER_COMPARISON = 220;
 
     private final String table;
     private final List<String> columns;
@@ -69,9 +72,11 @@ final class RowStatementBuilder {
 
     /** Returns an upper bound for the bytes that a row adds to an UPDATE or DELETE, which repeat the row's key. */
     long sizeWithKeys(List<Object> row) {
-        return size(row) + (row.size() + 1) * (size(row.subList(0, keyColumns)) + (long) COMPARISON * keyColumns);
+        return size(row)
+                + (row.size() + 1) * (size(row.subList(0, keyColumns)) + (long) BYTES_PER_COMPARISON * keyColumns);
     }
 
+    /** Builds {@code INSERT INTO t (id, name, v) VALUES (?,?,?),(?,?,?)}. */
     BoundSql insert(List<List<Object>> rows) {
         return insert(rows, List.of());
     }
@@ -94,6 +99,11 @@ final class RowStatementBuilder {
      * Builds an upsert, which is safe only for a table with one unique key, because MySQL matches any unique key. The
      * count of affected rows can't tell a new row from a stale one. So a version that isn't higher causes a deliberate
      * overflow error, which {@link #foundHigherVersion} recognizes.
+     *
+     * <pre>{@code
+     * INSERT INTO t (id, name, v) VALUES (?,?,?),(?,?,?) ON DUPLICATE KEY UPDATE name = VALUES(name),
+     *     v = IF(v >= VALUES(v), 18446744073709551615 + (v >= VALUES(v)), VALUES(v))
+     * }</pre>
      */
     BoundSql upsert(List<List<Object>> rows, Optional<String> versionColumn) {
         return insert(rows).add(onDuplicateKey(versionColumn));
@@ -109,13 +119,14 @@ final class RowStatementBuilder {
 
     private String onDuplicateKey(Optional<String> versionColumn) {
         String version = versionColumn.map(BoundSql::quoted).orElse("");
+        // The clause needs an assignment, so a row with only a key assigns its first column to itself.
         StringJoiner set = new StringJoiner(", ").setEmptyValue(columns.get(0) + " = " + columns.get(0));
         for (String column : columns.subList(keyColumns, columns.size())) {
             String value = "VALUES(" + column + ")";
             set.add(column + " = "
                     + (column.equals(version)
-                            ? "IF(" + column + " >= " + value + ", " + LARGEST + " + (" + column + " >= " + value
-                                    + "), " + value + ")"
+                            ? "IF(" + column + " >= " + value + ", " + MAX_UNSIGNED_BIGINT + " + (" + column + " >= "
+                                    + value + "), " + value + ")"
                             : value));
         }
         return " ON DUPLICATE KEY UPDATE " + set;
@@ -123,24 +134,28 @@ final class RowStatementBuilder {
 
     static boolean foundHigherVersion(SQLException error) {
         return SqlStateClassifier.causeOf(DatabaseKind.MYSQL, error) == FailureCause.OUT_OF_RANGE
-                && String.valueOf(error.getMessage()).contains(LARGEST);
+                && String.valueOf(error.getMessage()).contains(MAX_UNSIGNED_BIGINT);
     }
 
     /**
      * Builds one UPDATE for several rows. No key may occur twice among the rows.
      *
+     * <pre>{@code
+     * UPDATE t FORCE INDEX (PRIMARY) SET name = CASE WHEN id = ? THEN ? WHEN id = ? THEN ? END, v = CASE ... END
+     * WHERE id IN (?,?) ORDER BY CASE WHEN id = ? THEN 0 WHEN id = ? THEN 1 END
+     * }</pre>
+     *
      * @param hint see {@link IndexHints}
      */
     BoundSql update(List<List<Object>> rows, String hint) {
         BoundSql sql = new BoundSql("UPDATE " + table + hint + " SET ");
-        sql.list(
-                columns.size() - keyColumns,
-                ", ",
-                i -> byKey(
-                        sql.add(columns.get(keyColumns + i) + " = "),
-                        rows,
-                        row -> sql.bind(rows.get(row).get(keyColumns + i))));
-        return inOrder(where(sql, rows), rows);
+        sql.list(columns.size() - keyColumns, ", ", i -> appendAssignment(sql, rows, keyColumns + i));
+        return appendOrderBy(appendWhere(sql, rows), rows);
+    }
+
+    private void appendAssignment(BoundSql sql, List<List<Object>> rows, int column) {
+        sql.add(columns.get(column) + " = ");
+        appendCaseByKey(sql, rows, row -> sql.bind(rows.get(row).get(column)));
     }
 
     /**
@@ -148,48 +163,58 @@ final class RowStatementBuilder {
      * other sessions have locked, and a DELETE takes no FORCE INDEX. So MySQL gets an optimizer hint. MariaDB avoids a
      * scan in its mode for safe updates, and without that mode the limit at least makes a scan look more expensive.
      *
+     * <p>Without the hints, which stand in SQL comments, the statement is:
+     *
+     * <pre>{@code
+     * DELETE FROM t WHERE id IN (?,?) ORDER BY CASE WHEN id = ? THEN 0 WHEN id = ? THEN 1 END LIMIT 2
+     * }</pre>
+     *
      * @param withoutTriggers whether the table certainly has no trigger, whose statements could fail in that mode
      */
     BoundSql delete(List<List<Object>> rows, boolean withoutTriggers) {
         if (rows.size() == 1) {
-            return where(new BoundSql("DELETE FROM " + table), rows);
+            return appendWhere(new BoundSql("DELETE FROM " + table), rows);
         }
         BoundSql sql = new BoundSql((withoutTriggers ? "/*M! SET STATEMENT sql_safe_updates = 1 FOR */ " : "")
                 + "DELETE /*+ INDEX(t) */ FROM " + table + " /*!80016 AS t */");
-        return inOrder(where(sql, rows), rows).add(" LIMIT " + rows.size());
+        return appendOrderBy(appendWhere(sql, rows), rows).add(" LIMIT " + rows.size());
     }
 
-    private BoundSql inOrder(BoundSql sql, List<List<Object>> rows) {
-        return rows.size() == 1 ? sql : index(sql.add(" ORDER BY "), rows);
-    }
-
-    private BoundSql index(BoundSql sql, List<List<Object>> rows) {
-        byKey(sql, rows, row -> sql.add(Integer.toString(row)));
+    /** Makes the server handle the rows in the given order, by sorting them by their positions. */
+    private BoundSql appendOrderBy(BoundSql sql, List<List<Object>> rows) {
+        if (rows.size() > 1) {
+            appendCaseByKey(sql.add(" ORDER BY "), rows, row -> sql.add(Integer.toString(row)));
+        }
         return sql;
     }
 
-    private void byKey(BoundSql sql, List<List<Object>> rows, IntConsumer value) {
+    /**
+     * Appends {@code CASE WHEN id = ? THEN value WHEN id = ? THEN value END}, or only the value for a single row.
+     *
+     * @param value appends the value for the row with this index
+     */
+    private void appendCaseByKey(BoundSql sql, List<List<Object>> rows, IntConsumer value) {
         if (rows.size() == 1) {
             value.accept(0);
             return;
         }
         sql.add("CASE WHEN ")
                 .list(rows.size(), " WHEN ", row -> {
-                    hasKey(sql, rows.get(row)).add(" THEN ");
+                    appendKeyCondition(sql, rows.get(row)).add(" THEN ");
                     value.accept(row);
                 })
                 .add(" END");
     }
 
-    private BoundSql where(BoundSql sql, List<List<Object>> rows) {
+    private BoundSql appendWhere(BoundSql sql, List<List<Object>> rows) {
         return keyColumns == 1
                 ? sql.add(" WHERE " + columns.get(0) + " IN (")
                         .list(rows.size(), ",", row -> sql.bind(rows.get(row).get(0)))
                         .add(")")
-                : sql.add(" WHERE ").list(rows.size(), " OR ", row -> hasKey(sql, rows.get(row)));
+                : sql.add(" WHERE ").list(rows.size(), " OR ", row -> appendKeyCondition(sql, rows.get(row)));
     }
 
-    private BoundSql hasKey(BoundSql sql, List<Object> row) {
+    private BoundSql appendKeyCondition(BoundSql sql, List<Object> row) {
         return sql.list(
                 keyColumns, " AND ", i -> sql.add(columns.get(i)).add(" = ").bind(row.get(i)));
     }

@@ -26,11 +26,16 @@ import java.util.stream.Stream;
  * rejected unless the server has refused it.
  */
 public final class BlockedChangeFinder {
-    private static final String RULES = """
-            WITH family AS (SELECT own AS id FROM to_regclass(?) AS own UNION SELECT relid FROM pg_partition_tree(to_regclass(?))),
+    /**
+     * Selects the constraints of a table and its partitions, as far as the role may read all rows of the other table.
+     * All three parameters are the table's name. The five columns are the components of {@link Constraint}, in their
+     * order.
+     */
+    private static final String CONSTRAINTS = """
+            WITH family AS (SELECT target AS id FROM to_regclass(?) AS target UNION SELECT relid FROM pg_partition_tree(to_regclass(?))),
             foreign_keys AS (SELECT * FROM pg_constraint WHERE contype = 'f' AND conparentid = 0
                              AND current_setting('session_replication_role') <> 'replica'),
-            rules (kind, name, own, own_key, other, other_key) AS (
+            rules (kind, name, target, target_key, other, other_key) AS (
                 SELECT 'PARENT', conname, conrelid, conkey, confrelid, confkey FROM foreign_keys JOIN family ON id = conrelid
                 UNION ALL
                 SELECT 'CHILDREN', conname, confrelid, confkey, conrelid, conkey FROM foreign_keys JOIN family ON id = confrelid
@@ -40,19 +45,28 @@ public final class BlockedChangeFinder {
                 FROM pg_index JOIN pg_class ON oid = indexrelid, LATERAL (SELECT (indkey::int2[])[0:indnkeyatts - 1] AS columns) AS k
                 WHERE indrelid = to_regclass(?) AND indisunique AND indimmediate AND indpred IS NULL AND indexprs IS NULL)
             SELECT kind, min(name::text), (pg_identify_object('pg_class'::regclass, other, 0)).identity,
-                ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = own AND attnum = ANY (own_key)
-                      ORDER BY array_position(own_key, attnum)),
+                ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = target AND attnum = ANY (target_key)
+                      ORDER BY array_position(target_key, attnum)),
                 ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = other AND attnum = ANY (other_key)
                       ORDER BY array_position(other_key, attnum))
             FROM rules WHERE has_table_privilege(other, 'SELECT') AND NOT row_security_active(other) GROUP BY 1, 3, 4, 5""";
 
     private enum Kind {
+        /** A foreign key of the table, which blocks a write until the row that it refers to exists. */
         PARENT,
+        /** A foreign key to the table with NO ACTION or RESTRICT, which blocks a delete while rows refer to the row. */
         CHILDREN,
+        /** A unique index, which blocks a write while another row has the value. */
         UNIQUE
     }
 
-    private record Rule(Kind kind, String name, String other, List<String> columns, List<String> otherColumns) {}
+    /**
+     * A constraint that compares columns of the written table with columns of another table.
+     *
+     * @param otherTable the name in SQL of the table at the other end; for a unique index, the written table itself
+     */
+    private record Constraint(
+            Kind kind, String name, String otherTable, List<String> columns, List<String> otherColumns) {}
 
     private final Connection connection;
     private final TableDefinitions definitions;
@@ -66,14 +80,17 @@ public final class BlockedChangeFinder {
         this.lookup = new RowLookup(connection, config);
     }
 
-    /** Returns those of the changes that a constraint blocks, each with the reason. */
+    /**
+     * Returns those of the changes that a constraint blocks, each with the reason. A change that is too old to be
+     * written is never blocked.
+     */
     public Map<RowChange, WaitReason> among(List<RowChange> changes) throws SQLException {
         Map<RowChange, WaitReason> blocked = new HashMap<>();
         for (List<RowChange> group : byTable(changes)) {
             TableDefinition table = definitions.of(group.get(0).table());
-            for (Rule rule : rules(table)) {
-                WaitReason reason = new WaitReason(reason(table, rule), rule.kind() == Kind.UNIQUE);
-                lookup.newerThanTheirRows(table, refusedBy(rule, table, group))
+            for (Constraint constraint : constraints(table)) {
+                WaitReason reason = new WaitReason(reason(table, constraint), constraint.kind() == Kind.UNIQUE);
+                lookup.newerThanTheirRows(table, blockedBy(constraint, table, group))
                         .forEach(change -> blocked.put(change, reason));
             }
         }
@@ -100,59 +117,72 @@ public final class BlockedChangeFinder {
                 .values();
     }
 
-    private List<RowChange> refusedBy(Rule rule, TableDefinition table, List<RowChange> changes) throws SQLException {
+    private List<RowChange> blockedBy(Constraint constraint, TableDefinition table, List<RowChange> changes)
+            throws SQLException {
         List<String> key = changes.get(0).keyNames();
         List<String> columns =
-                Stream.concat(key.stream(), rule.columns().stream()).toList();
+                Stream.concat(key.stream(), constraint.columns().stream()).toList();
+        // A unique index that includes the whole key can match only the changed row itself.
         if (!columns.stream().allMatch(table::has)
-                || (rule.kind() == Kind.UNIQUE && rule.columns().containsAll(key))) {
+                || (constraint.kind() == Kind.UNIQUE && constraint.columns().containsAll(key))) {
             return List.of();
         }
-        // OFFSET 0 keeps the planner from scanning a whole table that is being filled and has no statistics yet.
-        String exists = "EXISTS (SELECT FROM " + rule.other() + " AS o WHERE "
-                + RowLookup.equal(table, rule.columns(), rule.otherColumns(), key.size());
-        boolean sameTable = rule.other().equals(table.sql());
-        String another = sameTable ? " AND NOT (" + RowLookup.equal(table, key, key, 0) + ")" : "";
-        String condition = switch (rule.kind()) {
-            case PARENT -> "NOT " + exists + " OFFSET 0)";
-            case UNIQUE -> exists + another + " OFFSET 0)";
-            case CHILDREN -> exists + another + ")";
-        };
+        boolean sameTable = constraint.otherTable().equals(table.sql());
+        String condition = blockingCondition(constraint, table, key, sameTable);
         List<RowChange> affected = changes.stream()
-                .filter(change -> rule.kind() == Kind.CHILDREN
+                .filter(change -> constraint.kind() == Kind.CHILDREN
                         ? change.deletion() && config.remembersDeleted()
                         : !change.deletion())
-                .filter(change -> !(rule.kind() == Kind.PARENT && sameTable && refersToItself(change, rule)))
+                .filter(change ->
+                        !(constraint.kind() == Kind.PARENT && sameTable && refersToItself(change, constraint)))
                 .toList();
         return lookup.matching(table, affected, columns, condition);
     }
 
-    private static boolean refersToItself(RowChange change, Rule rule) {
-        Function<String, Optional<String>> text = name ->
-                change.column(name).map(column -> String.valueOf(column.value().value()));
-        return rule.columns().stream()
-                .map(text)
-                .toList()
-                .equals(rule.otherColumns().stream().map(text).toList());
+    /**
+     * Returns the SQL condition under which the constraint blocks a change. It names a row of the other table
+     * {@code o}, and takes the change's key and then its values for the constraint's columns as {@code s.c0},
+     * {@code s.c1} and so on.
+     */
+    private static String blockingCondition(
+            Constraint constraint, TableDefinition table, List<String> key, boolean sameTable) {
+        String rowsWithValues = "SELECT FROM " + constraint.otherTable() + " AS o WHERE "
+                + RowLookup.equal(table, constraint.columns(), constraint.otherColumns(), key.size());
+        String exceptChangedRow = sameTable ? " AND NOT (" + RowLookup.equal(table, key, key, 0) + ")" : "";
+        // OFFSET 0 keeps the planner from scanning a whole table that is being filled and has no statistics yet.
+        return switch (constraint.kind()) {
+            case PARENT -> "NOT EXISTS (" + rowsWithValues + " OFFSET 0)";
+            case UNIQUE -> "EXISTS (" + rowsWithValues + exceptChangedRow + " OFFSET 0)";
+            case CHILDREN -> "EXISTS (" + rowsWithValues + exceptChangedRow + ")";
+        };
     }
 
-    private static String reason(TableDefinition table, Rule rule) {
-        return "constraint " + rule.name() + " refuses the change of table " + table.sql()
-                + switch (rule.kind()) {
-                    case PARENT -> ", because " + rule.other() + " lacks the row that it refers to";
-                    case CHILDREN -> ", because rows of " + rule.other() + " still refer to its row";
+    private static boolean refersToItself(RowChange change, Constraint constraint) {
+        Function<String, Optional<String>> text = name ->
+                change.column(name).map(column -> String.valueOf(column.value().value()));
+        return constraint.columns().stream()
+                .map(text)
+                .toList()
+                .equals(constraint.otherColumns().stream().map(text).toList());
+    }
+
+    private static String reason(TableDefinition table, Constraint constraint) {
+        return "constraint " + constraint.name() + " refuses the change of table " + table.sql()
+                + switch (constraint.kind()) {
+                    case PARENT -> ", because " + constraint.otherTable() + " lacks the row that it refers to";
+                    case CHILDREN -> ", because rows of " + constraint.otherTable() + " still refer to its row";
                     case UNIQUE -> ", because another row still has the value";
                 };
     }
 
     /** The constraints are read each time, because an operator may drop a constraint to end the wait. */
-    private List<Rule> rules(TableDefinition table) throws SQLException {
-        Sql.RowReader<Rule> rule = row -> new Rule(
+    private List<Constraint> constraints(TableDefinition table) throws SQLException {
+        Sql.RowReader<Constraint> reader = row -> new Constraint(
                 Kind.valueOf(row.getString(1)),
                 row.getString(2),
                 row.getString(3),
                 Catalog.texts(row, 4),
                 Catalog.texts(row, 5));
-        return Sql.query(connection, RULES, rule, table.sql(), table.sql(), table.sql());
+        return Sql.query(connection, CONSTRAINTS, reader, table.sql(), table.sql(), table.sql());
     }
 }

@@ -25,46 +25,77 @@ import java.util.OptionalLong;
  * trigger or another session has changed that state, and the remaining changes are planned again.
  */
 public final class CommitLoopRowStatements {
-    private enum Purpose {
+    /**
+     * The statements that run before and after a write. The examples are for the table {@code t} with the key
+     * {@code id}. In them {@code s} is the row of arguments, in which {@code s.c0} is the key and {@code s.c1} the
+     * table's name, and {@code DELETED} stands for {@link PostgresDeletedRowsTable#versionSubquery}. A PERFORM that
+     * finds no row ends the loop.
+     */
+    private enum Kind {
+        /** Takes the shared lock of the deleted rows: {@code PERFORM pg_advisory_xact_lock_shared(...) FROM s}. */
         SHARED_LOCK,
+        /** Takes that lock exclusively, because the deletion of a missing row has no row to lock. */
         EXCLUSIVE_LOCK,
+        /**
+         * Locks the row, and compares its existence, its version and the version of its last deletion with the plan:
+         *
+         * <pre>{@code
+         * PERFORM FROM s LEFT JOIN LATERAL
+         *     (SELECT true AS present, o.version AS version FROM t AS o WHERE o.id = s.c0::int FOR UPDATE) AS held ON true
+         * WHERE (held.present IS NOT NULL) = s.c2::boolean AND held.version IS NOT DISTINCT FROM s.c3::bigint
+         *     AND DELETED IS NOT DISTINCT FROM s.c4::bigint
+         * }</pre>
+         */
         STATE,
+        /**
+         * Checks after an insert that no other session has meanwhile deleted the row with the same or a higher version:
+         * {@code PERFORM FROM s WHERE (DELETED >= s.c2::bigint) IS NOT TRUE}.
+         */
         NO_NEWER_DELETE,
+        /**
+         * Stores the version of a deletion: {@code INSERT INTO deleted_rows ... SELECT s.c1,
+         * jsonb_build_array(s.c0::int), s.c2::bigint FROM s ...}.
+         */
         SAVE_DELETE
     }
 
-    private record Helper(Purpose purpose, TableDefinition table, List<String> key) {}
+    private record RowCommand(Kind kind, TableDefinition table, List<String> key) {}
 
     private record Write(RowWrite.Form form, ExpectedRows rows) {}
 
     private final TableConfig config;
     private final RowSqlBuilder sql;
-    private final Map<Helper, LoopStatement> helpers = new HashMap<>();
+    private final Map<RowCommand, LoopStatement> commands = new HashMap<>();
     private final Map<Write, LoopStatement> writes = new HashMap<>();
 
     public CommitLoopRowStatements(TableConfig config) {
         this.config = config;
         this.sql = new RowSqlBuilder(
-                config.versioning().map(TableConfig.Versioning::column), CommitLoopRowStatements::row);
+                config.versioning().map(TableConfig.Versioning::column), CommitLoopRowStatements::argumentsAsRow);
     }
 
-    private static String row(int columns) {
+    /**
+     * Returns the FROM item {@code s}, which has the loop's arguments for a statement as the texts {@code c0},
+     * {@code c1} and so on.
+     */
+    private static String argumentsAsRow(int columns) {
         return "(SELECT " + SqlFragments.listed(columns, i -> LoopStatement.variable(i) + " AS c" + i) + ") AS s";
     }
 
     /** Returns the statements, with their arguments, that the loop runs for one change. */
     public List<Execution> of(PlannedRow planned) {
         EncodedChange row = planned.row();
-        boolean missing = planned.expected().filter(state -> !state.exists()).isPresent();
+        boolean rowIsMissing =
+                planned.expected().filter(state -> !state.exists()).isPresent();
         boolean applied = planned.outcome() == Outcome.APPLIED;
         List<Execution> executions = new ArrayList<>();
         if (config.remembersDeleted()) {
             executions.add(
-                    helper(applied && missing && row.deletion() ? Purpose.EXCLUSIVE_LOCK : Purpose.SHARED_LOCK, row));
+                    execution(applied && rowIsMissing && row.deletion() ? Kind.EXCLUSIVE_LOCK : Kind.SHARED_LOCK, row));
         }
         planned.expected()
-                .ifPresent(state -> executions.add(helper(
-                        Purpose.STATE,
+                .ifPresent(state -> executions.add(execution(
+                        Kind.STATE,
                         row,
                         Boolean.toString(state.exists()),
                         text(state.version()),
@@ -73,9 +104,9 @@ public final class CommitLoopRowStatements {
                 .ifPresent(
                         write -> executions.add(write(write, planned.expected().isPresent())));
         if (config.remembersDeleted() && applied && row.deletion()) {
-            executions.add(helper(Purpose.SAVE_DELETE, row, text(row.version())));
-        } else if (config.remembersDeleted() && missing && planned.write().isPresent()) {
-            executions.add(helper(Purpose.NO_NEWER_DELETE, row, text(row.version())));
+            executions.add(execution(Kind.SAVE_DELETE, row, text(row.version())));
+        } else if (config.remembersDeleted() && rowIsMissing && planned.write().isPresent()) {
+            executions.add(execution(Kind.NO_NEWER_DELETE, row, text(row.version())));
         }
         return executions;
     }
@@ -89,11 +120,12 @@ public final class CommitLoopRowStatements {
      * number.
      */
     private Execution write(RowWrite write, boolean locked) {
-        boolean counts = locked && write.setsAnyColumn() && write.definition().countsRows();
+        boolean mustAffectOneRow =
+                locked && write.setsAnyColumn() && write.definition().countsRows();
         return writes.computeIfAbsent(
-                        new Write(write.form(), counts ? ExpectedRows.ONE : ExpectedRows.ANY),
-                        first -> LoopStatement.internal(
-                                sql.of(write), write.columns().size(), first.rows()))
+                        new Write(write.form(), mustAffectOneRow ? ExpectedRows.ONE : ExpectedRows.ANY),
+                        id -> LoopStatement.internal(
+                                sql.of(write), write.columns().size(), id.rows()))
                 .with(write.textValues());
     }
 
@@ -101,58 +133,73 @@ public final class CommitLoopRowStatements {
      * Returns a statement that locks or checks a row. Its arguments are the row's key, the name of its table, and then
      * the given values.
      */
-    private Execution helper(Purpose purpose, EncodedChange row, String... more) {
+    private Execution execution(Kind kind, EncodedChange row, String... furtherArguments) {
         List<String> arguments = new ArrayList<>(row.key());
         arguments.add(row.definition().sql());
-        Collections.addAll(arguments, more);
-        return helpers.computeIfAbsent(
-                        new Helper(purpose, row.definition(), row.keyNames()),
-                        first -> LoopStatement.internal(
-                                command(first, row(arguments.size())),
+        Collections.addAll(arguments, furtherArguments);
+        return commands.computeIfAbsent(
+                        new RowCommand(kind, row.definition(), row.keyNames()),
+                        id -> LoopStatement.internal(
+                                sqlOf(id, argumentsAsRow(arguments.size())),
                                 arguments.size(),
-                                purpose == Purpose.SAVE_DELETE ? ExpectedRows.ANY : ExpectedRows.ONE))
+                                kind == Kind.SAVE_DELETE ? ExpectedRows.ANY : ExpectedRows.ONE))
                 .with(arguments);
     }
 
-    private String command(Helper helper, String row) {
-        int size = helper.key().size();
-        String table = "s.c" + size;
-        String first = "s.c" + (size + 1);
-        return switch (helper.purpose()) {
+    private String sqlOf(RowCommand command, String argumentsAsRow) {
+        return switch (command.kind()) {
             case SHARED_LOCK, EXCLUSIVE_LOCK ->
-                "PERFORM " + PostgresDeletedRowsTable.lock(table, helper.purpose() == Purpose.EXCLUSIVE_LOCK) + " FROM "
-                        + row;
-            case STATE ->
-                "PERFORM FROM " + row + " LEFT JOIN LATERAL (" + locked(helper) + ") AS held ON true"
-                        + " WHERE (held.present IS NOT NULL) = " + first + "::boolean"
-                        + " AND held.version IS NOT DISTINCT FROM s.c" + (size + 2) + "::bigint"
-                        + (config.remembersDeleted()
-                                ? " AND " + deletedAt(helper) + " IS NOT DISTINCT FROM s.c" + (size + 3) + "::bigint"
-                                : "");
+                "PERFORM " + PostgresDeletedRowsTable.lock(tableName(command), command.kind() == Kind.EXCLUSIVE_LOCK)
+                        + " FROM " + argumentsAsRow;
+            case STATE -> stateSql(command, argumentsAsRow);
             case NO_NEWER_DELETE ->
-                "PERFORM FROM " + row + " WHERE (" + deletedAt(helper) + " >= " + first + "::bigint) IS NOT TRUE";
+                "PERFORM FROM " + argumentsAsRow + " WHERE (" + deletedVersion(command) + " >= "
+                        + furtherArgument(command, 0) + "::bigint) IS NOT TRUE";
             case SAVE_DELETE ->
                 PostgresDeletedRowsTable.save(
                         config.versioning().orElseThrow().deletedRowsTable(),
-                        table + ", " + PostgresDeletedRowsTable.key(helper.table(), helper.key()) + ", " + first
-                                + "::bigint FROM " + row);
+                        tableName(command) + ", " + PostgresDeletedRowsTable.key(command.table(), command.key()) + ", "
+                                + furtherArgument(command, 0) + "::bigint FROM " + argumentsAsRow);
         };
     }
 
-    private String locked(Helper helper) {
+    private String stateSql(RowCommand command, String argumentsAsRow) {
+        String expectedToExist = furtherArgument(command, 0) + "::boolean";
+        String expectedVersion = furtherArgument(command, 1) + "::bigint";
+        String expectedDeletedVersion = furtherArgument(command, 2) + "::bigint";
+        return "PERFORM FROM " + argumentsAsRow + " LEFT JOIN LATERAL (" + lockingQuery(command) + ") AS held ON true"
+                + " WHERE (held.present IS NOT NULL) = " + expectedToExist
+                + " AND held.version IS NOT DISTINCT FROM " + expectedVersion
+                + (config.remembersDeleted()
+                        ? " AND " + deletedVersion(command) + " IS NOT DISTINCT FROM " + expectedDeletedVersion
+                        : "");
+    }
+
+    /** Returns the SQL for the argument with the table's name, which follows the values of the key. */
+    private static String tableName(RowCommand command) {
+        return "s.c" + command.key().size();
+    }
+
+    /** Returns the SQL for one of the arguments after the table's name, counted from 0. */
+    private static String furtherArgument(RowCommand command, int index) {
+        return "s.c" + (command.key().size() + 1 + index);
+    }
+
+    private String lockingQuery(RowCommand command) {
         return "SELECT true AS present, "
                 + config.versioning()
-                        .map(guard -> "o." + POSTGRES.quoted(guard.column()))
+                        .map(versioning -> "o." + POSTGRES.quoted(versioning.column()))
                         .orElse("NULL::bigint")
-                + " AS version FROM " + helper.table().sql() + " AS o WHERE "
-                + RowLookup.equal(helper.table(), helper.key(), helper.key(), 0)
+                + " AS version FROM " + command.table().sql() + " AS o WHERE "
+                + RowLookup.equal(command.table(), command.key(), command.key(), 0)
                 + (config.deletes().isPresent() ? " FOR UPDATE" : " FOR NO KEY UPDATE");
     }
 
-    private String deletedAt(Helper helper) {
-        return "(SELECT version FROM "
-                + config.versioning().orElseThrow().deletedRowsTable().sql() + " WHERE table_name = s.c"
-                + helper.key().size() + " AND row_key = " + PostgresDeletedRowsTable.key(helper.table(), helper.key())
-                + ")";
+    private String deletedVersion(RowCommand command) {
+        return PostgresDeletedRowsTable.versionSubquery(
+                config.versioning().orElseThrow().deletedRowsTable(),
+                tableName(command),
+                command.table(),
+                command.key());
     }
 }

@@ -16,6 +16,11 @@ final class DependentViews {
      * If the sink writes to a view, the script alters the column of the same name in the underlying table. The query
      * returns no script if a view has a rule, a column default or a column privilege, which the script wouldn't
      * restore.
+     *
+     * <p>The parameters are the table, the column and its new type. {@code uses} says which view reads which column,
+     * {@code below} and {@code base} lead down to the underlying table, and {@code above} leads up to all views on its
+     * column. The steps are ordered by depth: a negative one drops a view, 0 alters the table, and a positive one
+     * restores a view.
      */
     private static final String SCRIPT = """
             WITH RECURSIVE uses AS (

@@ -33,14 +33,18 @@ final class KeyComparison {
      */
     static String stored(TableDefinition table, String column, String value) {
         TableDefinition.ColumnShape shape = table.column(column);
-        String stored = shape.modifier() < 0 ? value : fitted(shape.type().name(), shape.modifier(), value);
+        String stored = shape.modifier() < 0 ? value : withModifier(shape.type().name(), shape.modifier(), value);
         // The NULL field of the table's row type gives the expression the column's collation.
         return shape.deterministic()
                 ? stored
                 : "coalesce((NULL::" + table.sql() + ")." + POSTGRES.quoted(column) + ", " + stored + ")";
     }
 
-    private static String fitted(String type, int modifier, String value) {
+    /**
+     * Returns the SQL that applies a column's length or precision. A varchar loses only the trailing spaces that don't
+     * fit.
+     */
+    private static String withModifier(String type, int modifier, String value) {
         int size = modifier - HEADER;
         return switch (type) {
             // The scale is a signed number in the lowest 11 bits of the modifier.
@@ -58,10 +62,11 @@ final class KeyComparison {
     }
 
     /**
-     * Returns the writes of one table with keys that are equal exactly if they name the same row. The server is asked
-     * only if different texts could name the same row and the writes could then run in the wrong order.
+     * Returns the writes of one table with keys that are equal exactly if they name the same row. The server ranks the
+     * keys, and the rank becomes the step's key. It is asked only if different texts could name the same row and the
+     * writes could then run in the wrong order.
      */
-    static List<Step> withRowIdentities(Connection connection, List<Step> steps) throws SQLException {
+    static List<Step> withComparableKeys(Connection connection, List<Step> steps) throws SQLException {
         if (steps.size() == 1 || needNoKeys(steps) || steps.stream().allMatch(step -> isCanonical(step.row()))) {
             return steps;
         }
@@ -83,8 +88,9 @@ final class KeyComparison {
     }
 
     /**
-     * Returns whether the writes need no comparison of keys. If all have the same form, the first statement contains
-     * each key text once, and the server refuses it if two texts name the same row.
+     * Returns whether the writes need no comparison of keys. If all have the same kind and columns, the first statement
+     * contains each key text once, and the server refuses it if two texts name the same row. The exception is an upsert
+     * that sets no column, which is sent with DO NOTHING.
      */
     private static boolean needNoKeys(List<Step> steps) {
         RowWrite first = steps.get(0).write();
@@ -94,6 +100,7 @@ final class KeyComparison {
                         && steps.stream().allMatch(step -> step.write().form().equals(form)));
     }
 
+    /** Returns whether the key is written in the one spelling that its types have, so that Java can compare it. */
     private static boolean isCanonical(EncodedChange row) {
         for (int i = 0; i < row.key().size(); i++) {
             TableDefinition.ColumnShape column =

@@ -27,7 +27,10 @@ final class OptimisticBatchWriter {
     private final RowWriter writer;
     private final LockTimeoutChoice timeout;
     private final Optional<DeletedRowsTable> deletedRows;
+
+    /** Each of these two decides whether its assumption is worth trying, from how its earlier attempts have ended. */
     private final OptimisticWrites newRows = new OptimisticWrites();
+
     private final OptimisticWrites higherVersions = new OptimisticWrites();
 
     OptimisticBatchWriter(
@@ -50,12 +53,13 @@ final class OptimisticBatchWriter {
                 || !areAlike(rows)) {
             return false;
         }
-        if (newRows.isDue(rows.size()) && rows.stream().map(EncodedChange::key).allMatch(new HashSet<>()::add)) {
-            newRows.run(() -> unlessDeleted(rows, () -> writer.insertNew(steps(rows))));
+        if (newRows.isDue(rows.size()) && haveDistinctKeys(rows)) {
+            newRows.run(() -> writeAndCheckDeletions(rows, () -> writer.insertNew(steps(rows))));
             return true;
         }
         if (config.versioning().isPresent() && higherVersions.isDue(rows.size())) {
-            higherVersions.run(() -> unlessDeleted(rows, () -> writer.write(steps(rows), true)));
+            // The writer requires each write to affect its row, as for locked rows, and so notices a late version.
+            higherVersions.run(() -> writeAndCheckDeletions(rows, () -> writer.write(steps(rows), /* locked= */ true)));
             return true;
         }
         return false;
@@ -81,16 +85,20 @@ final class OptimisticBatchWriter {
                                 && row.names().equals(first.names()));
     }
 
+    private static boolean haveDistinctKeys(List<EncodedChange> rows) {
+        return rows.stream().map(EncodedChange::key).allMatch(new HashSet<>()::add);
+    }
+
     private List<WritePlanner.Step> steps(List<EncodedChange> rows) {
         List<WritePlanner.Step> steps = new ArrayList<>(rows.size());
         rows.forEach(new WritePlanner(config, steps)::addWithoutState);
         return steps;
     }
 
-    private void unlessDeleted(List<EncodedChange> rows, OptimisticWrites.Attempt write)
+    private void writeAndCheckDeletions(List<EncodedChange> rows, OptimisticWrites.Attempt write)
             throws SQLException, DatabaseException {
         if (deletedRows.isPresent()) {
-            deletedRows.get().lock(rows.get(0).definition(), false);
+            deletedRows.get().lock(rows.get(0).definition(), /* exclusive= */ false);
         }
         timeout.choose(List.of(rows.get(0).definition()));
         write.run();

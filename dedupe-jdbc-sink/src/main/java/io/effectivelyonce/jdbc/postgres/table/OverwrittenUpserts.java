@@ -20,8 +20,8 @@ import java.util.Set;
 
 /**
  * Separates the upserts of a batch that would leave no trace, because later changes of the same row set all their
- * columns again. Writing them would add a version of the row for each, and the server can remove none of those before
- * the commit.
+ * columns again. Writing them would leave a dead tuple for each, and the server can remove none of those before the
+ * commit.
  *
  * <p>A row's first change is always written, because it may insert the row. The overwritten upserts are still sent,
  * with ON CONFLICT DO NOTHING, so that the server refuses an invalid value as it would for the single event.
@@ -40,6 +40,9 @@ record OverwrittenUpserts(List<Step> written, List<RowWrite> overwritten) {
      *   <li>Each index is a B-tree of plain columns. If it has a changed column, its entries can't become too large.
      *   <li>No column is generated, and the row can't become too large for a page.
      * </ul>
+     *
+     * <p>The parameters are the changed columns and the table. {@code family} has the table with its partitions. The
+     * query overestimates sizes, and compares them with 2000 bytes for an index entry and 8000 bytes for a row.
      */
     private static final String JUDGES_SINGLE_VALUES =
             """
@@ -60,7 +63,7 @@ record OverwrittenUpserts(List<Step> written, List<RowWrite> overwritten) {
 
     /**
      * Returns whether no constraint or index of the table has to see each state of a row. The caller must have excluded
-     * triggers, further unique keys and logical decoding.
+     * triggers, further unique keys and change data capture.
      */
     static boolean areSafeFor(Connection connection, TableWrite write) throws SQLException {
         return Catalog.isTrue(
@@ -75,8 +78,9 @@ record OverwrittenUpserts(List<Step> written, List<RowWrite> overwritten) {
         }
         OverwrittenUpserts all = new OverwrittenUpserts(new ArrayList<>(), new ArrayList<>());
         for (List<Step> ofRow : rows.values()) {
+            // The first and the last write of a row are always needed.
             if (ofRow.size() > 2 && areAllApplied(ofRow)) {
-                all.add(ofRow);
+                all.separate(ofRow);
             } else {
                 all.written.addAll(ofRow);
             }
@@ -101,7 +105,10 @@ record OverwrittenUpserts(List<Step> written, List<RowWrite> overwritten) {
         return true;
     }
 
-    private void add(List<Step> ofRow) {
+    /**
+     * Goes backwards through the writes of one row, and sets aside each upsert whose columns are all set again later.
+     */
+    private void separate(List<Step> ofRow) {
         Deque<Step> needed = new ArrayDeque<>();
         Set<String> setLater = new HashSet<>();
         for (int i = ofRow.size() - 1; i > 0; i--) {

@@ -26,25 +26,33 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
 
-/** Chooses, checks and widens column types on PostgreSQL. */
+/**
+ * Chooses, checks and widens column types on PostgreSQL.
+ *
+ * <p>A type has two spellings here. A <em>field's</em> type is the SQL name that {@link ColumnTypeMapper} gives it,
+ * such as {@code integer} or {@code integer[]}. A <em>column's</em> type is the catalog's name, such as {@code int4} or
+ * {@code _int4}. A column's modifier encodes its length or precision, and is negative if it has none.
+ */
 final class PostgresColumnTypeRules implements ColumnTypeRules {
     private static final int LONGEST_NAME = 63;
     private static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax", "tableoid");
 
-    private static final Set<String> NUMBERS =
+    private static final Set<String> NUMERIC_FIELD_TYPES =
             Set.of("smallint", "integer", "bigint", "numeric", "real", "double precision");
-    private static final Map<String, Integer> BITS = Map.of("int2", 16, "int4", 32, "int8", 64);
-    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,999})(\\.\\d{1,999})?");
+    private static final Map<String, Integer> BITS_OF_INTEGER_COLUMNS = Map.of("int2", 16, "int4", 32, "int8", 64);
+    private static final Pattern PLAIN_NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,999})(\\.\\d{1,999})?");
     private static final Pattern NOT_FINITE = Pattern.compile("NaN|NAN|-?Infinity|(POSI|NEGA)TIVE_INFINITY");
 
     /** Matches the types that only lack length or digits if a value doesn't fit. An array's type has an underscore. */
-    private static final Pattern LIMITED = Pattern.compile("(_?)(varchar|bpchar|time|timetz|timestamp|timestamptz)");
+    private static final Pattern LIMITED_COLUMN_TYPE =
+            Pattern.compile("(_?)(varchar|bpchar|time|timetz|timestamp|timestamptz)");
 
+    /** Matches the fraction of a second up to microseconds, without trailing zeros. */
     private static final Pattern FRACTION = Pattern.compile("\\.(\\d{0,5}[1-9])");
 
     /**
-     * For each numeric type, the column types that can be changed to it without loss. Any other column is widened to
-     * {@code numeric}, so that its rows keep their values.
+     * For each numeric type of field, the column types that can be changed to it without loss. Any other column is
+     * widened to {@code numeric}, so that its rows keep their values.
      */
     private static final Map<String, Set<String>> WIDER_THAN = Map.of(
             "integer",
@@ -54,7 +62,9 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
             "double precision",
             Set.of("int2", "int4", "float4"));
 
-    /** For each of these types, the pattern of the texts that PostgreSQL returns exactly as they were written. */
+    /**
+     * For each of these column types, the pattern of the texts that PostgreSQL returns exactly as they were written.
+     */
     private static final Map<String, Pattern> CANONICAL = Map.of(
             "bool", Pattern.compile("true|false"),
             "date", Pattern.compile("\\d{4}-\\d\\d-\\d\\d"),
@@ -74,7 +84,7 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
     /**
      * PostgreSQL adds this number to the length or precision when it stores the type modifier of a text or a number.
      */
-    private static final int HEADER = 4;
+    private static final int MODIFIER_OFFSET = 4;
 
     @Override
     public String typeOf(Schema field) {
@@ -118,19 +128,19 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
                 || holds((PostgresType) column.type(), column.modifier(), value.schema(), value.value())) {
             return Optional.empty();
         }
-        Matcher limited = LIMITED.matcher(column.type().name());
+        Matcher limited = LIMITED_COLUMN_TYPE.matcher(column.type().name());
         if (limited.matches()) {
             // The field's type could give the stored values another meaning, as a time zone does.
             String unlimited = limited.group(2).endsWith("char") ? "text" : limited.group(2);
             return Optional.of(limited.group(1).isEmpty() ? unlimited : unlimited + "[]");
         }
-        String type = ColumnTypeMapper.of(value.schema());
-        String element = type.replace("[]", "");
-        boolean keepsRows = !NUMBERS.contains(element)
+        String fieldType = ColumnTypeMapper.of(value.schema());
+        String element = fieldType.replace("[]", "");
+        boolean keepsStoredValues = !NUMERIC_FIELD_TYPES.contains(element)
                 || WIDER_THAN
                         .getOrDefault(element, Set.of())
                         .contains(column.type().name().replace("_", ""));
-        return Optional.of(keepsRows ? type : type.replace(element, "numeric"));
+        return Optional.of(keepsStoredValues ? fieldType : fieldType.replace(element, "numeric"));
     }
 
     /** A TIME value from a MySQL source may be negative or longer than a day. */
@@ -151,6 +161,7 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
                         .contains(column.type().name());
     }
 
+    /** Returns false if a column of this type would change or refuse the value, and a wider type would help. */
     private static boolean holds(PostgresType type, int modifier, Schema schema, Object value) {
         if (value == null) {
             return true;
@@ -159,31 +170,32 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
             return !type.isArray()
                     || items.stream().allMatch(item -> holds(type.element(), modifier, schema.valueSchema(), item));
         }
-        String field = ColumnTypeMapper.of(schema);
+        String fieldType = ColumnTypeMapper.of(schema);
         return switch (type.name()) {
             case "int2", "int4", "int8", "numeric", "float4", "float8" ->
-                !(NUMBERS.contains(field) || field.equals("text")) || holdsNumber(type.name(), modifier, schema, value);
+                !(NUMERIC_FIELD_TYPES.contains(fieldType) || fieldType.equals("text"))
+                        || holdsNumber(type.name(), modifier, schema, value);
             case "varchar", "bpchar" ->
                 modifier < 0
                         || !(value instanceof String text)
-                        || text.codePointCount(0, text.length()) <= modifier - HEADER;
+                        || text.codePointCount(0, text.length()) <= modifier - MODIFIER_OFFSET;
             case "time", "timetz", "timestamp", "timestamptz" ->
                 modifier < 0
-                        || !field.startsWith("time")
+                        || !fieldType.startsWith("time")
                         || FRACTION.matcher(ValueEncoder.of(SelectedValue.of(schema, value), type))
                                 .results()
                                 .allMatch(digits -> digits.group(1).length() <= modifier);
             case "date", "bool", "uuid" ->
-                field.equals("text")
+                fieldType.equals("text")
                         ? CANONICAL.get(type.name()).matcher(value.toString()).matches()
-                        : !field.startsWith("timestamp");
+                        : !fieldType.startsWith("timestamp");
             default -> true;
         };
     }
 
     private static boolean holdsNumber(String type, int modifier, Schema schema, Object value) {
         if (value instanceof Long || value instanceof Integer || value instanceof Short) {
-            return holdsNumber(type, modifier, BigDecimal.valueOf(((Number) value).longValue()));
+            return holdsDecimal(type, modifier, BigDecimal.valueOf(((Number) value).longValue()));
         }
         if (type.startsWith("float")
                 && (value instanceof Float || (value instanceof Double && type.equals("float8")))) {
@@ -195,27 +207,28 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
                     .filter(number -> Decimals.wholeDigits(number) <= PostgresType.MOST_WHOLE_DIGITS)
                     .map(Decimals::withoutTrailingZeros)
                     .filter(number -> number.scale() <= PostgresType.MOST_PLACES)
-                    .map(number -> holdsNumber(type, modifier, number))
+                    .map(number -> holdsDecimal(type, modifier, number))
                     .orElse(true);
         }
         if (value instanceof Double number && Double.isFinite(number)) {
-            return holdsNumber(type, modifier, BigDecimal.valueOf(number).stripTrailingZeros());
+            return holdsDecimal(type, modifier, BigDecimal.valueOf(number).stripTrailingZeros());
         }
         String text = value.toString();
         if (NOT_FINITE.matcher(text).matches()) {
-            return !BITS.containsKey(type);
+            return !BITS_OF_INTEGER_COLUMNS.containsKey(type);
         }
-        if (!(value instanceof Number) && !NUMBER.matcher(text).matches()) {
+        if (!(value instanceof Number) && !PLAIN_NUMBER.matcher(text).matches()) {
             // Only a field of text can make its column text. Any other field has an invalid value.
             return LogicalType.of(schema) == LogicalType.DECIMAL;
         }
-        if (value instanceof String && BITS.containsKey(type) && text.contains(".")) {
+        if (value instanceof String && BITS_OF_INTEGER_COLUMNS.containsKey(type) && text.contains(".")) {
             return false;
         }
-        return holdsNumber(type, modifier, new BigDecimal(text).stripTrailingZeros());
+        return holdsDecimal(type, modifier, new BigDecimal(text).stripTrailingZeros());
     }
 
-    private static boolean holdsNumber(String type, int modifier, BigDecimal number) {
+    private static boolean holdsDecimal(String type, int modifier, BigDecimal number) {
+        // Zero fits every precision, even one that leaves no digit before the point.
         long wholeDigits = number.signum() == 0 ? Integer.MIN_VALUE : (long) number.precision() - number.scale();
         return switch (type) {
             case "float4" ->
@@ -226,12 +239,16 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
                         && BigDecimal.valueOf(number.doubleValue()).compareTo(number) == 0;
             case "numeric" -> {
                 // The modifier has the precision in its upper 16 bits, and the signed scale in its lowest 11 bits.
-                int scale = (modifier - HEADER) << 21 >> 21;
+                int scale = (modifier - MODIFIER_OFFSET) << 21 >> 21;
                 yield modifier < 0
-                        || (number.scale() <= Math.max(scale, 0) && wholeDigits <= ((modifier - HEADER) >> 16) - scale);
+                        || (number.scale() <= Math.max(scale, 0)
+                                && wholeDigits <= ((modifier - MODIFIER_OFFSET) >> 16) - scale);
             }
+            // No integer type has 20 digits, and that test spares the conversion of a huge number.
             default ->
-                number.scale() <= 0 && wholeDigits < 20 && number.toBigInteger().bitLength() < BITS.get(type);
+                number.scale() <= 0
+                        && wholeDigits < 20
+                        && number.toBigInteger().bitLength() < BITS_OF_INTEGER_COLUMNS.get(type);
         };
     }
 }

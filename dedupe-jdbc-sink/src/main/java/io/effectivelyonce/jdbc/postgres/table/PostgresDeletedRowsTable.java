@@ -20,9 +20,11 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * The guard table in PostgreSQL, which stores the versions of deleted rows. Users may rely on its layout:
+ * The table of deleted rows in PostgreSQL, which stores their versions. Users may rely on its layout:
  * {@code table_name} is the target table's name in SQL with its schema, and {@code row_key} is a JSON array of the
  * key's values in the order of the key.
+ *
+ * <p>All statements take the values of a key as the texts {@code s.c0}, {@code s.c1} and so on.
  */
 final class PostgresDeletedRowsTable extends DeletedRowsTable {
 
@@ -37,8 +39,8 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
     private final Connection connection;
     private final LockTimeout lockTimeout;
 
-    PostgresDeletedRowsTable(Connection connection, TableConfig.Versioning guard, LockTimeout lockTimeout) {
-        super(new PostgresDatabase(), guard);
+    PostgresDeletedRowsTable(Connection connection, TableConfig.Versioning versioning, LockTimeout lockTimeout) {
+        super(new PostgresDatabase(), versioning);
         this.connection = connection;
         this.lockTimeout = lockTimeout;
     }
@@ -69,6 +71,10 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
                 + "(hashtextextended('effectively once guards ' || " + table + ", 0))";
     }
 
+    /**
+     * Joins all keys to the table at once. This join and {@link #versionSubquery} must find the same entries, or a
+     * deleted row could return. The column {@code ord} is the position of a change, counted from 1.
+     */
     @Override
     protected List<OptionalLong> versions(List<EncodedChange> rows) throws SQLException {
         int size = rows.get(0).key().size();
@@ -76,19 +82,34 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
                 + SqlFragments.numberedRows(size, "s") + ") a JOIN " + name.sql()
                 + " AS g ON g.table_name = ? AND g.row_key = a.row_key";
         List<OptionalLong> versions = new ArrayList<>(Collections.nCopies(rows.size(), OptionalLong.empty()));
-        Sql.RowUser add = found -> versions.set(found.getInt(1) - 1, OptionalLong.of(found.getLong(2)));
+        Sql.RowUser add = found -> versions.set(found.getInt("ord") - 1, OptionalLong.of(found.getLong("version")));
         String table = rows.get(0).definition().sql();
         Sql.forEach(connection, sql, add, SqlFragments.arguments(connection, rows, EncodedChange::key, table));
         return versions;
     }
 
+    /**
+     * Returns a subquery for the version with which one row was last deleted, which gives null if none is stored. It
+     * must find the same entry as the join in {@link #versions}.
+     *
+     * @param tableNameSql an SQL expression for the target table's name
+     * @param keyNames the key columns, whose values the surrounding query provides as {@code s.c0}, {@code s.c1} and so
+     *     on
+     */
+    static String versionSubquery(
+            TableName deletedRowsTable, String tableNameSql, TableDefinition table, List<String> keyNames) {
+        return "(SELECT version FROM " + deletedRowsTable.sql() + " WHERE table_name = " + tableNameSql
+                + " AND row_key = " + key(table, keyNames) + ")";
+    }
+
     @Override
     public void saveVersions(List<EncodedChange> deleted) throws SQLException {
-        // The user may have given this table a trigger too.
+        // The batch's short lock timeout ends here, because the user may have given this table a trigger too.
         lockTimeout.restore();
         int size = deleted.get(0).key().size();
-        String rows = "own.name, " + key(deleted.get(0)) + ", s.c" + size + "::bigint FROM "
-                + SqlFragments.rows(size + 1, "s") + ", (SELECT ?::text) AS own (name)";
+        // The version follows the values of the key.
+        String rows = "written_table.name, " + key(deleted.get(0)) + ", s.c" + size + "::bigint FROM "
+                + SqlFragments.rows(size + 1, "s") + ", (SELECT ?::text) AS written_table (name)";
         String table = deleted.get(0).definition().sql();
         Sql.execute(
                 connection,
@@ -101,22 +122,25 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
      *
      * @param rows the rest of a query after SELECT, whose columns are the target table's name, the key and the version
      */
-    static String save(TableName guardTable, String rows) {
-        return "INSERT INTO " + guardTable.sql() + " AS g (table_name, row_key, version) SELECT " + rows
+    static String save(TableName deletedRowsTable, String rows) {
+        return "INSERT INTO " + deletedRowsTable.sql() + " AS g (table_name, row_key, version) SELECT " + rows
                 + " ORDER BY 2 ON CONFLICT (table_name, row_key) DO UPDATE SET version = EXCLUDED.version, deleted_at = now()"
                 + " WHERE g.version < EXCLUDED.version";
     }
 
-    /** In JSON, all numbers have one form, and so have all texts. A date or a time has the form of its type. */
+    /**
+     * Returns the statement that stores each entry again under its new key, if the new type changes the key's JSON. In
+     * JSON, all numbers have one form, and so have all texts. A date or a time has the form of its type.
+     */
     @Override
     protected Optional<String> remedyForNewKeyType(TableDefinition table, List<String> key, String column, String type)
             throws SQLException {
-        String before = table.column(column).type().name();
+        String oldType = table.column(column).type().name();
         boolean changesForm = type.equals("text")
-                ? before.matches("int\\d|float\\d|numeric|bool")
-                : before.equals("date") || type.equals("interval");
-        String any = "SELECT quote_literal(table_name) FROM " + name.sql() + " WHERE table_name = ? LIMIT 1";
-        Optional<String> literal = changesForm ? Sql.text(connection, any, table.sql()) : Optional.empty();
+                ? oldType.matches("int\\d|float\\d|numeric|bool")
+                : oldType.equals("date") || type.equals("interval");
+        String anyEntry = "SELECT quote_literal(table_name) FROM " + name.sql() + " WHERE table_name = ? LIMIT 1";
+        Optional<String> literal = changesForm ? Sql.text(connection, anyEntry, table.sql()) : Optional.empty();
         int position = key.indexOf(column);
         // A timestamp with a time zone is stored as its time in UTC.
         String converted = "to_jsonb((row_key ->> " + position + ")::" + type.replace("timestamptz", "timestamp") + ")";

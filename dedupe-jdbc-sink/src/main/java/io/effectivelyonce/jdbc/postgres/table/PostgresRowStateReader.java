@@ -43,6 +43,17 @@ final class PostgresRowStateReader {
         return resultSet.wasNull() ? OptionalLong.empty() : OptionalLong.of(version);
     }
 
+    /**
+     * Builds this query, here for the key {@code id}. The rank is the same for all spellings of one key.
+     *
+     * <pre>{@code
+     * WITH requested AS (SELECT ord, s.c0::int AS k0 FROM unnest(?::text[]) WITH ORDINALITY AS s(c0, ord)),
+     * held AS (SELECT t.id AS k0, t.version AS version FROM orders AS t
+     *     JOIN (SELECT DISTINCT k0 FROM requested) a ON t.id = a.k0 ORDER BY t.id FOR UPDATE OF t)
+     * SELECT dense_rank() OVER (ORDER BY requested.k0), held.k0 IS NOT NULL, held.version
+     * FROM requested LEFT JOIN held ON held.k0 = requested.k0 ORDER BY ord
+     * }</pre>
+     */
     private String sql(EncodedChange row, String locking) {
         int size = row.keyNames().size();
         String keyColumns = SqlFragments.listed(size, i -> "k" + i);

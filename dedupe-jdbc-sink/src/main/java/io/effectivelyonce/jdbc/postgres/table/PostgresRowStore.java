@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /** Reads, locks and writes the rows of PostgreSQL tables for table mode. */
 final class PostgresRowStore implements RowStore {
-    private final PostgresRowStateReader locker;
+    private final PostgresRowStateReader states;
 
     private final RowSqlBuilder sql;
     private final RowWriter writer;
@@ -34,7 +34,7 @@ final class PostgresRowStore implements RowStore {
             TableConfig config,
             Optional<DeletedRowsTable> deletedRows,
             LockTimeout lockTimeout) {
-        this.locker = new PostgresRowStateReader(connection, config);
+        this.states = new PostgresRowStateReader(connection, config);
 
         this.sql = new RowSqlBuilder(config.versioning().map(TableConfig.Versioning::column));
         this.writer = new RowWriter(connection, catalog::batching, sql);
@@ -44,7 +44,7 @@ final class PostgresRowStore implements RowStore {
 
     @Override
     public List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
-        return locker.read(rows, lock);
+        return states.read(rows, lock);
     }
 
     @Override

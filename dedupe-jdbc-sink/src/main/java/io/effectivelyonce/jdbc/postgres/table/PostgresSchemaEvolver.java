@@ -34,7 +34,7 @@ final class PostgresSchemaEvolver extends SchemaEvolver {
 
     @Override
     protected TableCatalog catalog(Connection connection) {
-        return new PostgresTableCatalog(connection, false, false);
+        return new PostgresTableCatalog(connection, /* storesOffsets= */ false, /* switchesOffTriggers= */ false);
     }
 
     @Override

@@ -45,22 +45,31 @@ import java.util.stream.Collectors;
 
 /** Reads the definitions of target tables from PostgreSQL's catalog. */
 final class PostgresTableCatalog implements TableCatalog {
+    /**
+     * This condition is true if no row security, rule, trigger or collation can change the number of rows that a write
+     * reports. In it and in the next query, {@link RowOrder#FROM_TABLE} provides the table as {@code c}, and as
+     * {@code family} the OIDs of the table, its partitions and the tables that inherit from it.
+     */
     private static final String COUNTS_ROWS = """
             NOT row_security_active(c.oid)
                 AND NOT EXISTS (SELECT FROM pg_class m WHERE m.oid = ANY (family) AND (m.relkind NOT IN ('r', 'p') OR m.relhasrules))
                 AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = ANY (family) AND NOT tgisinternal AND tgenabled <> 'D')
                 AND NOT\s""" + RowOrder.OTHER_COLLATION;
 
-    private static final String TABLE = "SELECT quote_ident(nspname) || '.' || quote_ident(relname), " + COUNTS_ROWS
-            + ", EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]),"
-            + " relkind = 'v', relkind = 'p', "
-            + RowOrder.CAPTURED
+    private static final String TABLE = "SELECT quote_ident(nspname) || '.' || quote_ident(relname) AS name_in_sql, "
+            + COUNTS_ROWS + " AS counts_rows,"
+            + " EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]) AS has_foreign_keys,"
+            + " relkind = 'v' AS is_view, relkind = 'p' AS partitioned, "
+            + RowOrder.CAPTURED + " AS captured"
             // Upserts aren't safe on a table with inheriting tables: ON CONFLICT doesn't see the rows that a trigger
             // sends there.
-            + ", relkind <> 'r' OR NOT EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid)"
+            + ", relkind <> 'r' OR NOT EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid) AS upserts"
             + RowOrder.FROM_TABLE + " JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)";
 
-    /** Finds the current role if row security applies to it, and no policy allows it the command. Role 0 is PUBLIC. */
+    /**
+     * Finds the current role if row security applies to it, and no policy allows it the command. The parameters are the
+     * table, and DELETE or UPDATE. Role 0 is PUBLIC.
+     */
     private static final String ROLE_WITHOUT_POLICY = """
             SELECT quote_ident(current_user) FROM to_regclass(?) AS target
             WHERE row_security_active(target) AND NOT EXISTS (
@@ -81,8 +90,14 @@ final class PostgresTableCatalog implements TableCatalog {
     private final Connection connection;
     private final boolean storesOffsets;
     private final boolean switchesOffTriggers;
+
+    /** What {@link #batchRestriction} has found for each table, by the table's name in SQL. */
     private final Map<String, RowBatching> batching = new HashMap<>();
 
+    /**
+     * @param storesOffsets whether the sink has an offsets table
+     * @param switchesOffTriggers whether the writes of this session switch triggers and foreign keys off
+     */
     PostgresTableCatalog(Connection connection, boolean storesOffsets, boolean switchesOffTriggers) {
         this.switchesOffTriggers = switchesOffTriggers;
         this.storesOffsets = storesOffsets;
@@ -97,20 +112,20 @@ final class PostgresTableCatalog implements TableCatalog {
 
     @Override
     public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
-        CatalogDigest version = CatalogDigest.read(
+        CatalogDigest found = CatalogDigest.read(
                 connection, tables.stream().map(TableName::sql).collect(Collectors.toSet()), List.of());
         return tables.stream()
                 .collect(Collectors.toMap(
-                        table -> table, table -> version.digests().get(table.sql())));
+                        table -> table, table -> found.digests().get(table.sql())));
     }
 
     @Override
     public Map<TableName, String> definitionDigests(Set<TableName> tables) throws SQLException {
-        DefinitionDigest version = DefinitionDigest.read(
+        DefinitionDigest found = DefinitionDigest.read(
                 connection, tables.stream().map(TableName::sql).collect(Collectors.toSet()), List.of());
         return tables.stream()
                 .collect(Collectors.toMap(
-                        table -> table, table -> version.digests().get(table.sql())));
+                        table -> table, table -> found.digests().get(table.sql())));
     }
 
     @Override
@@ -141,6 +156,7 @@ final class PostgresTableCatalog implements TableCatalog {
         return database.isGranted(connection, table, privilege);
     }
 
+    /** Returns the strongest restriction, and also stores what {@link #batching} returns for the table. */
     @Override
     public List<BatchRestriction> batchRestriction(TableName table, TableConfig config, WrittenColumns columns)
             throws SQLException {
@@ -173,13 +189,15 @@ final class PostgresTableCatalog implements TableCatalog {
                 config.deletes().flatMap(TableConfig.Deletes::flag).isPresent();
         boolean inserts = config.mode() != TableConfig.InsertMode.UPDATE
                 || (softDeletes && config.versioning().isPresent());
+        boolean updates = config.mode() != TableConfig.InsertMode.INSERT || softDeletes;
+        boolean deletes = config.deletes().isPresent() && !softDeletes;
         return new TableWrite(
                 table.sql(),
                 inserts,
-                config.mode() != TableConfig.InsertMode.INSERT || softDeletes,
-                config.deletes().isPresent() && !softDeletes,
+                updates,
+                deletes,
                 columns.changed(),
-                columns.supplied().filter(any -> inserts));
+                inserts ? columns.supplied() : Optional.empty());
     }
 
     /** Returns how the table's rows may be written, according to the last call of {@link #batchRestriction}. */
@@ -199,22 +217,22 @@ final class PostgresTableCatalog implements TableCatalog {
     private TableDefinition read(TableName table, ResultSet row) throws SQLException {
         List<Column> columns = new PostgresTableDescription(connection, table.sql()).columns();
         return new TableDefinition(
-                row.getString(1),
+                row.getString("name_in_sql"),
                 shapes(columns),
                 names(columns, Column::isRequired),
                 database.uniqueKeys(connection, table),
-                row.getBoolean(2),
-                row.getBoolean(3),
-                names(
-                        columns,
-                        column -> ORDERED_DEFAULT
-                                .matcher(column.effectiveDefault())
-                                .find()),
-                row.getBoolean(4),
-                row.getBoolean(5),
-                row.getBoolean(6),
-                row.getBoolean(7),
+                row.getBoolean("counts_rows"),
+                row.getBoolean("has_foreign_keys"),
+                names(columns, PostgresTableCatalog::hasOrderedDefault),
+                row.getBoolean("is_view"),
+                row.getBoolean("partitioned"),
+                row.getBoolean("captured"),
+                row.getBoolean("upserts"),
                 Optional.empty());
+    }
+
+    private static boolean hasOrderedDefault(Column column) {
+        return ORDERED_DEFAULT.matcher(column.effectiveDefault()).find();
     }
 
     private static List<String> names(List<Column> columns, Predicate<Column> wanted) {

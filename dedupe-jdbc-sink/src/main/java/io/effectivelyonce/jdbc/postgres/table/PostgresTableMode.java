@@ -33,8 +33,8 @@ public final class PostgresTableMode {
                 new PostgresTableCatalog(connection, sink.offsets().isPresent(), switchesOffTriggers);
         ColumnTypeRules columns = new PostgresColumnTypeRules();
         Optional<DeletedRowsTable> deletedRows = config.versioning()
-                .filter(guard -> config.remembersDeleted())
-                .map(guard -> new PostgresDeletedRowsTable(connection, guard, lockTimeout));
+                .filter(versioning -> config.remembersDeleted())
+                .map(versioning -> new PostgresDeletedRowsTable(connection, versioning, lockTimeout));
         return new TableModeContext(
                 DatabaseKind.POSTGRES,
                 connection,

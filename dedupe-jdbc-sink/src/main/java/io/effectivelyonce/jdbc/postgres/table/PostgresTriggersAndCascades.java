@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the foreign keys and triggers that can make a replicated table differ from its source table, and switches them
+ * Finds the foreign keys and triggers that can make the copy of a table differ from its source table, and switches them
  * off if configured. They have already acted in the source database, and Kafka keeps no order between the changes of
  * different rows.
  */
@@ -23,8 +23,8 @@ public final class PostgresTriggersAndCascades {
     private static final String IS_REPLICA = "SELECT current_setting('session_replication_role') = 'replica'";
 
     /**
-     * Tries the setting and ignores a refusal. The catalog can't tell whether it is allowed, because it doesn't list
-     * the rights of administrator roles on managed servers.
+     * Tries the setting and ignores the error of a missing privilege. The catalog can't tell whether it is allowed,
+     * because it doesn't list the rights of administrator roles on managed servers.
      */
     private static final String TRY_REPLICA =
             "DO $$ BEGIN " + REPLICA + "; EXCEPTION WHEN insufficient_privilege THEN NULL; END $$";
@@ -34,18 +34,25 @@ public final class PostgresTriggersAndCascades {
      * Every cycle of tables has a foreign key to a table whose name sorts later, so dropping those keys breaks all
      * cycles. A parent with a second unique key also forms a cycle when its primary key changes: the new row waits for
      * the old row, the old row for its children, and the children for the new row.
+     *
+     * <p>The first parameter has the tables' names; if it is empty, all tables count that the role may write. The
+     * second and the third both say whether the session has the replica role. No key acts then, and the triggers
+     * enabled for replicas ('R') fire instead of the ordinary ones ('O'). Those with 'A' always fire.
+     *
+     * <p>Each row is one constraint or trigger: whether it cascades ('c', 'n' and 'd' are CASCADE, SET NULL and SET
+     * DEFAULT), the statement that removes it, and its name for messages.
      */
     private static final String ACTIVE = """
             WITH RECURSIVE named AS (SELECT to_regclass(name) AS id FROM unnest(?::text[]) AS name),
-            own AS (SELECT oid AS id, coalesce(pg_partition_root(oid), oid) AS root FROM pg_class
+            targets AS (SELECT oid AS id, coalesce(pg_partition_root(oid), oid) AS root FROM pg_class
                     WHERE relkind IN ('r', 'p') AND CASE WHEN EXISTS (TABLE named)
                         THEN oid IN (TABLE named) OR pg_partition_root(oid) IN (TABLE named)
                         ELSE has_table_privilege(oid, 'INSERT') END),
-            keys AS (SELECT c.*, root FROM pg_constraint c JOIN own ON id = conrelid WHERE conparentid = 0 AND NOT ?),
+            keys AS (SELECT c.*, root FROM pg_constraint c JOIN targets ON id = conrelid WHERE conparentid = 0 AND NOT ?),
             paths (child, parent) AS (SELECT root, confrelid FROM keys WHERE contype = 'f'
                                       UNION SELECT child, confrelid FROM paths JOIN keys ON root = parent AND contype = 'f')
             SELECT cascades, format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname)
-                || CASE WHEN together THEN '' ELSE format(', ADD CONSTRAINT %I %s', conname,
+                || CASE WHEN may_form_cycle THEN '' ELSE format(', ADD CONSTRAINT %I %s', conname,
                     regexp_replace(pg_get_constraintdef(oid), ' ON (UPDATE|DELETE) .*', '')) END,
                 format('CONSTRAINT %I ON %s', conname, conrelid::regclass)
             FROM keys, LATERAL (SELECT
@@ -53,22 +60,34 @@ public final class PostgresTriggersAndCascades {
                     AND conindid NOT IN (SELECT indexrelid FROM pg_index WHERE indisprimary) AS cascades,
                 contype IN ('u', 'x') AND condeferrable OR root::regclass::text < confrelid::regclass::text
                     AND (confrelid, root) IN (TABLE paths)
-                    OR confrelid IN (SELECT id FROM own JOIN pg_index ON indrelid = id AND indisunique
-                                     GROUP BY id HAVING count(*) > 1) AS together) AS kinds
-            WHERE cascades OR together
+                    OR confrelid IN (SELECT id FROM targets JOIN pg_index ON indrelid = id AND indisunique
+                                     GROUP BY id HAVING count(*) > 1) AS may_form_cycle) AS kinds
+            WHERE cascades OR may_form_cycle
             UNION ALL
             SELECT false, format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname),
                 format('TRIGGER %I ON %s', tgname, tgrelid::regclass)
-            FROM pg_trigger JOIN own ON id = tgrelid
+            FROM pg_trigger JOIN targets ON id = tgrelid
             WHERE NOT tgisinternal AND tgenabled::text IN ('A', CASE WHEN ? THEN 'R' ELSE 'O' END)
             ORDER BY 2""";
 
     private final TableConfig config;
+
+    /** The constraints and triggers that act, as "CONSTRAINT name ON table" or "TRIGGER name ON table". */
     private final List<String> names = new ArrayList<>();
+
+    /** The statements that remove or disable them. */
     private final List<String> remedies = new ArrayList<>();
-    private boolean switchesOff;
-    private boolean off;
-    private boolean cascades;
+
+    /** Whether each transaction has to set the replica role, because the session doesn't begin with it. */
+    private boolean transactionsMustSetRole;
+
+    /**
+     * Whether the sink writes with {@code session_replication_role = replica}, so that ordinary triggers and foreign
+     * keys don't act.
+     */
+    private boolean hasReplicaRole;
+
+    private boolean foundCascade;
     private String role = "";
 
     /**
@@ -95,8 +114,8 @@ public final class PostgresTriggersAndCascades {
     }
 
     /**
-     * Reads them for a session that writes without switching them off. It goes on doing so even if the role has got the
-     * privilege since. The caller rolls back.
+     * Reads the triggers and foreign keys for a session that writes without switching them off. It goes on doing so
+     * even if the role has got the privilege since. The caller rolls back.
      */
     static PostgresTriggersAndCascades readWithoutSwitchingOff(Connection connection, TableConfig config)
             throws SQLException {
@@ -109,14 +128,14 @@ public final class PostgresTriggersAndCascades {
     private void readRole(Connection connection) throws SQLException {
         role = Catalog.currentRole(connection);
         login = Sql.text(connection, "SELECT quote_ident(session_user)").orElseThrow();
-        off = Catalog.isTrue(connection, IS_REPLICA);
+        hasReplicaRole = Catalog.isTrue(connection, IS_REPLICA);
     }
 
     private void switchOffIfWanted(Connection connection) throws SQLException {
-        if (config.replica() && !off) {
+        if (config.replica() && !hasReplicaRole) {
             trySwitchingOff(connection);
-            switchesOff = Catalog.isTrue(connection, IS_REPLICA);
-            off = switchesOff;
+            transactionsMustSetRole = Catalog.isTrue(connection, IS_REPLICA);
+            hasReplicaRole = transactionsMustSetRole;
         }
     }
 
@@ -129,11 +148,11 @@ public final class PostgresTriggersAndCascades {
         List<String> tables =
                 TableValidator.tables(config).stream().map(TableName::sql).toList();
         Sql.RowUser add = row -> {
-            cascades |= row.getBoolean(1);
+            foundCascade |= row.getBoolean(1);
             remedies.add(row.getString(2));
             names.add(row.getString(3));
         };
-        Sql.forEach(connection, ACTIVE, add, Catalog.array(connection, tables), off, off);
+        Sql.forEach(connection, ACTIVE, add, Catalog.array(connection, tables), hasReplicaRole, hasReplicaRole);
     }
 
     /**
@@ -141,7 +160,7 @@ public final class PostgresTriggersAndCascades {
      * needed.
      */
     public Map<String, String> settings() {
-        return switchesOff ? Map.of("session_replication_role", "replica") : Map.of();
+        return transactionsMustSetRole ? Map.of("session_replication_role", "replica") : Map.of();
     }
 
     /**
@@ -149,7 +168,7 @@ public final class PostgresTriggersAndCascades {
      * be silent.
      */
     public Optional<String> problem() {
-        return warning().filter(any -> config.replica() && cascades);
+        return config.replica() && foundCascade ? warning() : Optional.empty();
     }
 
     public Optional<String> warning() {
@@ -165,13 +184,14 @@ public final class PostgresTriggersAndCascades {
                     + TableModeOptions.REPLICATION_ROLE
                     + "=replica. The sink's writes then fire no ordinary trigger, not even one that keeps a history");
         }
-        String switchOff =
+        String switchOffAdvice =
                 "Let the sink switch them off with GRANT SET ON PARAMETER session_replication_role TO " + role
                         + " (before PostgreSQL 15: ALTER ROLE " + login
                         + " SET session_replication_role = replica) and restart it, or remove them. ";
         String keepTriggers =
                 "Don't switch off a trigger that is meant to act on the copy, such as one that keeps its history. ";
-        return Optional.of(found + ", so a copy can lose rows or differ from its source. " + (off ? "" : switchOff)
+        return Optional.of(found + ", so a copy can lose rows or differ from its source. "
+                + (hasReplicaRole ? "" : switchOffAdvice)
                 + (names.stream().anyMatch(name -> name.startsWith("TRIGGER")) ? keepTriggers : "")
                 + "For all tables, run: " + String.join("; ", remedies));
     }

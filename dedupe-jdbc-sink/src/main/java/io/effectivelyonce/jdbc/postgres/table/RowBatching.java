@@ -21,12 +21,13 @@ import java.util.Set;
  * <p>The server inserts the rows of a statement one after the other, and checks a unique key that isn't deferrable for
  * each row. So with further unique keys, an upsert of many rows in the order of their events equals single upserts.
  *
- * @param runsOnlyHarmlessCode see {@link ReachedTables#runsOnlyHarmlessCode}
+ * @param runsOnlyHarmlessCode whether a write runs no code of the user's that could notice a short lock timeout; see
+ *     {@link ReachedTables#runsOnlyHarmlessCode}
  * @param keepsOrder whether even different rows have to be written in the order of their events
  * @param rowByRow a clause that says why each row needs a statement of its own; empty if rows may share a statement
  * @param sources the sequences and the clock from which the defaults of new rows take values
  * @param skipsOverwritten whether {@link OverwrittenUpserts} need not be written, provided that rows may be reordered
- * @param appending the triggers in spite of which rows share a statement
+ * @param appending the triggers that only insert into other tables, and so still let rows share a statement
  */
 record RowBatching(
         boolean runsOnlyHarmlessCode,
@@ -38,11 +39,17 @@ record RowBatching(
     static final RowBatching UNKNOWN = new RowBatching(
             false, true, Optional.of("nothing is known about it"), Set.of(), false, AppendingTriggers.NONE);
 
+    /** Describes the keys of the table that the parameter names. {@code family} has the table with its partitions. */
     private static final String KEYS = "SELECT NOT " + RowOrder.ONE_KEY + " AS further_keys, "
             + RowOrder.IMMEDIATE_KEYS + " AS immediate, " + RowOrder.OTHER_COLLATION + " AS other_collation,"
             + " EXISTS (SELECT FROM pg_constraint WHERE conrelid = ANY (family) AND confrelid = ANY (family)) AS refers_to_itself"
             + RowOrder.FROM_TABLE + " WHERE c.oid = to_regclass(?)";
 
+    /**
+     * Reads from the catalog how these writes may be batched.
+     *
+     * @param reached what the writes reach through triggers, defaults and foreign keys
+     */
     static RowBatching read(Connection connection, TableWrite write, ReachedTables reached) throws SQLException {
         if (reached.obstacleToCombining().isPresent()) {
             return rowByRow(reached, reached.obstacleToCombining().get());
@@ -50,9 +57,9 @@ record RowBatching(
         Set<String> sources = new HashSet<>();
         for (PostgresTableDescription.Column column :
                 new PostgresTableDescription(connection, write.table()).columns()) {
-            if (write.supplied()
-                    .filter(supplied -> !supplied.contains(column.name()))
-                    .isPresent()) {
+            boolean mayUseDefault =
+                    write.supplied().isPresent() && !write.supplied().get().contains(column.name());
+            if (mayUseDefault) {
                 sources.addAll(CalledFunctions.orderSources(column.effectiveDefault()));
             }
         }
@@ -110,7 +117,7 @@ record RowBatching(
     static boolean keepOrderBetween(List<RowBatching> tables) {
         List<String> sources =
                 tables.stream().flatMap(table -> table.sources().stream()).toList();
-        return tables.stream().anyMatch(RowBatching::keepsOrder)
-                || Set.copyOf(sources).size() < sources.size();
+        boolean shareSequenceOrClock = Set.copyOf(sources).size() < sources.size();
+        return tables.stream().anyMatch(RowBatching::keepsOrder) || shareSequenceOrClock;
     }
 }

@@ -32,15 +32,17 @@ final class RowLookup {
         if (config.versioning().isEmpty() || changes.isEmpty()) {
             return changes;
         }
-        TableConfig.Versioning guard = config.versioning().get();
+        TableConfig.Versioning versioning = config.versioning().get();
         List<String> key = changes.get(0).keyNames();
-        String version = "(SELECT o." + POSTGRES.quoted(guard.column()) + " FROM " + table.sql() + " AS o WHERE "
-                + equal(table, key, key, 0) + ")";
+        String storedVersions = "(SELECT o." + POSTGRES.quoted(versioning.column()) + " FROM " + table.sql()
+                + " AS o WHERE " + equal(table, key, key, 0) + ")";
         if (config.remembersDeleted()) {
-            version += ", (SELECT version FROM " + guard.deletedRowsTable().sql()
-                    + " WHERE table_name = own.name AND row_key = " + PostgresDeletedRowsTable.key(table, key) + ")";
+            storedVersions += ", "
+                    + PostgresDeletedRowsTable.versionSubquery(
+                            versioning.deletedRowsTable(), "written_table.name", table, key);
         }
-        return matching(table, changes, key, "s.c" + key.size() + "::bigint > greatest(-1, " + version + ")");
+        // greatest ignores nulls, so a row without any stored version has -1, which is below every version.
+        return matching(table, changes, key, versionOfChange(key) + " > greatest(-1, " + storedVersions + ")");
     }
 
     /** Returns the changes whose rows exist with a lower version or without a version. */
@@ -51,13 +53,16 @@ final class RowLookup {
                 table,
                 changes,
                 key,
-                "(SELECT coalesce(o." + version + " < s.c" + key.size() + "::bigint, true) FROM " + table.sql()
+                "(SELECT coalesce(o." + version + " < " + versionOfChange(key) + ", true) FROM " + table.sql()
                         + " AS o WHERE " + equal(table, key, key, 0) + ")");
     }
 
     /**
      * Returns the SQL condition that columns of the row {@code o} equal the parameters that begin at
      * {@code s.c<first>}.
+     *
+     * @param columns the columns of the table, which give the parameters their types
+     * @param others the columns of {@code o}, in the same order
      */
     static String equal(TableDefinition table, List<String> columns, List<String> others, int first) {
         return SqlFragments.joined(
@@ -71,7 +76,7 @@ final class RowLookup {
      * Returns the changes that have a value for each of these columns and meet an SQL condition.
      *
      * @param condition can use the values and then the version as {@code s.c0}, {@code s.c1} and so on, and the table's
-     *     name as {@code own.name}
+     *     name as {@code written_table.name}
      */
     List<RowChange> matching(TableDefinition table, List<RowChange> changes, List<String> columns, String condition)
             throws SQLException {
@@ -85,10 +90,15 @@ final class RowLookup {
             return complete;
         }
         String query = "SELECT s.ord FROM " + SqlFragments.numberedRows(columns.size() + 1, "s")
-                + ", (SELECT ?::text) AS own (name) WHERE " + condition;
+                + ", (SELECT ?::text) AS written_table (name) WHERE " + condition;
         Object[] arguments =
                 SqlFragments.arguments(connection, complete, change -> values(table, change, columns), table.sql());
         return Sql.query(connection, query, row -> complete.get(row.getInt(1) - 1), arguments);
+    }
+
+    /** Returns the SQL for a change's version, which {@link #matching} puts after the values of these columns. */
+    private static String versionOfChange(List<String> columns) {
+        return "s.c" + columns.size() + "::bigint";
     }
 
     private static List<String> values(TableDefinition table, RowChange change, List<String> columns) {

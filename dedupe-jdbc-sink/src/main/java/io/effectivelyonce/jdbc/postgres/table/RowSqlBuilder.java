@@ -16,26 +16,39 @@ import java.util.function.IntFunction;
  * Builds the statements of table mode. Each takes any number of rows, as one text array for each column, so the SQL is
  * the same for every batch size. The server converts each value to the type of its column with the type's input
  * function.
+ *
+ * <p>For the key {@code id}, the column {@code name} and the version column {@code v}, they are as follows, with
+ * {@code s} for the input rows:
+ *
+ * <pre>{@code
+ * INSERT INTO orders AS t (id, name, v) SELECT s.c0::int, s.c1::text, s.c2::bigint FROM s
+ *     ON CONFLICT (id) DO UPDATE SET name = EXCLUDED.name, v = EXCLUDED.v WHERE coalesce(t.v < EXCLUDED.v, true)
+ * UPDATE orders AS t SET name = s.c1::text, v = s.c2::bigint FROM s
+ *     WHERE t.id = s.c0::int AND coalesce(t.v < s.c2::bigint, true)
+ * DELETE FROM orders AS t USING s WHERE t.id = s.c0::int AND coalesce(t.v < s.c1::bigint, true)
+ * }</pre>
  */
 final class RowSqlBuilder {
     /** The cache is limited, because records without a schema may have any combination of fields. */
     private static final int MAX_CACHED = 1_000;
 
-    private final Optional<String> guard;
+    private final Optional<String> versionColumn;
     private final IntFunction<String> source;
     private final Map<Form, String> cached = new HashMap<>();
 
-    /** @param guard the name of the version column, if there is one; only a higher version then changes a row */
-    RowSqlBuilder(Optional<String> guard) {
-        this(guard, columns -> SqlFragments.rows(columns, "s"));
+    /**
+     * @param versionColumn the name of the version column, if there is one; only a higher version then changes a row
+     */
+    RowSqlBuilder(Optional<String> versionColumn) {
+        this(versionColumn, columns -> SqlFragments.rows(columns, "s"));
     }
 
     /**
      * @param source gives the SQL for the input rows {@code s}, with the given number of text columns {@code c0},
      *     {@code c1} and so on
      */
-    RowSqlBuilder(Optional<String> guard, IntFunction<String> source) {
-        this.guard = guard;
+    RowSqlBuilder(Optional<String> versionColumn, IntFunction<String> source) {
+        this.versionColumn = versionColumn;
         this.source = source;
     }
 
@@ -44,7 +57,7 @@ final class RowSqlBuilder {
         if (cached.size() > MAX_CACHED) {
             cached.clear();
         }
-        return cached.computeIfAbsent(write.form(), first -> statement(write));
+        return cached.computeIfAbsent(write.form(), form -> statement(write));
     }
 
     /** Returns a statement that checks the values of this upsert as those of a new row, and changes no existing row. */
@@ -59,83 +72,85 @@ final class RowSqlBuilder {
                         form.definition().sql().equals(table) && form.columns().contains(column));
     }
 
-    private String statement(RowWrite form) {
-        return switch (form.kind()) {
-            case INSERT -> insert(form);
-            case UPSERT -> insert(form) + onConflict(form);
-            case UPDATE -> update(form);
-            case DELETE -> delete(form);
+    private String statement(RowWrite write) {
+        return switch (write.kind()) {
+            case INSERT -> insert(write);
+            case UPSERT -> insert(write) + onConflict(write);
+            case UPDATE -> update(write);
+            case DELETE -> delete(write);
         };
     }
 
-    private String insert(RowWrite form) {
-        boolean identity = form.columns().stream()
-                .anyMatch(name -> form.definition().column(name).identity());
-        return "INSERT INTO " + form.definition().sql() + " AS t (" + names(form.columns()) + ")"
-                + (identity ? " OVERRIDING SYSTEM VALUE" : "") + " SELECT "
-                + SqlFragments.listed(form.columns().size(), i -> cast(form, i)) + " FROM " + rows(form);
+    private String insert(RowWrite write) {
+        boolean hasIdentityColumn = write.columns().stream()
+                .anyMatch(name -> write.definition().column(name).identity());
+        return "INSERT INTO " + write.definition().sql() + " AS t (" + names(write.columns()) + ")"
+                + (hasIdentityColumn ? " OVERRIDING SYSTEM VALUE" : "") + " SELECT "
+                + SqlFragments.listed(write.columns().size(), i -> cast(write, i)) + " FROM " + rows(write);
     }
 
-    private String onConflict(RowWrite form) {
+    private String onConflict(RowWrite write) {
         List<String> set = new ArrayList<>();
-        for (int i = form.keyColumns(); i < form.columns().size(); i++) {
-            if (form.sets(i)) {
-                String name = POSTGRES.quoted(form.columns().get(i));
+        for (int i = write.keyColumns(); i < write.columns().size(); i++) {
+            if (write.sets(i)) {
+                String name = POSTGRES.quoted(write.columns().get(i));
                 set.add(name + " = EXCLUDED." + name);
             }
         }
-        String key = conflictTarget(form);
+        String key = conflictTarget(write);
         return set.isEmpty()
                 ? key + " DO NOTHING"
                 : key + " DO UPDATE SET " + String.join(", ", set)
-                        + guard.map(column -> " WHERE " + higher(column, "EXCLUDED." + POSTGRES.quoted(column)))
+                        + versionColumn
+                                .map(column -> " WHERE " + rowIsOlder(column, "EXCLUDED." + POSTGRES.quoted(column)))
                                 .orElse("");
     }
 
-    private static String conflictTarget(RowWrite form) {
-        return " ON CONFLICT (" + names(form.columns().subList(0, form.keyColumns())) + ")";
+    private static String conflictTarget(RowWrite write) {
+        return " ON CONFLICT (" + names(write.columns().subList(0, write.keyColumns())) + ")";
     }
 
-    private String update(RowWrite form) {
+    private String update(RowWrite write) {
         List<String> set = new ArrayList<>();
-        for (int i = form.keyColumns(); i < form.columns().size(); i++) {
-            if (form.sets(i)) {
-                set.add(POSTGRES.quoted(form.columns().get(i)) + " = " + cast(form, i));
+        for (int i = write.keyColumns(); i < write.columns().size(); i++) {
+            if (write.sets(i)) {
+                set.add(POSTGRES.quoted(write.columns().get(i)) + " = " + cast(write, i));
             }
         }
-        return "UPDATE " + form.definition().sql() + " AS t SET " + String.join(", ", set) + " FROM " + rows(form)
-                + where(form);
+        return "UPDATE " + write.definition().sql() + " AS t SET " + String.join(", ", set) + " FROM " + rows(write)
+                + where(write);
     }
 
-    private String delete(RowWrite form) {
-        return "DELETE FROM " + form.definition().sql() + " AS t USING " + rows(form) + where(form);
+    private String delete(RowWrite write) {
+        return "DELETE FROM " + write.definition().sql() + " AS t USING " + rows(write) + where(write);
     }
 
-    private String where(RowWrite form) {
+    private String where(RowWrite write) {
         return " WHERE "
                 + SqlFragments.joined(
-                        form.keyColumns(),
+                        write.keyColumns(),
                         " AND ",
-                        i -> "t." + POSTGRES.quoted(form.columns().get(i)) + " = "
+                        i -> "t." + POSTGRES.quoted(write.columns().get(i)) + " = "
                                 + KeyComparison.given(
-                                        form.definition(), form.columns().get(i), i))
-                + guard.map(column -> " AND "
-                                + higher(column, cast(form, form.columns().indexOf(column))))
+                                        write.definition(), write.columns().get(i), i))
+                + versionColumn
+                        .map(column -> " AND "
+                                + rowIsOlder(column, cast(write, write.columns().indexOf(column))))
                         .orElse("");
     }
 
     /** A row without a version is older than any version. */
-    private static String higher(String column, String version) {
+    private static String rowIsOlder(String column, String version) {
         return "coalesce(t." + POSTGRES.quoted(column) + " < " + version + ", true)";
     }
 
-    private static String cast(RowWrite form, int column) {
+    private static String cast(RowWrite write, int column) {
         return "s.c" + column + "::"
-                + form.definition().column(form.columns().get(column)).sqlType();
+                + write.definition().column(write.columns().get(column)).sqlType();
     }
 
-    private String rows(RowWrite form) {
-        return source.apply(form.columns().size());
+    private String rows(RowWrite write) {
+        return source.apply(write.columns().size());
     }
 
     private static String names(List<String> columns) {

@@ -28,20 +28,26 @@ import java.util.stream.Collectors;
 /**
  * Writes many rows with one statement where that has the same result, and otherwise writes them one by one in the order
  * of the events.
+ *
+ * <p>Writes have the same <em>form</em> if they have the same kind, table and columns, and only those can share a
+ * statement. The order of different rows is kept wherever foreign keys, change data capture, a sequence or
+ * {@link RowBatching} would show it.
  */
 final class RowWriter {
     /** Fewer rows than this aren't worth a separate round trip. */
-    private static final int FEW = 8;
+    private static final int MIN_COMBINED_ROWS = 8;
 
     private final Connection connection;
     private final Function<TableDefinition, RowBatching> batching;
     private final RowSqlBuilder sql;
-    private final OptimisticWrites existingRows = new OptimisticWrites();
+
+    /** Decides from earlier attempts whether a batch may assume that its rows exist; see {@link #writeAndCheck}. */
+    private final OptimisticWrites assumeRowsExist = new OptimisticWrites();
 
     /** For each table, the COPY statement for the columns that were last inserted into it. */
-    private final Map<String, Copy> copies = new HashMap<>();
+    private final Map<String, CachedCopyInsert> copyStatements = new HashMap<>();
 
-    private record Copy(Form form, Optional<CopyInsert> statement) {}
+    private record CachedCopyInsert(Form form, Optional<CopyInsert> statement) {}
 
     /** The name of the table that is being written, for error messages. */
     private String target = "no table";
@@ -55,7 +61,7 @@ final class RowWriter {
     /**
      * Performs the planned writes, which may be for several tables.
      *
-     * @param locked whether the rows were locked before, so that each write must affect exactly one row
+     * @param locked whether each write must affect exactly one row, as it must if the rows were locked before
      * @throws DatabaseException a conflict, if a write of a locked row affected no row
      */
     void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
@@ -109,38 +115,42 @@ final class RowWriter {
             oneByOne(steps.stream().map(WritePlanner.Step::write).toList(), locked && table.countsRows());
             return;
         }
-        boolean counts = steps.stream().anyMatch(step -> step.write().usesOrderedDefault());
+        boolean usesOrderedDefault =
+                steps.stream().anyMatch(step -> step.write().usesOrderedDefault());
         if (table.captured()
                 || keepsOrder(table)
-                || (counts && steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE))) {
+                || (usesOrderedDefault
+                        && steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE))) {
             writeInOrder(steps, locked);
             return;
         }
-        List<WritePlanner.Step> identified = locked ? steps : KeyComparison.withRowIdentities(connection, steps);
+        List<WritePlanner.Step> withComparableKeys =
+                locked ? steps : KeyComparison.withComparableKeys(connection, steps);
         if (batching.apply(table).skipsOverwritten()) {
-            writeAndCheck(OverwrittenUpserts.among(identified), counts, locked);
+            writeAndCheck(OverwrittenUpserts.among(withComparableKeys), usesOrderedDefault, locked);
         } else {
-            writeInAnyOrder(identified, counts, locked);
+            writeInAnyOrder(withComparableKeys, usesOrderedDefault, locked);
         }
     }
 
     /**
+     * Performs the necessary writes, and lets the server check the values of those upserts that later ones overwrite.
      * The check takes longer than the writes, and locks no row. So a backlog is checked first, which leaves the rows to
      * other sessions meanwhile. That assumes that the rows exist, because the check would insert a missing one.
      */
-    private void writeAndCheck(OverwrittenUpserts upserts, boolean counts, boolean locked)
+    private void writeAndCheck(OverwrittenUpserts upserts, boolean usesOrderedDefault, boolean locked)
             throws SQLException, DatabaseException {
-        if (!locked && existingRows.isDue(upserts.overwritten().size())) {
-            existingRows.run(() -> check(upserts.overwritten()));
-            writeInAnyOrder(upserts.written(), counts, locked);
+        if (!locked && assumeRowsExist.isDue(upserts.overwritten().size())) {
+            assumeRowsExist.run(() -> checkOverwritten(upserts.overwritten()));
+            writeInAnyOrder(upserts.written(), usesOrderedDefault, locked);
         } else {
-            writeInAnyOrder(upserts.written(), counts, locked);
-            check(upserts.overwritten());
+            writeInAnyOrder(upserts.written(), usesOrderedDefault, locked);
+            checkOverwritten(upserts.overwritten());
         }
     }
 
     /** Lets the server check upserts of rows that exist, without changing those rows. */
-    private void check(List<RowWrite> upserts) throws SQLException, DatabaseException {
+    private void checkOverwritten(List<RowWrite> upserts) throws SQLException, DatabaseException {
         Map<Form, List<RowWrite>> byForm = upserts.stream().collect(Collectors.groupingBy(RowWrite::form));
         for (List<RowWrite> writes : byForm.values()) {
             Object[] arguments = SqlFragments.arguments(connection, writes, RowWrite::textValues);
@@ -151,26 +161,27 @@ final class RowWriter {
     }
 
     /**
-     * Keeps only the order of each row's own writes.
+     * Keeps only the order of each row's own writes. The first round has the first write of each row, the second round
+     * the second, and so on. The last rounds are too small to be combined.
      *
-     * @param counts whether new rows take numbers from a sequence
+     * @param usesOrderedDefault whether new rows take numbers from a sequence
      */
-    private void writeInAnyOrder(List<WritePlanner.Step> steps, boolean counts, boolean locked)
+    private void writeInAnyOrder(List<WritePlanner.Step> steps, boolean usesOrderedDefault, boolean locked)
             throws SQLException, DatabaseException {
-        List<List<WritePlanner.Step>> batches = DistinctKeyBatches.of(steps, RowWriter::key);
-        int batch = 0;
-        if (counts) {
+        List<List<WritePlanner.Step>> rounds = DistinctKeyBatches.of(steps, RowWriter::rowKeyOrNull);
+        int round = 0;
+        if (usesOrderedDefault) {
             // Only the first write of each key has to keep its order, because only a new row takes a number from a
             // sequence.
-            writeInOrder(batches.get(0), locked);
-            batch = 1;
+            writeInOrder(rounds.get(0), locked);
+            round = 1;
         }
-        while (batch < batches.size() && (batch == 0 || batches.get(batch).size() >= FEW)) {
-            writeBatchOfKeys(batches.get(batch), locked);
-            batch++;
+        while (round < rounds.size() && (round == 0 || rounds.get(round).size() >= MIN_COMBINED_ROWS)) {
+            writeRound(rounds.get(round), locked);
+            round++;
         }
         oneByOne(
-                batches.subList(batch, batches.size()).stream()
+                rounds.subList(round, rounds.size()).stream()
                         .flatMap(List::stream)
                         .map(WritePlanner.Step::write)
                         .toList(),
@@ -184,11 +195,11 @@ final class RowWriter {
     private void writeInOrder(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
         List<RowWrite> single = new ArrayList<>();
         for (List<WritePlanner.Step> run :
-                DistinctKeyBatches.inOrder(steps, WritePlanner.Step::hasFormOf, RowWriter::key)) {
+                DistinctKeyBatches.inOrder(steps, WritePlanner.Step::hasFormOf, RowWriter::rowKeyOrNull)) {
             List<RowWrite> writes = run.stream().map(WritePlanner.Step::write).toList();
             // A run of all writes stays one statement, because KeyComparison relies on the server to refuse a repeated
             // row.
-            if (writes.size() < Math.min(FEW, steps.size())) {
+            if (writes.size() < Math.min(MIN_COMBINED_ROWS, steps.size())) {
                 single.addAll(writes);
             } else {
                 oneByOne(single, locked);
@@ -199,14 +210,13 @@ final class RowWriter {
         oneByOne(single, locked);
     }
 
-    private static Object key(WritePlanner.Step step) {
+    private static Object rowKeyOrNull(WritePlanner.Step step) {
         return step.write().keyColumns() == 0 ? null : step.key();
     }
 
-    private void writeBatchOfKeys(List<WritePlanner.Step> batch, boolean locked)
-            throws SQLException, DatabaseException {
+    private void writeRound(List<WritePlanner.Step> round, boolean locked) throws SQLException, DatabaseException {
         Map<Form, List<RowWrite>> byForm = new LinkedHashMap<>();
-        batch.forEach(step -> byForm.computeIfAbsent(step.write().form(), first -> new ArrayList<>())
+        round.forEach(step -> byForm.computeIfAbsent(step.write().form(), first -> new ArrayList<>())
                 .add(step.write()));
         for (List<RowWrite> writes : byForm.values()) {
             writeAsOne(writes.get(0).kind() == Kind.INSERT ? writes : sorted(writes), locked);
@@ -218,20 +228,21 @@ final class RowWriter {
         target = "table " + steps.get(0).write().definition().sql();
         List<RowWrite> inserts =
                 steps.stream().map(step -> step.write().asInsert()).toList();
-        writeAsOne(inserts.get(0).definition().captured() ? inserts : sorted(inserts), false);
+        writeAsOne(inserts.get(0).definition().captured() ? inserts : sorted(inserts), /* locked= */ false);
     }
 
     /** Discards the prepared COPY statements, because the tables may have been altered. */
     void forgetTables() {
-        copies.clear();
+        copyStatements.clear();
     }
 
-    private Optional<CopyInsert> copy(Form form) throws SQLException {
+    private Optional<CopyInsert> copyInsert(Form form) throws SQLException {
         String table = form.definition().sql();
-        if (!copies.containsKey(table) || !copies.get(table).form().equals(form)) {
-            copies.put(table, new Copy(form, CopyInsert.of(connection, table, form.columns())));
+        if (!copyStatements.containsKey(table)
+                || !copyStatements.get(table).form().equals(form)) {
+            copyStatements.put(table, new CachedCopyInsert(form, CopyInsert.of(connection, table, form.columns())));
         }
-        return copies.get(table).statement();
+        return copyStatements.get(table).statement();
     }
 
     private void writeAsOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
@@ -239,7 +250,7 @@ final class RowWriter {
         TableDefinition table = first.definition();
         if ((table.captured() || keepsOrder(table)) && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
             // In a multi-row UPDATE or DELETE, the join plan would decide the order of the writes.
-            writeBatch(writes, locked);
+            executeOneStatementPerRow(writes, locked);
             return;
         }
         // COPY buffers the rows of each partition, so change data capture and triggers would see them in another order.
@@ -248,9 +259,10 @@ final class RowWriter {
         boolean mayCopy = first.kind() == Kind.INSERT && !(showsOrder && table.partitioned());
         // The statement is built even if COPY is used, because the builder remembers which columns were written.
         String text = sql.of(first);
-        Optional<CopyInsert> copy = mayCopy && writes.size() >= CopyInsert.FEW ? copy(first.form()) : Optional.empty();
-        if (copy.isPresent()) {
-            copy.get().run(writes);
+        Optional<CopyInsert> copyInsert =
+                mayCopy && writes.size() >= CopyInsert.FEW ? copyInsert(first.form()) : Optional.empty();
+        if (copyInsert.isPresent()) {
+            copyInsert.get().run(writes);
             return;
         }
         int affected = Sql.execute(connection, text, SqlFragments.arguments(connection, writes, RowWrite::textValues));
@@ -265,14 +277,16 @@ final class RowWriter {
                 .sorted(writes, RowWrite::textValue);
     }
 
+    /** Runs one statement for each write, in the given order. Adjacent writes of one form share a round trip. */
     private void oneByOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
         for (List<RowWrite> run :
                 DistinctKeyBatches.inOrder(writes, (one, next) -> one.form().equals(next.form()), write -> null)) {
-            writeBatch(run, locked);
+            executeOneStatementPerRow(run, locked);
         }
     }
 
-    private void writeBatch(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
+    private void executeOneStatementPerRow(List<RowWrite> writes, boolean locked)
+            throws SQLException, DatabaseException {
         RowWrite first = writes.get(0);
         try (PreparedStatement statement = connection.prepareStatement(sql.of(first))) {
             for (RowWrite write : writes) {
@@ -285,9 +299,9 @@ final class RowWriter {
         }
     }
 
-    private void checkAffected(boolean locked, RowWrite form, int expected, int affected) throws DatabaseException {
-        boolean counts = locked && form.setsAnyColumn();
-        if (counts && affected != expected) {
+    private void checkAffected(boolean locked, RowWrite write, int expected, int affected) throws DatabaseException {
+        boolean mustAffectEveryRow = locked && write.setsAnyColumn();
+        if (mustAffectEveryRow && affected != expected) {
             throw new RepeatException(RepeatReason.ROW_CHANGED, target);
         }
     }

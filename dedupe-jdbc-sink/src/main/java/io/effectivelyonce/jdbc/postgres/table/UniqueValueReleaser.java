@@ -17,27 +17,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Deletes a row of a replicated table while its next change waits for a unique value, so that the row's old unique
- * values become free. Two rows that swap values may belong to different tasks, so no single transaction could write
- * both. The change stays pending and inserts the row again, also after a crash.
+ * Deletes a row of a copy while its next change waits for a unique value, so that the row's old unique values become
+ * free. Two rows that swap values may belong to different tasks, so no single transaction could write both. The change
+ * stays pending and inserts the row again, also after a crash.
  */
 final class UniqueValueReleaser {
     /**
      * Finds the rules and triggers that a DELETE would fire (bit 8 of {@code tgtype}), including those of foreign keys.
      */
     private static final String DELETE_HAS_EFFECTS = """
-            SELECT FROM to_regclass(?) AS own JOIN pg_class c ON c.oid = own OR c.oid IN (SELECT relid FROM pg_partition_tree(own))
+            SELECT FROM to_regclass(?) AS target JOIN pg_class c ON c.oid = target OR c.oid IN (SELECT relid FROM pg_partition_tree(target))
             WHERE relhasrules OR EXISTS (SELECT FROM pg_trigger WHERE tgrelid = c.oid AND tgtype & 8 <> 0 AND tgenabled::text
                 IN ('A', CASE current_setting('session_replication_role') WHEN 'replica' THEN 'R' ELSE 'O' END))""";
 
     private final Connection connection;
     private final TableConfig config;
-    private final TableConfig.Versioning guard;
+    private final TableConfig.Versioning versioning;
 
     UniqueValueReleaser(Connection connection, TableConfig config) {
         this.connection = connection;
         this.config = config;
-        this.guard = config.versioning().orElseThrow();
+        this.versioning = config.versioning().orElseThrow();
     }
 
     /**
@@ -53,8 +53,8 @@ final class UniqueValueReleaser {
             return List.of();
         }
         DeletedRowsTable deletedRows =
-                new PostgresDeletedRowsTable(connection, guard, new LockTimeout(connection, false));
-        deletedRows.lock(table, false);
+                new PostgresDeletedRowsTable(connection, versioning, new LockTimeout(connection, false));
+        deletedRows.lock(table, /* exclusive= */ false);
         List<String> stored = storedColumns(table);
         List<RowChange> outdated = found.stream()
                 .filter(change -> change.columnNames().containsAll(stored))
@@ -62,8 +62,8 @@ final class UniqueValueReleaser {
         if (!outdated.isEmpty()) {
             List<WritePlanner.Step> steps = new ArrayList<>();
             deletions(table, outdated, 0).forEach(new WritePlanner(config, steps)::addWithoutState);
-            new RowWriter(connection, any -> RowBatching.UNKNOWN, new RowSqlBuilder(Optional.of(guard.column())))
-                    .write(steps, false);
+            new RowWriter(connection, any -> RowBatching.UNKNOWN, new RowSqlBuilder(Optional.of(versioning.column())))
+                    .write(steps, /* locked= */ false);
             // The deletion is stored one version below the pending change, so that earlier changes stay stale and the
             // pending change is still applied.
             deletedRows.saveVersions(deletions(table, outdated, -1));
@@ -82,7 +82,7 @@ final class UniqueValueReleaser {
     private List<String> storedColumns(TableDefinition table) throws SQLException {
         return new PostgresTableDescription(connection, table.sql())
                 .columns().stream()
-                        .filter(column -> !column.generated() && !column.name().equals(guard.column()))
+                        .filter(column -> !column.generated() && !column.name().equals(versioning.column()))
                         .map(PostgresTableDescription.Column::name)
                         .toList();
     }

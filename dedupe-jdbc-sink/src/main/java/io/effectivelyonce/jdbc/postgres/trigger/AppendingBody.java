@@ -49,6 +49,7 @@ public record AppendingBody(List<Expression> expressions, Set<List<String>> tabl
             add(statement.part(1, statement.find("THEN")));
             read(statement.from(statement.find("THEN") + 1));
         } else if (statement.has(0, "INSERT")) {
+            // The tokens are INSERT, INTO, and either a table or a schema, a dot and a table.
             int afterName = statement.has(3, ".") ? 5 : 3;
             int values = statement.has(afterName, "(") ? statement.after(afterName) : afterName;
             boolean simple = statement.has(values, "VALUES", "SELECT")

@@ -37,12 +37,14 @@ public record TimestampTrigger(Set<String> columns, boolean readsClock) {
         } catch (SqlSyntaxException e) {
             return Optional.empty();
         }
+        // The assignments end before the five tokens "; RETURN NEW ; END", which a semicolon may follow.
         int end = all.size() - (all.has(all.size() - 1, ";") ? 6 : 5);
         if (!all.has(0, "BEGIN") || !hasSequence(all, end, ";", "RETURN", "NEW", ";", "END")) {
             return Optional.empty();
         }
         Set<String> columns = new HashSet<>();
         for (Expression assignment : all.part(1, end).split(";")) {
+            // The tokens are: NEW, a dot, the column, the operator, and then the value.
             if (!hasSequence(assignment, 0, "NEW", ".")
                     || !assignment.has(3, ":=", "=")
                     || !isTime(assignment.from(4), ambiguous)) {
