@@ -95,11 +95,11 @@ public final class BatchOptions {
                 Importance.LOW,
                 "How long a record may wait for the change of another row, in milliseconds. A record waits if it"
                         + " violates a foreign key or, when table mode updates a row, a second unique key; other"
-                        + " partitions continue meanwhile. The record is rejected when there has been no progress for"
+                        + " partitions continue meanwhile. The record is rejected when the sink has made no progress for"
                         + " this time, and at the latest after 60 times this time. With 0 it is rejected immediately."
                         + " Except for a copy of Debezium's rows with versions, and for deletes with versions,"
                         + " only the backlog that the record's own task writes"
-                        + " counts as progress. So use tasks.max=1 if the other row may be in another partition's backlog.");
+                        + " restarts the wait. So use tasks.max=1 if the other row may be in another partition's backlog.");
         group.add(
                 MAX_RETRIES,
                 ConfigDef.Type.INT,

@@ -115,7 +115,6 @@ public final class WritePlanner {
                             + " is no row that has it; take a new snapshot of the source table (see "
                             + MessageParts.REPAIR_OF_COPY + "). " + UnavailableValue.REMEDY);
         } else {
-
             addWrite(row, initial.rowNumber(), kindOfWrite(row, state));
             if (!initial.exists()) {
                 inserted.putIfAbsent(initial.rowNumber(), row);

@@ -104,7 +104,7 @@ final class ForeignKeyColumns {
     }
 
     /**
-     * Returns the statements that restore the foreign keys. They don't check existing rows, because a replicated child
+     * Returns the statements that restore the foreign keys. They don't check existing rows, because in a copy a child
      * row may have arrived before its parent.
      */
     List<String> addForeignKeysSql() {

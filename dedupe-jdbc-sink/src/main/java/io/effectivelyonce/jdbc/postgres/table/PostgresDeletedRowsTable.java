@@ -64,7 +64,8 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
 
     /**
      * Returns the function call that takes the advisory lock for a target table. The argument is an SQL expression for
-     * the table's name.
+     * the table's name. The hashed text must never change, because tasks of different releases have to take the same
+     * lock.
      */
     static String lock(String table, boolean exclusive) {
         return (exclusive ? "pg_advisory_xact_lock" : "pg_advisory_xact_lock_shared")
