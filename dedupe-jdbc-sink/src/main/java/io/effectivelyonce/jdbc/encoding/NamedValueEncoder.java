@@ -15,8 +15,8 @@ public final class NamedValueEncoder {
     private static final Logger LOG = LoggerFactory.getLogger(NamedValueEncoder.class);
 
     private final boolean decodesJson;
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
-    private final Set<List<String>> warnedOfValues = ConcurrentHashMap.newKeySet();
+    private final Set<String> warnedNames = ConcurrentHashMap.newKeySet();
+    private final Set<List<String>> loggedNamesAndWarnings = ConcurrentHashMap.newKeySet();
 
     /**
      * @param decodesJson whether logical types within JSON values, such as Debezium's timestamps, are decoded as the
@@ -44,14 +44,14 @@ public final class NamedValueEncoder {
 
     /** Logs a warning unless the task has logged the same one under that name, so that none hides another. */
     public void warnOnceOfEach(String name, String warning) {
-        if (warnedOfValues.add(List.of(name, warning))) {
+        if (loggedNamesAndWarnings.add(List.of(name, warning))) {
             LOG.warn("{}: {}", name, warning);
         }
     }
 
     /** Logs a warning about the values of a column or a parameter, unless the task has logged one under that name. */
     public void warnOnce(String name, String warning) {
-        if (warned.add(name)) {
+        if (warnedNames.add(name)) {
             LOG.warn("{}: {}", name, warning);
         }
     }

@@ -80,15 +80,16 @@ public final class TimeEncoder {
     /** Formats a duration, which may be negative or longer than a day. */
     public static String duration(Schema schema, Object value) {
         long count = TimeValues.count(schema, value);
+        // The count's unit is a second divided by ten to this power.
         int digits = (int) Math.log10((double) TimeValues.unit(schema).convert(Duration.ofSeconds(1)));
-        BigDecimal[] seconds = BigDecimal.valueOf(count, digits).abs().divideAndRemainder(BigDecimal.ONE);
-        long whole = seconds[0].longValueExact();
+        BigDecimal[] wholeAndFraction = BigDecimal.valueOf(count, digits).abs().divideAndRemainder(BigDecimal.ONE);
+        long whole = wholeAndFraction[0].longValueExact();
         return (count < 0 ? "-" : "")
                 + whole / 3600
                 + ':'
                 + whole / 60 % 60
                 + ':'
-                + seconds[1].add(BigDecimal.valueOf(whole % 60)).toPlainString();
+                + wholeAndFraction[1].add(BigDecimal.valueOf(whole % 60)).toPlainString();
     }
 
     private static String interval(Struct parts) {
@@ -111,6 +112,7 @@ public final class TimeEncoder {
     }
 
     private static String day(LocalDate date) {
+        // Java's year 0 is 1 BC.
         int year = date.getYear() > 0 ? date.getYear() : 1 - date.getYear();
         return String.format(Locale.ROOT, "%04d-%02d-%02d", year, date.getMonthValue(), date.getDayOfMonth());
     }

@@ -18,17 +18,28 @@ import java.util.stream.Collectors;
 /**
  * What the text of one statement shows of the tables, rows and columns that it writes. A statement that is no
  * {@link TableStatement} may write whatever it names, and a routine may write anything. Names are compared in lower
- * case and without their schema, so that two spellings never pass for two tables or columns.
+ * case and without their schema, so that two spellings never count as two tables or columns.
  */
 final class StatementFacts {
     private static final Set<String> WRITING_VERBS = Set.of("insert", "replace", "update", "delete", "merge");
 
     private final int position;
+
+    /** Is empty unless the statement is a simple INSERT, UPDATE or DELETE on one table. */
     private final Optional<TableStatement> parsed;
+
+    /** All names and keywords of the statement, in lower case. */
     private final Set<String> words;
+
+    /** The first keyword, in capitals. */
     private final String verb;
+
     private final String table;
+
+    /** The new value of each column that a parsed statement changes in an existing row. */
     private final Map<String, Expression> assignments = new HashMap<>();
+
+    /** See {@link #versionColumnOf}. The map has either all changed columns or none. */
     private final Map<String, String> versionColumns = new HashMap<>();
 
     StatementFacts(StatementConfig statement, IdentifierSyntax syntax) {
@@ -41,16 +52,18 @@ final class StatementFacts {
         List<String> target =
                 StatementEffect.of(statement.sql().toString(), syntax).target();
         this.table = callsRoutine() || target.isEmpty() ? "" : target.get(target.size() - 1);
-        parsed.ifPresent(known -> {
-            known.assignments().forEach((column, value) -> {
-                // MySQL's upsert needs an assignment, so "id = id" stands for doing nothing.
-                if (!value.column(known.alias()).equals(Optional.of(column))) {
-                    assignments.put(lower(column), value);
-                }
-            });
-            VersionCondition.guardsByColumn(known)
-                    .forEach((column, guard) -> versionColumns.put(lower(column), lower(guard)));
+        parsed.ifPresent(this::addAssignments);
+    }
+
+    private void addAssignments(TableStatement statement) {
+        statement.assignments().forEach((column, value) -> {
+            // MySQL's upsert needs an assignment, so "id = id" stands for doing nothing.
+            if (!value.column(statement.alias()).equals(Optional.of(column))) {
+                assignments.put(lower(column), value);
+            }
         });
+        VersionColumns.of(statement)
+                .forEach((column, versionColumn) -> versionColumns.put(lower(column), lower(versionColumn)));
     }
 
     private static String lower(String name) {
@@ -70,8 +83,10 @@ final class StatementFacts {
         return verb.equals("SELECT") || verb.equals("CALL") || Collections.disjoint(words, WRITING_VERBS);
     }
 
-    boolean mayWrite(String other) {
-        return table.equals(other) || callsRoutine() || (parsed.isEmpty() && !onlyInserts() && words.contains(other));
+    boolean mayWrite(String otherTable) {
+        return table.equals(otherTable)
+                || callsRoutine()
+                || (parsed.isEmpty() && !onlyInserts() && words.contains(otherTable));
     }
 
     boolean onlyInserts() {
@@ -99,6 +114,7 @@ final class StatementFacts {
         return parsed.isPresent() ? assignments.containsKey(column) : !onlyInserts() && words.contains(column);
     }
 
+    /** Returns whether the statement may change the column in another way than by adding to it. */
     boolean mayReplace(String column) {
         return mayChange(column) && !addsTo(column);
     }
@@ -122,13 +138,15 @@ final class StatementFacts {
         return !versionColumns.isEmpty();
     }
 
+    /** Returns whether every assignment has the form {@code n = n + amount} or {@code n = n - amount}. */
     boolean onlyAdds() {
         return !assignments.isEmpty() && columns().stream().allMatch(this::addsTo);
     }
 
     /**
-     * The result of {@code n = n - n} or {@code n = n + n * :rate} depends on the order of the events, and {@code json
-     * = json - :name || :member} replaces a member.
+     * Returns whether the assignment adds an amount that is independent of the column. The result of {@code n = n - n}
+     * or {@code n = n + n * :rate} depends on the order of the events, and {@code json = json - :name || :member}
+     * replaces a member.
      */
     private boolean addsTo(String column) {
         Expression value = assignments.getOrDefault(column, Expression.NONE);
@@ -150,7 +168,7 @@ final class StatementFacts {
     List<Token> subtracted() {
         return assignments.values().stream()
                 .filter(value -> value.has(value.find("+", "-"), "-"))
-                .map(value -> VersionCondition.eventValue(value.from(value.find("-") + 1), parsed.orElseThrow()))
+                .map(value -> VersionColumns.eventValue(value.from(value.find("-") + 1), parsed.orElseThrow()))
                 .flatMap(amount -> amount.tokens().stream())
                 .filter(token -> token.isParameter() || token.source().endsWith("'"))
                 .toList();
@@ -183,6 +201,7 @@ final class StatementFacts {
                 value.parameter().ifPresent(index -> parameters.put(lower(column), index));
             }
         });
+        // Changed columns don't identify the row, unless no other column does.
         if (!columns().containsAll(parameters.keySet())) {
             parameters.keySet().removeAll(columns());
         }

@@ -32,7 +32,7 @@ final class StatementMode implements WriteMode {
     private final MetadataFields metadata;
     private final StatementWriteSets writeSets;
 
-    /** The guards by the positions of their statements. */
+    /** The conditions of the statements that change their row only for a higher version, by position. */
     private final Map<Integer, VersionCondition> versionConditions = new HashMap<>();
 
     StatementMode(JdbcSinkConfig config, Dialect dialect, MetadataFields metadata) {
@@ -51,7 +51,7 @@ final class StatementMode implements WriteMode {
             TableStatement.find(statement.sql())
                     .filter(parsed -> deletedFrom.stream().noneMatch(parsed.table()::equalsIgnoreCase))
                     .flatMap(VersionCondition::of)
-                    .ifPresent(guard -> versionConditions.put(statement.position(), guard));
+                    .ifPresent(condition -> versionConditions.put(statement.position(), condition));
         }
     }
 
@@ -62,34 +62,35 @@ final class StatementMode implements WriteMode {
         try {
             described = database.run("describing the statements", dialect::describe);
         } catch (ConnectException e) {
-            String note = "The values are not converted to their parameters' types: " + e.getMessage();
+            String remark = "The values are not converted to their parameters' types: " + e.getMessage();
             return runs.stream()
                     .map(run -> statement(
                             run,
                             run.arguments().stream().map(PreviewValues::text).toList(),
-                            note))
+                            remark))
                     .toList();
         }
         List<StatementExplanation> explanations = described.explain(config.runOrder());
         // If events need separate transactions, the explanations of the statements already say so.
-        String way = described.batchRestriction().isEmpty()
+        String howCommitted = described.batchRestriction().isEmpty()
                 ? " " + config.transactionPerEvent().explain(Optional.empty())
                 : "";
         List<Effect> effects = new ArrayList<>();
         for (StatementRun run : runs) {
-            String note = explanations.get(run.statement().position()) + (effects.isEmpty() ? way : "");
-            effects.add(statement(run, described.arguments(run), note));
+            String remark = explanations.get(run.statement().position()) + (effects.isEmpty() ? howCommitted : "");
+            effects.add(statement(run, described.arguments(run), remark));
         }
         return effects;
     }
 
-    private static Effect statement(StatementRun run, List<String> arguments, String note) {
+    /** Describes one execution. Each argument is labelled with its number and name, as in {@code 1 :id}. */
+    private static Effect statement(StatementRun run, List<String> arguments, String remark) {
         ParsedSql sql = run.statement().sql();
         Map<String, String> values = new LinkedHashMap<>();
         for (int i = 0; i < arguments.size(); i++) {
             values.put((i + 1) + " :" + sql.parameters().get(i), arguments.get(i));
         }
-        return new Effect(Effect.STATEMENT + run.statement().name(), sql.driverText(), values, "", note);
+        return new Effect(Effect.STATEMENT + run.statement().name(), sql.driverText(), values, "", remark);
     }
 
     @Override
@@ -105,9 +106,9 @@ final class StatementMode implements WriteMode {
     @Override
     public Optional<VersionedWrite> versionedWrite(SinkRecord record, Change change) {
         for (StatementRun run : Change.Executions.in(change)) {
-            VersionCondition guard = versionConditions.get(run.statement().position());
-            if (guard != null) {
-                return guard.writeOf(run, record, metadata);
+            VersionCondition condition = versionConditions.get(run.statement().position());
+            if (condition != null) {
+                return condition.writeOf(run, record, metadata);
             }
         }
         return Optional.empty();

@@ -22,12 +22,15 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *
  * <p>Two events write the same row if they agree in all columns by which both of their statements identify a row. The
  * record's key stands for a row too: within its topic, and across topics for the tables that the event writes.
+ *
+ * <p>An event's {@link WriteSet} has two sets of names for rows: the rows that it touches, and those whose later
+ * changes it would overwrite. A late event is harmful if it overwrites a name that a later event touches.
  */
 final class StatementWriteSets {
     private static final Pattern NUMBER = Pattern.compile("null|[+-]?[\\d.]+([eE][+-]?\\d+)?");
 
     /**
-     * Another statement, or the same one, that may write a statement's table.
+     * A statement, possibly the same one, that may write a statement's table.
      *
      * @param sharedKeyColumns the columns by which both identify a row, each with the index of the first statement's
      *     parameter
@@ -39,7 +42,7 @@ final class StatementWriteSets {
      *
      * @param tables the tables that it may write
      * @param alwaysOverwrites whether it overwrites, whatever its arguments are
-     * @param subtracted the operands that make it overwrite unless they are numbers
+     * @param subtracted the operands after its minus signs, which make it overwrite unless they are numbers
      * @param needsRecordKey whether only the record's key can show that another event writes its row
      */
     private record Analysis(
@@ -49,13 +52,20 @@ final class StatementWriteSets {
             List<Token> subtracted,
             boolean needsRecordKey) {}
 
-    /** The row that the statement at this position writes, as far as one of its neighbours identifies rows too. */
+    /**
+     * Names a row that the statement at this position writes, by the key columns that it shares with one neighbour. An
+     * event touches the names with its statement's position, and overwrites those with the neighbours' positions.
+     */
     private record Row(int position, Map<String, String> values) {}
 
+    /** Names a row by the record's key, in any topic. */
     private record KeyInTable(String table, String key) {}
 
     private final List<StatementFacts> statements;
+
+    /** One analysis for each statement, by position. */
     private final List<Analysis> analyses;
+
     private final boolean hasRoutine;
 
     StatementWriteSets(List<StatementConfig> configured, IdentifierSyntax syntax) {
@@ -67,9 +77,9 @@ final class StatementWriteSets {
     }
 
     WriteSet of(SinkRecord record, List<StatementRun> runs) {
-        Object key = WriteSet.keyOf(record);
+        Object keyInTopic = WriteSet.keyOf(record);
         String keyText = WriteSet.nameOf(record.key());
-        Set<Object> touches = new HashSet<>(Set.of(key));
+        Set<Object> touches = new HashSet<>(Set.of(keyInTopic));
         Set<Object> overwrites = new HashSet<>();
         for (StatementRun run : runs) {
             int position = run.statement().position();
@@ -91,8 +101,9 @@ final class StatementWriteSets {
             }
             // A routine may have deleted what an insert brings back. Only the insert's own topic counts for that, or
             // every parent row would need --force for the events of its children.
-            if (overwritesKey || (hasRoutine && !mayOverwrite)) {
-                overwrites.add(key);
+            boolean mayUndoRoutine = hasRoutine && !mayOverwrite;
+            if (overwritesKey || mayUndoRoutine) {
+                overwrites.add(keyInTopic);
             }
         }
         return new WriteSet(touches, overwrites, OptionalLong.empty());
@@ -130,14 +141,12 @@ final class StatementWriteSets {
                 .map(other -> new Neighbour(other.position(), sharedKeyColumns(statement, other)))
                 .filter(neighbour -> !neighbour.sharedKeyColumns().isEmpty())
                 .toList();
-        return new Analysis(
-                tables,
-                neighbours,
-                alwaysOverwrites(statement, writers),
-                statement.onlyAdds() ? statement.subtracted() : List.of(),
-                !statement.namesKey() || neighbours.size() < writers.size());
+        List<Token> subtracted = statement.onlyAdds() ? statement.subtracted() : List.of();
+        boolean needsRecordKey = !statement.namesKey() || neighbours.size() < writers.size();
+        return new Analysis(tables, neighbours, alwaysOverwrites(statement, writers), subtracted, needsRecordKey);
     }
 
+    /** Returns whether the statement is an insert without a named key. Two of those never write the same row. */
     private static boolean onlyAddsRows(StatementFacts statement) {
         return statement.onlyInserts() && !statement.namesKey();
     }
@@ -171,12 +180,12 @@ final class StatementWriteSets {
     }
 
     /** Returns whether every statement that gives the column a value also stores the version of that value. */
-    private static boolean allStoreVersion(List<StatementFacts> writers, String column, String guard) {
+    private static boolean allStoreVersion(List<StatementFacts> writers, String column, String versionColumn) {
         return writers.stream()
-                .noneMatch(other -> other.insertsWithout(column, guard)
+                .noneMatch(other -> other.insertsWithout(column, versionColumn)
                         || (other.mayChange(column)
                                 && other.versionColumnOf(column)
-                                        .filter(guard::equals)
+                                        .filter(versionColumn::equals)
                                         .isEmpty()));
     }
 }

@@ -100,10 +100,11 @@ final class TableMode implements WriteMode {
     }
 
     private VersionedWrite ofRow(RowChange row) {
-        long target = Fingerprint.combine(Fingerprint.of(row.table().parts()), fingerprint(row.key()));
-        return new VersionedWrite(target, row.version().orElseThrow(), () -> contents(row));
+        long rowHash = Fingerprint.combine(Fingerprint.of(row.table().parts()), fingerprint(row.key()));
+        return new VersionedWrite(rowHash, row.version().orElseThrow(), () -> contents(row));
     }
 
+    /** Returns a hash of the columns outside of the key, except those that differ between duplicates of an event. */
     private long contents(RowChange row) {
         return fingerprint(row.others().stream()
                 .filter(column ->
@@ -111,6 +112,7 @@ final class TableMode implements WriteMode {
                 .toList());
     }
 
+    /** Returns a hash that doesn't depend on the order of the columns. */
     private static long fingerprint(List<ColumnValue> columns) {
         long hash = 1;
         for (ColumnValue column : columns) {

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 /**
  * Finds the parameters that are used in arithmetic with an integer literal, as in {@code :price * 2}. PostgreSQL gives
  * such a parameter the literal's type, whatever value is bound. A parameter in a division is left out, because it gets
- * a warning of its own.
+ * a separate warning.
  */
 public final class IntegerArithmeticCheck {
     private IntegerArithmeticCheck() {}

@@ -7,6 +7,10 @@ import java.util.Set;
 /**
  * The place of one parameter in a statement. Only the text is read, so the answers hold for both databases. A form that
  * isn't recognised counts as not {@linkplain #isPlain plain}.
+ *
+ * <p>A position is the index of a token. {@code statement.has(index, words)} tells whether that token is one of the
+ * words, and is false outside of the statement. {@code statement.after(index)} skips the token, or all that it opens.
+ * Each character of an operator is a token, except in {@code ::}, so an operator's length is also its number of tokens.
  */
 public final class ParameterPlace {
     private static final String[] OPERATOR_SIGNS = {
@@ -74,13 +78,13 @@ public final class ParameterPlace {
      * column, or is directly compared with or appended to a column.
      */
     public boolean isPlain() {
-        Span value = withEnclosingChoices();
+        Span value = asResult();
         return hasCast() || isInserted(value) || followsColumn(value) || precedesColumn(value) || isListedAfterColumn();
     }
 
     /** Returns the type to which the parameter's value is cast later, as in {@code nullif(:at, '')::timestamp}. */
     public Optional<String> laterCast() {
-        return castOf(withEnclosingChoices());
+        return castOf(asResult());
     }
 
     /**
@@ -155,13 +159,13 @@ public final class ParameterPlace {
     /** Returns whether the parameter stands for whole rows, as in {@code (id, sku) in (:pairs)}. */
     public boolean standsForRows() {
         String list = functionOf(bare);
-        int close = opener(bare.from()) - (list.equals("in") ? 2 : 3);
-        if (!list.matches("(not )?in") || !statement.has(close, ")")) {
+        int closing = tokenBeforeIn(list);
+        if (!list.matches("(not )?in") || !statement.has(closing, ")")) {
             return false;
         }
-        int open = opener(close);
-        Expression row = contentOf(open);
-        return !followsFunction(open) && !row.contains("SELECT") && row.contains(",");
+        int opening = opener(closing);
+        Expression row = contentOf(opening);
+        return !followsFunction(opening) && !row.contains("SELECT") && row.contains(",");
     }
 
     /** Returns whether the parameter is tested for equality with another parameter. */
@@ -178,6 +182,7 @@ public final class ParameterPlace {
                 && statement.has(withCast().to(), ")", "]");
     }
 
+    /** Returns the parameter together with its {@code ::type} or {@code CAST(... AS type)}, if it has one. */
     private Span withCast() {
         if (!hasCast()) {
             return bare;
@@ -200,6 +205,7 @@ public final class ParameterPlace {
             return Optional.empty();
         }
         int type = span.to() + 1;
+        // A precision such as (3) takes three tokens between the type and WITH TIME ZONE.
         boolean hasZone = statement.has(type, "timetz")
                 || statement.has(statement.has(type + 1, "(") ? type + 4 : type + 1, "WITH");
         return Optional.of(
@@ -207,7 +213,7 @@ public final class ParameterPlace {
     }
 
     /** Returns the largest expression whose result can be the parameter's value, such as {@code coalesce(:a, b)}. */
-    private Span withEnclosingChoices() {
+    private Span asResult() {
         Span span = bare;
         while (RETURN_AN_ARGUMENT.contains(functionOf(span))
                 || (statement.has(span.from() - 1, "THEN", "ELSE")
@@ -218,17 +224,17 @@ public final class ParameterPlace {
         return span;
     }
 
-    /** Returns whether the expression is a whole element of an INSERT's VALUES or of its own SELECT list. */
+    /** Returns whether the expression is a whole element of an INSERT's VALUES or of its SELECT list. */
     private boolean isInserted(Span span) {
-        int open = opener(span.from());
-        if (contentOf(open).contains("INSERT", "REPLACE")) {
+        int opening = opener(span.from());
+        if (contentOf(opening).contains("INSERT", "REPLACE")) {
             return statement.has(span.from() - 1, "SELECT", "DISTINCT", ",")
                     && (span.to() == statement.size()
                             || statement.has(span.to(), ",", ")", "AS", "FROM", "WHERE", "ON", "UNION"));
         }
         return isElement(span)
-                && statement.has(open - 1, "VALUES", "VALUE", ",")
-                && contentOf(opener(open)).contains("INSERT", "REPLACE");
+                && statement.has(opening - 1, "VALUES", "VALUE", ",")
+                && contentOf(opener(opening)).contains("INSERT", "REPLACE");
     }
 
     /** Returns whether the expression is a call of a JSON function, or is cast to JSON. */
@@ -241,22 +247,28 @@ public final class ParameterPlace {
 
     /** Returns whether the expression follows the equals sign of an assignment. */
     private boolean isAssigned(Span span) {
-        int target = statement.has(span.from() - 2, ")") ? opener(span.from() - 2) : span.from() - 2;
-        while (statement.has(target - 1, ".")) {
-            target -= 2;
+        // The assignment begins with a list of columns in parentheses, or with a name that may be qualified.
+        int begin = statement.has(span.from() - 2, ")") ? opener(span.from() - 2) : span.from() - 2;
+        while (statement.has(begin - 1, ".")) {
+            begin -= 2;
         }
-        return statement.has(span.from() - 1, "=") && statement.has(target - 1, "SET", "UPDATE", ",");
+        return statement.has(span.from() - 1, "=") && statement.has(begin - 1, "SET", "UPDATE", ",");
     }
 
+    /** Returns whether the expression is the whole operand after a column and an operator, as in {@code id = :id}. */
     private boolean followsColumn(Span span) {
         String signs = signsBefore(span);
         boolean isTyped = TYPED_BY_COLUMN.contains(signs) || statement.has(span.from() - 1, "LIKE", "ILIKE");
+        int operatorTokens = Math.max(1, signs.length());
         return isTyped
-                && isColumn(span.from() - Math.max(1, signs.length()) - 1)
+                && isColumn(span.from() - operatorTokens - 1)
                 && signsAfter(span).isEmpty()
                 && !statement.has(span.to(), "BETWEEN");
     }
 
+    /**
+     * Returns whether the expression is the whole operand before an operator and a column, as in {@code :id = t.id}.
+     */
     private boolean precedesColumn(Span span) {
         String signs = signsAfter(span);
         int column = span.to() + signs.length();
@@ -267,10 +279,16 @@ public final class ParameterPlace {
                 && signsBefore(span).isEmpty();
     }
 
+    /** Returns whether the parameter is an element in {@code column [NOT] IN (...)}. */
     private boolean isListedAfterColumn() {
         String list = functionOf(bare);
-        return (list.equals("in") && isColumn(opener(bare.from()) - 2))
-                || (list.equals("not in") && isColumn(opener(bare.from()) - 3));
+        return (list.equals("in") || list.equals("not in")) && isColumn(tokenBeforeIn(list));
+    }
+
+    /** Returns the index of the token before the IN or NOT IN whose list has the parameter. */
+    private int tokenBeforeIn(String list) {
+        int keywords = list.equals("in") ? 1 : 2;
+        return opener(bare.from()) - keywords - 1;
     }
 
     private boolean isColumn(int index) {
@@ -289,7 +307,7 @@ public final class ParameterPlace {
         return statement.has(next, "/");
     }
 
-    /** Each character of an operator is a token, so the operator is the whole run of signs. */
+    /** Returns the operator directly before the expression, or an empty text if there is none. */
     private String signsBefore(Span span) {
         StringBuilder signs = new StringBuilder();
         for (int i = span.from() - 1; statement.has(i, OPERATOR_SIGNS); i--) {
@@ -306,14 +324,15 @@ public final class ParameterPlace {
         return signs.toString();
     }
 
+    /** Returns the word before the list of which the expression is a whole element, as {@link #list} does. */
     private String functionOf(Span span) {
-        int open = opener(span.from());
-        if (!isElement(span) || !followsFunction(open)) {
+        int opening = opener(span.from());
+        if (!isElement(span) || !followsFunction(opening)) {
             return "";
         }
-        return statement.has(open - 1, "IN") && statement.has(open - 2, "NOT")
+        return statement.has(opening - 1, "IN") && statement.has(opening - 2, "NOT")
                 ? "not in"
-                : statement.tokens().get(open - 1).name();
+                : statement.tokens().get(opening - 1).name();
     }
 
     private boolean isElement(Span span) {
@@ -332,21 +351,25 @@ public final class ParameterPlace {
 
     /** Returns the call, parentheses or CASE around the expression, or null if there is none. */
     private Span around(Span span) {
-        int open = opener(span.from());
-        return open < 0 ? null : new Span(followsFunction(open) ? open - 1 : open, statement.after(open));
+        int opening = opener(span.from());
+        return opening < 0
+                ? null
+                : new Span(followsFunction(opening) ? opening - 1 : opening, statement.after(opening));
     }
 
-    private boolean followsFunction(int open) {
-        return statement.has(open, "(", "[") && isName(open - 1) && !statement.has(open - 1, BEFORE_EXPRESSION);
+    private boolean followsFunction(int opening) {
+        return statement.has(opening, "(", "[")
+                && isName(opening - 1)
+                && !statement.has(opening - 1, BEFORE_EXPRESSION);
     }
 
     /** Returns the index of the innermost parenthesis, bracket or CASE around a token, or -1 if there is none. */
     private int opener(int index) {
-        int open = index - 1;
-        while (open >= 0 && !(statement.has(open, "(", "[", "CASE") && statement.after(open) > index)) {
-            open--;
+        int opening = index - 1;
+        while (opening >= 0 && !(statement.has(opening, "(", "[", "CASE") && statement.after(opening) > index)) {
+            opening--;
         }
-        return open;
+        return opening;
     }
 
     private Expression contentOf(int opener) {

@@ -22,7 +22,10 @@ public final class ParsedSql {
             List.of("INSERT", "REPLACE", "UPDATE", "DELETE", "SELECT", "WITH", "CALL");
 
     private final String text;
+
+    /** The tokens of the statement, without semicolons. */
     private final Expression all;
+
     private final List<NamedParameter> parameters;
 
     private ParsedSql(String text, Expression all) {
@@ -142,7 +145,7 @@ public final class ParsedSql {
         return tokens().get(0).source().toUpperCase(Locale.ROOT);
     }
 
-    /** Returns the statement with a JDBC placeholder for each parameter. */
+    /** Returns the statement with a question mark for each parameter. */
     public String driverText() {
         return bareDriverText() + text.substring(all.last().end());
     }
@@ -156,7 +159,7 @@ public final class ParsedSql {
         for (int at = 0; at < all.size(); at++) {
             Token token = tokens().get(at);
             if (token.isParameter()) {
-                // Without a space, the driver would take the placeholder for a part of the operator ? after it.
+                // Without a space, the driver would take the parameter for a part of the operator ? after it.
                 boolean touchesOperator =
                         all.has(at + 1, "?") && tokens().get(at + 1).gap().isEmpty();
                 replacements.put(token, touchesOperator ? "? " : "?");

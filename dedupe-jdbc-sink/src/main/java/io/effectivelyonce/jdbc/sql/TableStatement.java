@@ -74,7 +74,8 @@ public record TableStatement(
     /**
      * Returns the values of an INSERT by column, in the statement's order.
      *
-     * @param tableColumns the table's columns in their order, which an INSERT without a list of columns fills
+     * @param tableColumns the table's columns in their order, which an INSERT without a list of columns fills. If they
+     *     are unknown, an empty list gives only the columns that the statement lists.
      */
     public Map<String, Expression> inserted(Collection<String> tableColumns) {
         Map<String, Expression> values = new LinkedHashMap<>();
@@ -101,7 +102,10 @@ public record TableStatement(
         return read.stream().anyMatch(each -> !Collections.disjoint(each.names(), List.of(column, alias, "excluded")));
     }
 
-    /** Returns whether the parameter with this index has no part in choosing the rows that are changed or skipped. */
+    /**
+     * Returns whether the parameter with this index is only stored, and so has no part in choosing the rows that are
+     * changed or skipped.
+     */
     public boolean onlyStores(int parameter) {
         List<Expression> stored = new ArrayList<>(assignments.values());
         insert.ifPresent(row -> {
@@ -149,18 +153,25 @@ public record TableStatement(
     /** Returns the columns that the WHERE clause requires to equal a parameter, each with that parameter's index. */
     public Map<String, Integer> equalities() {
         Map<String, Integer> parameters = new HashMap<>();
-        if (!condition.contains("OR", "BETWEEN")) {
-            for (Expression part : condition.split("AND")) {
-                List<Expression> sides = part.split("=");
-                for (int i = 0; sides.size() == 2 && i < 2; i++) {
-                    Optional<Integer> parameter = sides.get(1 - i).parameter();
-                    sides.get(i)
-                            .column(alias)
-                            .ifPresent(column -> parameter.ifPresent(index -> parameters.put(column, index)));
-                }
+        if (condition.contains("OR", "BETWEEN")) {
+            return parameters;
+        }
+        for (Expression part : condition.split("AND")) {
+            List<Expression> sides = part.split("=");
+            if (sides.size() == 2) {
+                addEquality(sides.get(0), sides.get(1), parameters);
+                addEquality(sides.get(1), sides.get(0), parameters);
             }
         }
         return parameters;
+    }
+
+    private void addEquality(Expression columnSide, Expression parameterSide, Map<String, Integer> parameters) {
+        Optional<String> column = columnSide.column(alias);
+        Optional<Integer> parameter = parameterSide.parameter();
+        if (column.isPresent() && parameter.isPresent()) {
+            parameters.put(column.get(), parameter.get());
+        }
     }
 
     /**
@@ -171,9 +182,10 @@ public record TableStatement(
         Expression value = assignments.get(column);
         int sign = value.find("+", "-");
         Expression amount = value.from(sign + 1);
-        return value.part(0, sign).column(alias).equals(Optional.of(column))
-                        && (amount.signedOperand().isPresent() || (upserts() && amount.isExcluded(column)))
-                ? Optional.of(new Increment(amount, value.has(sign, "-")))
-                : Optional.empty();
+        if (!value.part(0, sign).column(alias).equals(Optional.of(column))) {
+            return Optional.empty();
+        }
+        boolean isPlainAmount = amount.signedOperand().isPresent() || (upserts() && amount.isExcluded(column));
+        return isPlainAmount ? Optional.of(new Increment(amount, value.has(sign, "-"))) : Optional.empty();
     }
 }

@@ -14,8 +14,13 @@ final class TableStatementParser {
     private static final String OTHER_FORM = "it is not a plain INSERT of one row of VALUES, UPDATE or DELETE";
 
     private final Expression all;
+
+    /** The tokens that haven't been read yet. Each method that reads or accepts tokens removes them from the front. */
     private Expression rest;
+
+    /** This field and the next are set by {@link #readTableAndAlias}. */
     private String table;
+
     private String alias;
 
     TableStatementParser(ParsedSql sql) {
@@ -28,12 +33,9 @@ final class TableStatementParser {
         // After ON DUPLICATE KEY UPDATE, VALUES(column) is a function and not a subquery.
         boolean updatesDuplicates = all.has(all.find("ON") + 1, "DUPLICATE");
         for (int i = 0; i < all.size(); i++) {
-            refuseIf(
-                    all.has(i, "SELECT", "TABLE")
-                            || (all.has(i, "(")
-                                    && all.has(i + 1, "VALUES", "WITH")
-                                    && !(updatesDuplicates && all.has(i + 2, "("))),
-                    "it contains a query");
+            boolean opensQuery =
+                    all.has(i, "(") && all.has(i + 1, "VALUES", "WITH") && !(updatesDuplicates && all.has(i + 2, "("));
+            refuseIf(all.has(i, "SELECT", "TABLE") || opensQuery, "it contains a query");
             refuseIf(all.has(i, "RETURNING"), "it has a RETURNING clause");
         }
         if (accept("INSERT") || accept("REPLACE")) {
@@ -63,7 +65,8 @@ final class TableStatementParser {
             last = readName();
             table += "." + last.source();
         }
-        alias = (accept("AS") || !(rest.isEmpty() || rest.has(0, next)) ? readName() : last).name();
+        boolean hasAlias = accept("AS") || !(rest.isEmpty() || rest.has(0, next));
+        alias = hasAlias ? readName().name() : last.name();
     }
 
     private TableStatement readInsert() throws NotCombinableException {
@@ -77,6 +80,7 @@ final class TableStatementParser {
         Expression onConflict = rest;
         List<String> conflictColumns = List.of();
         Map<String, Expression> assignments = Map.of();
+        // MySQL's upsert is [AS alias] ON DUPLICATE KEY UPDATE, and PostgreSQL's is ON CONFLICT.
         if (rest.has(rest.find("ON") + 1, "DUPLICATE") && rest.has(0, "AS", "ON")) {
             readUntil("UPDATE");
             assignments = readAssignments("UPDATE");
@@ -131,6 +135,7 @@ final class TableStatementParser {
         return items.isEmpty() ? List.of() : items.split(",");
     }
 
+    /** Reads the tokens before the first of these words outside of parentheses, or all tokens if there is none. */
     private Expression readUntil(String... words) {
         Expression part = rest.part(0, rest.find(words));
         rest = rest.from(part.size());

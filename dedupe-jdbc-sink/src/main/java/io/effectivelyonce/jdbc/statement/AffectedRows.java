@@ -9,11 +9,11 @@ public final class AffectedRows {
     private AffectedRows() {}
 
     /**
-     * Returns the number of rows in the statement's current result, which is a result set if {@code rows} is true, and
-     * an update count otherwise.
+     * Returns the number of rows in the statement's current result, which is a result set if {@code isResultSet} is
+     * true, and an update count otherwise.
      */
-    public static int of(Statement statement, boolean rows) throws SQLException {
-        if (!rows) {
+    public static int of(Statement statement, boolean isResultSet) throws SQLException {
+        if (!isResultSet) {
             return statement.getUpdateCount();
         }
         int count = 0;

@@ -33,23 +33,24 @@ public final class IncrementSums {
     public static Optional<List<List<String>>> of(
             List<List<String>> rows, int[] scales, Function<List<String>, String> key) {
         List<Sum> sums = new ArrayList<>();
-        Map<String, Sum> last = new HashMap<>();
+        Map<String, Sum> lastSumByKey = new HashMap<>();
         for (List<String> row : rows) {
             Optional<BigDecimal[]> amounts = amounts(row, scales);
             if (amounts.isEmpty()) {
                 return Optional.empty();
             }
-            String name = key.apply(row);
-            Sum sum = last.get(name);
+            String rowKey = key.apply(row);
+            Sum sum = lastSumByKey.get(rowKey);
             if (sum == null || !sum.add(row, amounts.get())) {
                 sum = new Sum(row, amounts.get());
-                last.put(name, sum);
+                lastSumByKey.put(rowKey, sum);
                 sums.add(sum);
             }
         }
         return Optional.of(sums.stream().map(Sum::arguments).toList());
     }
 
+    /** Returns the amounts by parameter, with null for the other parameters, or empty if an amount can't be summed. */
     private static Optional<BigDecimal[]> amounts(List<String> row, int[] scales) {
         BigDecimal[] amounts = new BigDecimal[scales.length];
         for (int i = 0; i < scales.length; i++) {
@@ -67,6 +68,7 @@ public final class IncrementSums {
     }
 
     private static final class Sum {
+        /** The arguments of the first execution in the sum. */
         private final List<String> first;
 
         /** The array has null for the parameters that are not amounts. */
@@ -85,9 +87,10 @@ public final class IncrementSums {
          */
         boolean add(List<String> row, BigDecimal[] more) {
             for (int i = 0; i < amounts.length; i++) {
-                if (amounts[i] == null
-                        ? !Objects.equals(first.get(i), row.get(i))
-                        : amounts[i].signum() * more[i].signum() < 0) {
+                boolean fits = amounts[i] == null
+                        ? Objects.equals(first.get(i), row.get(i))
+                        : amounts[i].signum() * more[i].signum() >= 0;
+                if (!fits) {
                     return false;
                 }
             }

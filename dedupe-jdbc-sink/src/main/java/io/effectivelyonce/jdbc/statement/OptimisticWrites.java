@@ -21,6 +21,10 @@ public final class OptimisticWrites {
     private static final int LONGEST_PAUSE = PAUSE_FACTOR * PAUSE_FACTOR;
 
     private final int backlog;
+
+    /**
+     * The number of large batches to skip after a failure. Each failure multiplies it, and each success takes one off.
+     */
     private int pause = 1;
 
     /** The first batch is written in the usual way, which shows that the server accepts the configured statement. */
@@ -64,8 +68,8 @@ public final class OptimisticWrites {
         } catch (SQLException | DatabaseException e) {
             pause = Math.min(LONGEST_PAUSE, pause * PAUSE_FACTOR);
             batchesToSkip = pause;
-            if (e instanceof SQLException refusal
-                    && SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, refusal) == FailureCause.DUPLICATE_KEY) {
+            if (e instanceof SQLException error
+                    && SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, error) == FailureCause.DUPLICATE_KEY) {
                 throw new RepeatException(RepeatReason.ROW_EXISTS);
             }
             throw e;

@@ -29,8 +29,8 @@ public record StatementExplanation(String statement, Method method, boolean summ
     }
 
     /** Returns the explanation that applies when a restriction forbids combining any executions. */
-    public StatementExplanation separated(BatchRestriction shared) {
-        return new StatementExplanation(statement, Method.ROW_BY_ROW, false, List.of(shared.toString()));
+    public StatementExplanation separated(BatchRestriction restriction) {
+        return new StatementExplanation(statement, Method.ROW_BY_ROW, false, List.of(restriction.toString()));
     }
 
     public StatementExplanation with(List<String> moreLimits) {
