@@ -56,19 +56,20 @@ final class LogicalTypeEncoder {
         }
     }
 
+    /** Converts a date, time or interval to text, or returns empty if the value suits the type as it is. */
     private static Optional<String> time(LogicalType logical, Schema schema, Object value, PostgresType type) {
-        boolean decoded;
+        boolean needsConversion;
         if (value instanceof String text) {
             // The server can read these strings itself, except for dates with a zone and years with a sign.
-            decoded = (logical == LogicalType.DATE || (logical.isTimestamp() && TimeValues.isUnusual(text)))
+            needsConversion = (logical == LogicalType.DATE || (logical.isTimestamp() && TimeValues.isUnusual(text)))
                     && type.isDateOrTimestamp();
         } else if (value instanceof Number && logical == LogicalType.TIME && type.isInterval()) {
             // A TIME value from MySQL may be negative or longer than a day.
             return Optional.of(TimeEncoder.duration(schema, value));
         } else {
-            decoded = value instanceof Number ? !type.isNumber() : !type.isJson();
+            needsConversion = value instanceof Number ? !type.isNumber() : !type.isJson();
         }
-        return decoded ? Optional.of(TimeEncoder.of(schema, value)) : Optional.empty();
+        return needsConversion ? Optional.of(TimeEncoder.of(schema, value)) : Optional.empty();
     }
 
     /**
@@ -144,6 +145,7 @@ final class LogicalTypeEncoder {
 
     /** Converts well-known binary to the extended form with this SRID; returns extended WKB unchanged. */
     private static byte[] withReference(byte[] wkb, int srid) {
+        // WKB begins with one byte for the byte order and four for the kind. The SRID goes behind them.
         if (wkb.length < 5) {
             return wkb;
         }

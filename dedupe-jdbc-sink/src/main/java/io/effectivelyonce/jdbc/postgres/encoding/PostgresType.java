@@ -20,7 +20,8 @@ import org.apache.kafka.connect.data.Struct;
  * determines how values are encoded.
  *
  * @param name the type's name in the server's catalog; the name of an array type begins with an underscore
- * @param partOfKey whether the values are a part of a row's key
+ * @param partOfKey whether the values are a part of a row's key. There, a text with an unusual time zone isn't
+ *     converted to UTC, because existing rows have its local time.
  * @param decimalSeparator the character before the fraction in the type's input; only for money can it be a comma
  */
 public record PostgresType(String name, boolean partOfKey, char decimalSeparator) implements ColumnType {
@@ -38,7 +39,8 @@ public record PostgresType(String name, boolean partOfKey, char decimalSeparator
             Set.of("int2", "int4", "int8", "numeric", "float4", "float8", "oid", "money");
 
     /**
-     * Returns the base type of each type, with its position; for an array, the array type of the elements' base type.
+     * Selects the position, from 1, and the base type's name for each of the given types; for an array, the array type
+     * of the elements' base type. Both recursions follow domains ({@code typtype = 'd'}) down to their base.
      */
     private static final String BASE_TYPES = """
             WITH RECURSIVE given AS (
@@ -55,12 +57,12 @@ public record PostgresType(String name, boolean partOfKey, char decimalSeparator
                 UNION ALL
                 SELECT place, under.typtype, under.typbasetype, under.typname
                 FROM elements JOIN pg_type AS under ON under.oid = elements.typbasetype WHERE elements.typtype = 'd')
-            SELECT place, coalesce('_' || elements.typname, given.typname)
+            SELECT place, coalesce('_' || elements.typname, given.typname) AS base_type
             FROM given LEFT JOIN elements USING (place)
             WHERE given.typtype <> 'd' AND coalesce(elements.typtype, '') <> 'd' ORDER BY place""";
 
     public PostgresType(String name) {
-        this(name, false, '.');
+        this(name, /* partOfKey= */ false, '.');
     }
 
     /** Converts a type name of the driver, which is quoted and has a schema if the schema isn't on the search path. */
@@ -86,9 +88,13 @@ public record PostgresType(String name, boolean partOfKey, char decimalSeparator
         Object names = Catalog.array(
                 connection, driversNames.stream().map(PostgresType::quoted).toList());
         Sql.forEach(
-                connection, BASE_TYPES, row -> types.set(row.getInt(1) - 1, new PostgresType(row.getString(2))), names);
+                connection,
+                BASE_TYPES,
+                row -> types.set(row.getInt("place") - 1, new PostgresType(row.getString("base_type"))),
+                names);
         if (types.stream().anyMatch(PostgresType::isMoney) && hasCommaInMoney(connection)) {
-            types.replaceAll(type -> type.isMoney() ? new PostgresType(type.name(), false, ',') : type);
+            types.replaceAll(
+                    type -> type.isMoney() ? new PostgresType(type.name(), /* partOfKey= */ false, ',') : type);
         }
         return types;
     }
@@ -118,6 +124,12 @@ public record PostgresType(String name, boolean partOfKey, char decimalSeparator
             LeadingZeros.check(selected.value(), name, warnings);
         }
         String encoded = ValueEncoder.of(selected.schema(), selected.value(), this, decodesJson);
+        warnOfTimeZone(selected, decodesJson, encoded, warnings);
+        return encoded;
+    }
+
+    private void warnOfTimeZone(
+            SelectedValue selected, boolean decodesJson, String encoded, Consumer<String> warnings) {
         if (isConvertedUnlessInKey(selected, decodesJson, encoded)) {
             warnings.accept("a text has a time zone in an unusual spelling. The sink stores that time in UTC, but a new"
                     + " key, index or statement that finds rows by a time can make it store the local time instead. To"
@@ -142,7 +154,6 @@ public record PostgresType(String name, boolean partOfKey, char decimalSeparator
                     + " Greenwich, and GMT+0100 as 100 hours, so it probably stores a wrong time. Send each time as"
                     + " in 2026-03-04T10:00:00+01:00.");
         }
-        return encoded;
     }
 
     /** Returns whether the value has a time that was converted to UTC, and that a key would keep as the local time. */
@@ -167,7 +178,7 @@ public record PostgresType(String name, boolean partOfKey, char decimalSeparator
 
     @Override
     public PostgresType inKey() {
-        return new PostgresType(name, true, decimalSeparator);
+        return new PostgresType(name, /* partOfKey= */ true, decimalSeparator);
     }
 
     @Override

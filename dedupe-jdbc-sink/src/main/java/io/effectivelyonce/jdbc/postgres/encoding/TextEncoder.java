@@ -15,6 +15,7 @@ final class TextEncoder {
     private static final String FIRST_DAY = "1970-01-01T";
 
     private static final int LONGEST_NAME = 63;
+    private static final int LENGTH_OF_DATE = "2026-03-04".length();
     private static final int DIGITS_OF_DATE = "20260304".length();
 
     private TextEncoder() {}
@@ -32,6 +33,7 @@ final class TextEncoder {
             case "time" -> withoutOffset(text, type);
             case "hstore" -> text.startsWith("{") ? HstoreEncoder.ofJson(text) : text;
             case "name" -> requireLength(text, LONGEST_NAME, type);
+            // The type "char" also reads one byte as an octal escape, such as \351.
             case "char" -> text.matches("\\\\[0-7]{3}") ? text : requireLength(text, 1, type);
             default -> text;
         };
@@ -84,28 +86,31 @@ final class TextEncoder {
      * Logical types are stored in UTC there too.
      */
     private static String withoutOffset(String text, PostgresType type) {
-        int time = text.length() > 10 && text.charAt(4) == '-' && text.charAt(7) == '-' ? 11 : 0;
-        if (time == 0 && !(text.length() > 5 && text.charAt(2) == ':')) {
+        // The usual forms begin like 2026-03-04T10:00 or like 10:00.
+        boolean hasDate = text.length() > LENGTH_OF_DATE && ZonedText.beginsWithIsoDate(text);
+        boolean beginsWithTime = text.length() > "10:00".length() && text.charAt(2) == ':';
+        if (!hasDate && !beginsWithTime) {
             // Existing rows have the local time in such a key, and their changes and replays must still find them.
             return type.partOfKey() ? text : ZonedText.inUtc(text, type).orElse(text);
         }
-        int zone = time;
-        while (zone < text.length() && isTimeCharacter(text.charAt(zone))) {
-            zone++;
+        int timeStart = hasDate ? LENGTH_OF_DATE + 1 : 0;
+        int zoneStart = timeStart;
+        while (zoneStart < text.length() && isTimeCharacter(text.charAt(zoneStart))) {
+            zoneStart++;
         }
-        if (zone == text.length() || isUtc(text, zone)) {
+        if (zoneStart == text.length() || isUtc(text, zoneStart)) {
             return text;
         }
-        if (time == 0 && type.name().equals("timestamp")) {
+        if (!hasDate && type.name().equals("timestamp")) {
             throw new RecordException("the database expects timestamp, but the string doesn't begin with a date; send"
                     + " ISO text, as in 2026-03-04T10:00:00+01:00, or make the column a time");
         }
         try {
-            String clock = text.substring(time, zone).strip();
-            LocalDateTime local = time == 0
-                    ? LocalDateTime.parse(FIRST_DAY + clock)
-                    : LocalDateTime.parse(text.substring(0, 10) + 'T' + clock);
-            ZoneOffset offset = ZoneOffset.of(text.substring(zone));
+            String clock = text.substring(timeStart, zoneStart).strip();
+            LocalDateTime local = hasDate
+                    ? LocalDateTime.parse(text.substring(0, LENGTH_OF_DATE) + 'T' + clock)
+                    : LocalDateTime.parse(FIRST_DAY + clock);
+            ZoneOffset offset = ZoneOffset.of(text.substring(zoneStart));
             return type.name().equals("time")
                     ? local.minusSeconds(offset.getTotalSeconds()).toLocalTime().toString()
                     : TimeEncoder.moment(local.toInstant(offset));

@@ -33,7 +33,7 @@ public final class ValueEncoder {
     }
 
     static String of(Schema schema, Object value, PostgresType type) {
-        return of(schema, value, type, false);
+        return of(schema, value, type, /* decodesJson= */ false);
     }
 
     static String of(Schema schema, Object value, PostgresType type, boolean decodesJson) {

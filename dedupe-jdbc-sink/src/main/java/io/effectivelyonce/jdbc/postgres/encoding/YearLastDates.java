@@ -11,8 +11,10 @@ import java.util.regex.Pattern;
  * number as the month unless its DateStyle says otherwise.
  */
 final class YearLastDates {
+    /** The groups are the first number, the separator, the second number and the year. */
     private static final Pattern YEAR_LAST =
             Pattern.compile(" *(\\d\\d?)([./-]) ?(\\d\\d?)\\2 ?(\\d{4}|\\d\\d)(?!\\d)");
+
     private static final int MONTHS = 12;
 
     private YearLastDates() {}

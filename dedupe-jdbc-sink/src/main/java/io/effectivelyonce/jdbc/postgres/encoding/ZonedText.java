@@ -36,7 +36,8 @@ final class ZonedText {
     private static final int LONGEST_TIME = 100;
 
     /**
-     * An offset after GMT must have minutes, as in Java and JavaScript, because GMT+1 lies west of Greenwich for POSIX.
+     * Splits a text into its date, time of day and offset. The year may follow the offset. An offset after GMT must
+     * have minutes, as in Java and JavaScript, because GMT+1 lies west of Greenwich for POSIX.
      */
     private static final Pattern WITH_OFFSET = Pattern.compile("""
         (?ix) (?<date>.*?) (?:^|[T\\s])
@@ -69,7 +70,10 @@ final class ZonedText {
     private static final Pattern OFFSET =
             Pattern.compile("(?i)(?:\\+|(?:\\s|:\\d\\d?|T\\d{4}|\\d{6}|[AP]M|GMT|UTC)(?:\\.\\d*+)?-)[ 0:]{0,8}[1-9]");
 
-    /** Matches each word that is not known to be harmless. */
+    /**
+     * Matches the first letter of a word that may name a zone: any word but a weekday, a month, a name of UTC or a
+     * keyword of times.
+     */
     private static final Pattern ZONE_NAME = Pattern.compile(
             "(?i)(?<![a-z])(?!(?:" + WEEKDAYS + "|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*+"
                     + "|t|j|z|zulu|ut|etc|utc|gmt|am|pm|ad|bc|at|infinity|epoch|allballs"
@@ -117,6 +121,7 @@ final class ZonedText {
                 .withHour(hour);
     }
 
+    /** Parses a date in one of the {@link #DATES}, ignoring its weekday and separators. */
     private static Optional<LocalDate> date(String text) {
         String words = DATE_SEPARATORS.matcher(text).replaceAll(" ").strip();
         for (DateTimeFormatter format : DATES) {

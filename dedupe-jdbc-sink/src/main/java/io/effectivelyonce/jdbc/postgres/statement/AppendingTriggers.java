@@ -26,41 +26,51 @@ import java.util.stream.Collectors;
  * end of a statement, in the order of its rows. So within one transaction, a statement for many rows appends the same
  * rows as a statement for each, provided that it has the rows in the order of their events.
  *
- * @param digests the versions of the tables that get the rows; empty if there are no such triggers
+ * @param digests for each trigger, the digest of the tables that get its rows; empty if there are no such triggers
  */
 public record AppendingTriggers(Set<CatalogDigest> digests) {
     public static final AppendingTriggers NONE = new AppendingTriggers(Set.of());
 
     public static final String REASON = "the table's triggers only append rows to other tables";
 
-    /** Selects only one of the copies that the partitions have of a trigger. */
+    /**
+     * Selects the triggers with the given OIDs, but only one of the copies that the partitions have of a trigger. In
+     * {@code tgtype}, the flag 1 means FOR EACH ROW and the flag 2 means BEFORE.
+     */
     private static final String TRIGGERS = """
-            SELECT DISTINCT ON (tgfoid, after_row, tgqual::text) concat(tgrelid::regclass, ' has trigger ', tgname),
-                pg_get_triggerdef(t.oid), prosrc, prosecdef OR proconfig IS NOT NULL,
+            SELECT DISTINCT ON (tgfoid, after_row, tgqual::text) concat(tgrelid::regclass, ' has trigger ', tgname) AS description,
+                pg_get_triggerdef(t.oid) AS definition, prosrc AS source, prosecdef OR proconfig IS NOT NULL AS sets_role_or_path,
                 CASE WHEN NOT after_row THEN 'it is not an ordinary AFTER ROW trigger'
                     WHEN lanname <> 'plpgsql' THEN 'it is not in PL/pgSQL'
-                    WHEN NOT 'search_path' = ALL (SELECT split_part(unnest(proconfig), '=', 1)) THEN 'it changes a setting' END
+                    WHEN NOT 'search_path' = ALL (SELECT split_part(unnest(proconfig), '=', 1)) THEN 'it changes a setting' END AS obstacle
             FROM pg_trigger t JOIN pg_proc p ON p.oid = tgfoid JOIN pg_language l ON l.oid = prolang,
                 LATERAL (SELECT tgtype & 3 = 1 AND tgconstraint = 0) AS kind (after_row)
             WHERE t.oid = ANY (?::text[]::oid[]) ORDER BY tgfoid, after_row, tgqual::text, tgrelid""";
 
-    /** All rows of a statement are written before its first trigger runs. Selects how a table could reveal that. */
-    private static final String REVEALS_ORDER = """
+    /**
+     * All rows of a statement are written before its first trigger runs. Selects how the table to which a trigger
+     * appends could reveal that, or null if it can't. The parameters are the name of the trigger's table, the OIDs of
+     * all tables that the event writes, and the name of the table that gets the rows. {@link RowOrder#FROM_TABLE}
+     * provides a table as {@code c}, and its OID with those of its partitions as {@code family}.
+     */
+    private static final String REVEALS_ORDER =
+            """
             SELECT CASE WHEN family OPERATOR(pg_catalog.&&) written THEN 'the event itself may write'
                 WHEN EXISTS (SELECT FROM pg_constraint WHERE conrelid = ANY (family) AND confrelid = ANY (written))
                     THEN 'has a foreign key to the rows of the events'
                 WHEN relrowsecurity THEN 'has row security'
-                WHEN %1$s AND (SELECT %1$s %2$s WHERE c.oid = to_regclass(?)) THEN 'logical decoding may read too' END
-            %2$s, (SELECT ?::text[]::oid[]) AS given (written) WHERE c.oid = to_regclass(?)""".formatted(RowOrder.CAPTURED, RowOrder.FROM_TABLE);
+                WHEN {is_captured} AND (SELECT {is_captured} {from_table} WHERE c.oid = to_regclass(?)) THEN 'logical decoding may read too' END
+            {from_table}, (SELECT ?::text[]::oid[]) AS given (written) WHERE c.oid = to_regclass(?)""".replace("{is_captured}", RowOrder.CAPTURED).replace("{from_table}", RowOrder.FROM_TABLE);
 
-    private static final String USABLE =
+    private static final String HAS_SCHEMA_USAGE =
             "SELECT has_schema_privilege(oid, 'USAGE') FROM pg_namespace WHERE nspname = ?";
 
-    private static final List<String> KNOWN =
+    private static final List<String> ALLOWED_FUNCTIONS =
             List.of("now", "transaction_timestamp", "nextval", "txid_current", "pg_current_xact_id");
 
     /**
      * @param setsRoleOrSearchPath whether the function may find other tables under a name than the sink's session does
+     * @param obstacle why the trigger's declaration rules out a proof; null if it doesn't
      */
     private record Trigger(
             String description, String definition, String source, boolean setsRoleOrSearchPath, String obstacle) {}
@@ -68,18 +78,22 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
     /** Proves this for all the triggers with these OIDs, which the write fires in the reached tables. */
     static AppendingTriggers prove(Connection connection, ReachedTables reached, List<String> oids)
             throws SQLException, NotCombinableException {
-        Sql.RowReader<Trigger> reader = row ->
-                new Trigger(row.getString(1), row.getString(2), row.getString(3), row.getBoolean(4), row.getString(5));
-        Set<CatalogDigest> versions = new HashSet<>();
+        Sql.RowReader<Trigger> reader = row -> new Trigger(
+                row.getString("description"),
+                row.getString("definition"),
+                row.getString("source"),
+                row.getBoolean("sets_role_or_path"),
+                row.getString("obstacle"));
+        Set<CatalogDigest> digests = new HashSet<>();
         for (Trigger trigger : Sql.query(connection, TRIGGERS, reader, Catalog.array(connection, oids))) {
             try {
-                versions.add(prove(connection, reached, trigger));
+                digests.add(prove(connection, reached, trigger));
             } catch (NotCombinableException e) {
                 throw new NotCombinableException(
                         trigger.description() + ", which may do more than append rows: " + e.getMessage());
             }
         }
-        return new AppendingTriggers(versions);
+        return new AppendingTriggers(digests);
     }
 
     private static CatalogDigest prove(Connection connection, ReachedTables reached, Trigger trigger)
@@ -99,33 +113,46 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
                         trigger.setsRoleOrSearchPath(),
                         "it has its own role or search path, and names a table without its schema");
             } else {
-                boolean usable = Catalog.isTrue(connection, USABLE, name.get(0));
+                boolean usable = Catalog.isTrue(connection, HAS_SCHEMA_USAGE, name.get(0));
                 refuseIf(!usable, "the sink's role lacks USAGE on schema " + name.get(0));
             }
             tables.add(new TableName(name).sql());
         }
-        // The version is read first, so that any migration during the following steps makes the version outdated.
-        CatalogDigest version = CatalogDigest.read(connection, tables, List.copyOf(calls));
+        // The digest is read first, so that any migration during the following steps makes it outdated.
+        CatalogDigest digest = CatalogDigest.read(connection, tables, List.copyOf(calls));
         Set<String> sources = orderSources(connection, reached.table());
         refuseIf(calls.contains("nextval") && !sources.isEmpty(), "it may use the sequence of its own table");
         List<String> types = new ArrayList<>(reached.types());
         for (String table : tables) {
-            TableWrite insert = new TableWrite(table, true, false, false, Set.of(), Optional.of(Set.of()));
-            ReachedTables appended = new ReachedTables(connection, insert, false);
-            Optional<String> obstacle = appended.obstacleToCombining();
-            refuseIf(obstacle.isPresent(), obstacle.orElse(""));
-            Optional<String> reveals = Sql.text(
-                    connection, REVEALS_ORDER, reached.table(), Catalog.array(connection, reached.oids()), table);
-            refuseIf(reveals.isPresent(), "it writes " + table + ", which " + reveals.orElse(""));
-            refuseIf(
-                    !Collections.disjoint(sources, orderSources(connection, table)),
-                    "its own table and " + table + " use the same sequence or clock");
-            types.addAll(appended.types());
+            types.addAll(requirePlainTable(connection, reached, sources, table).types());
         }
-        CalledFunctions.refuseUnlisted(connection, body.expressions(), types, calls, KNOWN);
-        return version;
+        CalledFunctions.refuseUnlisted(connection, body.expressions(), types, calls, ALLOWED_FUNCTIONS);
+        return digest;
     }
 
+    /**
+     * Checks a table to which a trigger appends, and throws if it could notice that executions are combined.
+     *
+     * @param sources the {@link #orderSources} of the trigger's table
+     * @return what an insert into the table reaches
+     */
+    private static ReachedTables requirePlainTable(
+            Connection connection, ReachedTables reached, Set<String> sources, String table)
+            throws SQLException, NotCombinableException {
+        ReachedTables appended =
+                new ReachedTables(connection, TableWrite.insertInto(table), /* sharesTransaction= */ false);
+        Optional<String> obstacle = appended.obstacleToCombining();
+        refuseIf(obstacle.isPresent(), obstacle.orElse(""));
+        Optional<String> reveals =
+                Sql.text(connection, REVEALS_ORDER, reached.table(), Catalog.array(connection, reached.oids()), table);
+        refuseIf(reveals.isPresent(), "it writes " + table + ", which " + reveals.orElse(""));
+        refuseIf(
+                !Collections.disjoint(sources, orderSources(connection, table)),
+                "its own table and " + table + " use the same sequence or clock");
+        return appended;
+    }
+
+    /** Returns the sequences and the clock from which the table's defaults take values. */
     private static Set<String> orderSources(Connection connection, String table) throws SQLException {
         return new PostgresTableDescription(connection, table)
                 .columns().stream()
@@ -139,13 +166,13 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
 
     /**
      * Requests a repeat if a table that gets the rows has been altered. Must be called after the writes of a batch. The
-     * triggers themselves are part of the {@link CatalogDigest} of their own table.
+     * triggers themselves are part of the {@link CatalogDigest} of the table that has them.
      */
     public void checkCurrent(Connection connection) throws SQLException, RepeatException {
-        for (CatalogDigest version : digests) {
+        for (CatalogDigest digest : digests) {
             boolean current = false;
             try {
-                current = version.isCurrent(connection);
+                current = digest.isCurrent(connection);
             } finally {
                 // The next session examines the triggers again, also if the role may no longer look at those tables.
                 if (!current) {

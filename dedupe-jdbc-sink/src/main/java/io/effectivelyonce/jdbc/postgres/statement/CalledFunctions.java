@@ -26,8 +26,10 @@ public final class CalledFunctions {
     /** Names the clock as a source of values that reveal the order of executions, like a sequence. */
     private static final String CLOCK = "the clock";
 
+    /** These functions return a higher value with each call, and so reveal the order of executions. */
     private static final Set<String> RISING =
             Set.of("clock_timestamp", "timeofday", "uuidv7", "uuid_generate_v1", "uuid_generate_v1mc");
+
     private static final Set<String> RANDOM =
             Set.of("random", "gen_random_uuid", "gen_random_bytes", "uuidv4", "uuid_generate_v4");
 
@@ -57,28 +59,39 @@ public final class CalledFunctions {
     private static final String SHIPPED =
             "(p.oid < 16384 OR EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_proc'::regclass AND objid = p.oid AND deptype = 'e'))";
 
-    /** This condition is true if the function {@code p} depends neither on rows nor on its transaction. */
-    private static final String HARMLESS =
-            """
-            (%s AND NOT proretset AND (provolatile = 'i' OR proname = ANY ('{%s,%s,%s}') OR provolatile = 's' AND p.oid < 16384
+    /**
+     * This condition is true if the function {@code p} depends neither on rows nor on its transaction. It must be
+     * shipped, return one value, and be immutable, listed in this class, or the stable function of a built-in operator
+     * or cast.
+     */
+    private static final String HARMLESS = """
+            ({shipped} AND NOT proretset AND (provolatile = 'i' OR proname = ANY ('{{listed}}') OR provolatile = 's' AND p.oid < 16384
                 AND p.oid IN (SELECT oprcode::oid FROM pg_operator UNION ALL SELECT castfunc FROM pg_cast)))\
-            """.formatted(SHIPPED, FORMATTING, String.join(",", RISING), String.join(",", RANDOM));
+            """.replace("{shipped}", SHIPPED)
+            .replace("{listed}", FORMATTING + "," + String.join(",", RISING) + "," + String.join(",", RANDOM));
 
     /**
      * Selects the reasons why a statement's calls are not known to be harmless. A statement can use a user-defined
-     * operator or cast without naming its function, so all such operators and casts count. {@link ReachedTables} has
-     * checked the domains of the table's own columns.
+     * operator or cast without naming its function, so all such operators and casts count. The parameters are:
+     *
+     * <ol>
+     *   <li>the names of the functions that the statement may call
+     *   <li>the names of further built-in functions that are allowed
+     *   <li>all names in the statement's expressions, of which any may be a domain
+     *   <li>the OIDs of the types that {@link ReachedTables} has checked already
+     *   <li>whether the statement may use an operator or a cast
+     * </ol>
      */
     private static final String OBSTACLE = """
             SELECT 'it calls function ' || proname FROM pg_proc p
-            WHERE proname = ANY (?::text[]::name[]) AND NOT %s AND NOT (p.oid < 16384 AND proname = ANY (?::text[]))
+            WHERE proname = ANY (?::text[]::name[]) AND NOT {harmless} AND NOT (p.oid < 16384 AND proname = ANY (?::text[]))
             UNION ALL
             SELECT 'it may use domain ' || typname FROM pg_type WHERE typname = ANY (?::text[]::name[]) AND typtype = 'd'
                 AND oid::text <> ALL (?::text[])
             UNION ALL
             SELECT 'an operator or cast may call function ' || proname FROM pg_proc p
-            WHERE ? AND NOT %s AND oid IN (SELECT oprcode::oid FROM pg_operator WHERE oid >= 16384
-                                           UNION ALL SELECT castfunc FROM pg_cast WHERE oid >= 16384)""".formatted(HARMLESS, SHIPPED);
+            WHERE ? AND NOT {shipped} AND oid IN (SELECT oprcode::oid FROM pg_operator WHERE oid >= 16384
+                                           UNION ALL SELECT castfunc FROM pg_cast WHERE oid >= 16384)""".replace("{harmless}", HARMLESS).replace("{shipped}", SHIPPED);
 
     private CalledFunctions() {}
 
@@ -139,39 +152,43 @@ public final class CalledFunctions {
     /**
      * Checks the expressions of a statement, without those of its table.
      *
-     * @param known further built-in functions that the statement may call
+     * @param alsoAllowed further built-in functions that the statement may call
      */
-    static void refuseUnknown(Connection connection, TableStatement statement, TargetTable table, List<String> known)
+    static void refuseUnknown(
+            Connection connection, TableStatement statement, TargetTable table, List<String> alsoAllowed)
             throws SQLException, NotCombinableException {
         Set<String> functions = mayCall(statement, table.columns().keySet());
-        refuseUnlisted(connection, statement.expressions(), table.reached().types(), functions, known);
+        refuseUnlisted(connection, statement.expressions(), table.reached().types(), functions, alsoAllowed);
     }
 
-    /** @param checkedTypes the OIDs of the types whose checks {@link ReachedTables} has examined */
+    /**
+     * Throws unless the expressions and the functions are known to be harmless.
+     *
+     * @param checkedTypes the OIDs of the types whose checks {@link ReachedTables} has examined
+     * @param alsoAllowed further built-in functions that may be called
+     */
     static void refuseUnlisted(
             Connection connection,
             List<Expression> expressions,
             List<String> checkedTypes,
             Set<String> functions,
-            List<String> known)
+            List<String> alsoAllowed)
             throws SQLException, NotCombinableException {
         NotCombinableException.refuseIf(
                 expressions.stream().anyMatch(Expression::hasRelativeTime),
                 "a string in it has a word such as 'now' or 'today', which may stand for now()");
+        List<String> names =
+                expressions.stream().flatMap(each -> each.names().stream()).toList();
+        boolean mayUseOperator = expressions.stream()
+                .anyMatch(each -> !each.isEmpty() && each.bareParameter().isEmpty());
         Optional<String> obstacle = Sql.text(
                 connection,
                 OBSTACLE,
                 Catalog.array(connection, functions),
-                Catalog.array(connection, known),
-                Catalog.array(
-                        connection,
-                        expressions.stream()
-                                .flatMap(each -> each.names().stream())
-                                .toList()),
+                Catalog.array(connection, alsoAllowed),
+                Catalog.array(connection, names),
                 Catalog.array(connection, checkedTypes),
-                expressions.stream()
-                        .anyMatch(
-                                each -> !each.isEmpty() && each.bareParameter().isEmpty()));
+                mayUseOperator);
         if (obstacle.isPresent()) {
             throw new NotCombinableException(obstacle.get());
         }

@@ -21,10 +21,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends consecutive executions of one statement in the fastest way that the statement's plan and the arguments allow:
- * as COPY, with arrays or as sums.
+ * as COPY, with arrays or as sums. An execution, or row, is the list of its arguments as texts.
  */
 final class CombinedExecution {
     private static final Logger LOG = LoggerFactory.getLogger(CombinedExecution.class);
+
+    /** The result of {@link #run} if no execution is left to run row by row. */
+    private static final List<List<String>> NONE_LEFT = List.of();
 
     private final Connection connection;
 
@@ -61,38 +64,41 @@ final class CombinedExecution {
         } else {
             return runStatements(rows.stream().map(RowToInsert::textValues).toList());
         }
-        return List.of();
+        return NONE_LEFT;
     }
 
     private List<List<String>> runStatements(List<List<String>> rows) throws SQLException, DatabaseException {
         Optional<List<List<String>>> sums =
                 plan.sums().flatMap(each -> each.aggregator().aggregate(rows));
         // The keys are checked on the sums, which have the same keys as the rows and are far fewer.
-        Optional<RowKey> key = plan.independentKey().filter(known -> mayReorder(known, sums.orElse(rows)));
-        Optional<List<List<String>>> summed = sums.filter(all -> key.isPresent());
-        List<List<String>> executions = summed.orElse(rows);
-        if (key.isPresent() && plan.maySort()) {
+        Optional<RowKey> key = plan.independentKey();
+        boolean mayReorder = key.isPresent() && mayReorder(key.get(), sums.orElse(rows));
+        // A sum takes the place of its first execution, so the others overtake executions with other keys.
+        boolean usesSums = sums.isPresent() && mayReorder;
+        List<List<String>> executions = usesSums ? sums.get() : rows;
+        if (mayReorder && plan.maySort()) {
             // Tasks that lock rows in the same order don't deadlock, and adjacent keys share pages of the index.
             executions = key.get().order(plan.footprint().orElseThrow()).sorted(executions, List::get);
         }
-        Optional<UnnestInsert> arrays =
-                summed.isPresent() ? plan.sums().orElseThrow().arrays() : plan.arrays();
+        Optional<UnnestInsert> arrays = usesSums ? plan.sums().orElseThrow().arrays() : plan.arrays();
         if (arrays.isPresent() && !ambiguousKeys) {
-            int affected = runArrays(arrays.get(), batches(executions, key.isPresent()));
+            int affected = runArrays(arrays.get(), batches(executions, mayReorder));
             // Each execution affects at most one row, so a smaller total means that some execution affected none.
-            executor.checkRows(affected == executions.size() ? 1 : 0);
-        } else if (summed.isPresent()) {
+            int fewestAffected = affected == executions.size() ? 1 : 0;
+            executor.checkRows(fewestAffected);
+        } else if (usesSums) {
             runSums(plan.sums().orElseThrow().text(), executions);
         } else {
             return executions;
         }
-        return List.of();
+        return NONE_LEFT;
     }
 
     /**
-     * Returns whether executions may overtake executions with other keys. That usually needs canonical keys. An
-     * unconditional upsert with arrays is the exception: its first SQL statement contains each key text once, and the
-     * server refuses that statement if two texts name the same row.
+     * Returns whether executions may overtake executions with other keys. That usually needs canonical keys, which are
+     * written in the only way that their type has, as 1 and not 01. An unconditional upsert with arrays is the
+     * exception: its first SQL statement contains each key text once, and the server refuses that statement if two
+     * texts name the same row.
      */
     private boolean mayReorder(RowKey key, List<List<String>> rows) {
         TableStatement statement = plan.footprint().orElseThrow().statement();
@@ -107,12 +113,15 @@ final class CombinedExecution {
         return rows.stream().allMatch(row -> serverChecks ? !key.hasNull(row) : key.isCanonical(row));
     }
 
-    private List<List<List<String>>> batches(List<List<String>> rows, boolean mayMove) {
-        return plan.conflictKey()
-                .map(key -> mayMove
-                        ? DistinctKeyBatches.of(rows, key::of)
-                        : DistinctKeyBatches.inOrder(rows, (one, next) -> true, key::of))
-                .orElse(List.of(rows));
+    /** Divides the rows into one batch for each SQL statement, because an upsert can't change a row twice. */
+    private List<List<List<String>>> batches(List<List<String>> rows, boolean mayReorder) {
+        if (plan.conflictKey().isEmpty()) {
+            return List.of(rows);
+        }
+        RowKey key = plan.conflictKey().get();
+        return mayReorder
+                ? DistinctKeyBatches.of(rows, key::of)
+                : DistinctKeyBatches.inOrder(rows, (one, next) -> true, key::of);
     }
 
     private int runArrays(UnnestInsert arrays, List<List<List<String>>> batches)

@@ -26,6 +26,9 @@ public final class CopyInsert {
     /** Fewer rows than this aren't worth the additional round trip. */
     public static final int FEW = 50;
 
+    /**
+     * Selects whether neither of those two cases applies. The parameters are the table's name and the copied columns.
+     */
     private static final String SAME_AS_INSERT = """
             WITH RECURSIVE columns AS (SELECT * FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0),
             types (type, modifier) AS (
@@ -35,10 +38,12 @@ public final class CopyInsert {
                 AND NOT EXISTS (SELECT FROM columns JOIN pg_type ON oid = atttypid
                                 WHERE typtype = 'd' AND attname <> ALL (?::text[]) AND NOT atthasdef AND typdefaultbin IS NULL)""";
 
-    private static final int CHUNK = 1 << 16;
+    private static final int CHARACTERS_IN_CHUNK = 1 << 16;
 
     private final CopyManager manager;
     private final String sql;
+
+    /** Is empty if the rows must keep their order. */
     private final Optional<InsertKeyOrder> order;
 
     private CopyInsert(CopyManager manager, String sql, Optional<InsertKeyOrder> order) {
@@ -82,7 +87,7 @@ public final class CopyInsert {
             StringBuilder text = new StringBuilder();
             for (RowToInsert row : rows) {
                 ValueEncoder.line(row.textValues(), text);
-                if (text.length() >= CHUNK) {
+                if (text.length() >= CHARACTERS_IN_CHUNK) {
                     send(text, copy);
                 }
             }

@@ -21,17 +21,17 @@ public record DefinitionDigest(Map<String, String> digests, List<String> functio
      * its row again.
      */
     private static final String DIGESTS = """
-            SELECT name, (SELECT concat(count(*), ' ', sum(hashtextextended(concat(id, ' ', written), 0))) FROM (
-                SELECT attrelid AS id, xmin AS written FROM pg_attribute WHERE attrelid = named AND attnum > 0
+            SELECT name, (SELECT concat(count(*), ' ', sum(hashtextextended(concat(object_oid, ' ', transaction_id), 0))) FROM (
+                SELECT attrelid AS object_oid, xmin AS transaction_id FROM pg_attribute WHERE attrelid = table_oid AND attnum > 0
                 UNION ALL SELECT DISTINCT hashtext(concat(indkey, indpred IS NULL))::oid, '0'::xid FROM pg_index
-                    WHERE indrelid = named AND indisunique AND indisvalid
-                UNION ALL SELECT oid, xmin FROM pg_trigger WHERE tgrelid = named
-                UNION ALL SELECT oid, xmin FROM pg_rewrite WHERE ev_class = named
-                UNION ALL SELECT oid, '0'::xid FROM pg_class WHERE oid = named AND relhassubclass
+                    WHERE indrelid = table_oid AND indisunique AND indisvalid
+                UNION ALL SELECT oid, xmin FROM pg_trigger WHERE tgrelid = table_oid
+                UNION ALL SELECT oid, xmin FROM pg_rewrite WHERE ev_class = table_oid
+                UNION ALL SELECT oid, '0'::xid FROM pg_class WHERE oid = table_oid AND relhassubclass
                 UNION ALL SELECT oid, xmin FROM pg_proc WHERE proname = ANY ((SELECT ?::text[])::name[])) AS entries)
-            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""";
+            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS table_oid""";
 
-    /** Reads the current version of these tables and functions. */
+    /** Reads the current digest of these tables and functions. */
     public static DefinitionDigest read(Connection connection, Set<String> tables, List<String> functions)
             throws SQLException {
         return new DefinitionDigest(CatalogDigest.digests(connection, DIGESTS, tables, functions), functions);

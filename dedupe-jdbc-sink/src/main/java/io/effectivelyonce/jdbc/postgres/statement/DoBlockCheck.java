@@ -16,19 +16,31 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks whether a loop on the server can run the events, or whether the sink has to send each event separately. */
+/**
+ * Checks whether a loop on the server can run the events, or whether the sink has to send each event separately.
+ *
+ * <p>The loop is one statement of the client, so a function that reads the client's statement, such as
+ * {@code statement_timestamp()}, returns the same value for all events in it. The queries call such a function a
+ * reader. Objects with an OID below 16384 are built in.
+ */
 public final class DoBlockCheck {
     /**
-     * This condition is true if a parsed expression has the OID of {@code reader}, or a source has its name as a word.
+     * This condition is true if a piece of code may call a reader. The query around it must provide five columns:
+     *
+     * <ul>
+     *   <li>{@code reader} and {@code name}: the reader's OID and name
+     *   <li>{@code tree}: the code's parsed expressions as text, in which the OID is searched
+     *   <li>{@code source}: the code's source in lower case, in which the name is searched as a word
+     *   <li>{@code compiled}: whether the source is only the name of a symbol, so that any part of it counts
+     * </ul>
      */
     private static final String CALLS_READER = """
             (strpos(tree, concat(':funcid ', reader, ' ')) > 0 OR CASE WHEN strpos(source, lower(name)) > 0
                 THEN compiled OR name ~ '[^[:alnum:]_]' OR lower(name) = ANY (regexp_split_to_array(source, '[^[:alnum:]_]+')) END)""";
 
     /**
-     * Selects the functions that read the client's statement, and so would return the same value for all events of a
-     * loop. These are two built-in functions, and the functions of extensions that call one of the others. The source
-     * of a compiled function is only the name of its symbol, so any part of that name counts.
+     * This WITH clause provides all {@code functions} that aren't built in, and the {@code readers}. These are two
+     * built-in functions, and the functions of extensions that call a reader.
      */
     private static final String READERS = """
             WITH RECURSIVE functions AS MATERIALIZED (
@@ -42,8 +54,9 @@ public final class DoBlockCheck {
             """.formatted(CALLS_READER);
 
     /**
-     * Finds other code that uses one of those functions. The catalog doesn't show which code an event reaches, so all
-     * code of the database is searched. Triggers, operators and casts appear as dependents of their functions.
+     * Selects a description of the first other code that uses a reader. The catalog doesn't show which code an event
+     * reaches, so all code of the database is searched. Triggers, operators and casts appear as dependents of their
+     * functions.
      */
     private static final String USER_OF_READER = READERS + """
             SELECT pg_describe_object(class, id, 0) || ' uses ' || name FROM (
@@ -102,26 +115,27 @@ public final class DoBlockCheck {
      * Decides how events that may not share a transaction are committed: by a loop on the server if possible, and
      * otherwise by the sink. It must be called between transactions, and the caller rolls back afterwards.
      *
-     * @param ownCommit says why each event needs a commit of its own
+     * @param separateCommit says why each event needs a separate commit
      * @param storesOffsets whether there is an offsets table, whose write makes the events of a message durable
      */
     public static BatchRestriction separateCommits(
-            Connection connection, BatchRestriction ownCommit, boolean storesOffsets) throws SQLException {
+            Connection connection, BatchRestriction separateCommit, boolean storesOffsets) throws SQLException {
         try {
             refuseIf(!storesOffsets, OffsetOptions.MODE + " is none");
             refuseIfCodeCouldNotice(connection);
             String begin = connection.getAutoCommit() ? "BEGIN; " : "";
             refuseIfFails(() -> Sql.execute(connection, begin + TRIAL_COMMIT));
-            return ownCommit;
+            return separateCommit;
         } catch (NotCombinableException e) {
-            return withoutLoop(ownCommit, e.getMessage());
+            return withoutLoop(separateCommit, e.getMessage());
         }
     }
 
-    static BatchRestriction withoutLoop(BatchRestriction ownCommit, String obstacle) {
+    /** Returns the restriction that makes the sink itself commit each event, with the reason why the loop can't. */
+    static BatchRestriction withoutLoop(BatchRestriction separateCommit, String obstacle) {
         return new BatchRestriction(
                 Need.SEPARATE_TRANSACTION,
-                ownCommit.cause(),
-                ownCommit.reason() + ". A loop on the server would be faster, but " + obstacle);
+                separateCommit.cause(),
+                separateCommit.reason() + ". A loop on the server would be faster, but " + obstacle);
     }
 }

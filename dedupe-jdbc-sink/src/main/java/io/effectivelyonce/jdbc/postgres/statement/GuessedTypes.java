@@ -24,7 +24,10 @@ public final class GuessedTypes {
 
     private GuessedTypes() {}
 
-    /** Returns the warnings for a statement, each with its parameter's name. Most statements need no question. */
+    /**
+     * Returns the warnings for a statement, each with its parameter's name. For most statements, the server isn't
+     * asked.
+     */
     public static List<String> warnings(Connection connection, StatementConfig statement) throws SQLException {
         List<StatementParameter> suspects = StatementParameter.in(statement).stream()
                 .filter(parameter -> isSuspect(parameter.place()))

@@ -33,14 +33,13 @@ final class GuessedValueChecks {
     static ArgumentCheck of(StatementParameter parameter, PostgresType type) {
         ParameterPlace place = parameter.place();
         boolean holdsLists = type.isArray() || type.name().startsWith("json");
-        ArgumentCheck check = ListCheck.of(
-                        parameter,
-                        holdsLists ? ListCheck.Holds.LISTS : ListCheck.Holds.SINGLE_VALUES,
-                        adviceForList(place))
-                .and(
-                        TEXTS.contains(type.name())
-                                ? ConvertedHeaderCheck.forText(parameter)
-                                : ConvertedHeaderCheck.forOtherType(parameter));
+        ListCheck.Holds holds = holdsLists ? ListCheck.Holds.LISTS : ListCheck.Holds.SINGLE_VALUES;
+        ArgumentCheck ofHeader = TEXTS.contains(type.name())
+                ? ConvertedHeaderCheck.forText(parameter)
+                : ConvertedHeaderCheck.forOtherType(parameter);
+        ArgumentCheck check =
+                ListCheck.of(parameter, holds, adviceForList(place)).and(ofHeader);
+        // In a plain place, a cast or a column gives the type, so the server has guessed nothing.
         if (type.name().equals("text") && !place.isPlain()) {
             return check.and(new GuessedText(parameter));
         }
@@ -83,7 +82,10 @@ final class GuessedValueChecks {
     /** Checks a parameter that is a text only because nothing gives it another type. */
     private static final class GuessedText implements ArgumentCheck {
         private final StatementParameter parameter;
+
+        /** The type to which an expression around the parameter is cast, as in {@code nullif(:at, '')::timestamp}. */
         private final Optional<String> laterCast;
+
         private final boolean isAppended;
         private final boolean isOrdered;
         private final boolean equalsParameter;
@@ -117,7 +119,10 @@ final class GuessedValueChecks {
             return found.hasValue() && LogicalType.of(found.schema()).isTimestamp();
         }
 
-        /** A whole number is appended with the same digits in any type. Headers have their numbers as texts. */
+        /**
+         * Returns whether the value is a number that would behave differently as a text. A whole number is appended
+         * with the same digits in any type. Headers have their numbers as texts.
+         */
         private boolean isNumber(Object value) {
             if (value instanceof String text) {
                 return (isOrdered && NUMBER.matcher(text).matches())

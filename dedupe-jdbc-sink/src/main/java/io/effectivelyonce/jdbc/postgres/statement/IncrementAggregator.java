@@ -35,10 +35,14 @@ import java.util.stream.IntStream;
  * their sum wouldn't.
  */
 final class IncrementAggregator {
+    /** The most decimal places that a numeric column can declare. It also stands for a column without a limit. */
     private static final int ANY_SCALE = 1000;
+
     private static final String OPERAND =
             "\\(*(\\w+|\"\\w+\"|[0-9.]+|'-?[0-9.]+')(\\)?::(integer|bigint|numeric))*\\)*";
     private static final String LIMIT = OPERAND + " [<>]=? " + OPERAND;
+
+    /** Matches a constraint that only sets limits, as the server prints it: {@code CHECK ((n >= 0) AND (n < 10))}. */
     private static final Pattern LIMITS = Pattern.compile("CHECK " + LIMIT + "( AND " + LIMIT + ")*");
 
     /**
@@ -50,6 +54,8 @@ final class IncrementAggregator {
 
     private final StatementFootprint footprint;
     private final TableStatement statement;
+
+    /** The parameters that identify the row. */
     private final RowKey key;
 
     /**
@@ -60,6 +66,7 @@ final class IncrementAggregator {
     private final Set<Token> constants = new HashSet<>();
     private final Map<Token, String> replacements = new HashMap<>();
 
+    /** Finds the amounts of the statement, and throws if its executions can't be summed. */
     IncrementAggregator(StatementFootprint footprint, RowKey key) throws NotCombinableException {
         this.footprint = footprint;
         this.statement = footprint.statement();
@@ -97,6 +104,7 @@ final class IncrementAggregator {
                 .anyMatch(column -> statement.increment(column).isPresent());
     }
 
+    /** Returns whether the expression reads a column that the statement changes, or the whole row. */
     private boolean readsChanged(Expression expression) {
         return expression.names().stream()
                 .anyMatch(name -> name.equals(statement.alias())
@@ -119,13 +127,11 @@ final class IncrementAggregator {
                 table.foreignKeys().stream().anyMatch(each -> each.columns().contains(column)),
                 column + " has a foreign key");
         for (TargetTable.Check check : table.checks()) {
-            boolean onlyLimits = (footprint.inserts() ? NOT_NEGATIVE : LIMITS)
-                            .matcher(check.definition())
-                            .matches()
-                    && check.columns().stream()
-                                    .filter(statement.assignments()::containsKey)
-                                    .count()
-                            == 1;
+            Pattern allowed = footprint.inserts() ? NOT_NEGATIVE : LIMITS;
+            long changedColumns = check.columns().stream()
+                    .filter(statement.assignments()::containsKey)
+                    .count();
+            boolean onlyLimits = allowed.matcher(check.definition()).matches() && changedColumns == 1;
             refuseIf(
                     check.columns().contains(column) && !onlyLimits,
                     "constraint " + check.name() + " has to see each value");
@@ -149,6 +155,7 @@ final class IncrementAggregator {
         return inserted;
     }
 
+    /** Records the amount as a parameter in {@link #scales}, or as one of the {@link #constants}. */
     private void addAmount(String name, Expression amount) throws NotCombinableException {
         PostgresTableDescription.Column column = footprint.table().columns().get(name);
         int scale = scale(column.type().builtInName(), column.type().modifier());
@@ -165,11 +172,16 @@ final class IncrementAggregator {
         refuseIf(scale < 0, "sums in " + name + " would be rounded");
     }
 
-    /** Returns the decimal places that a type keeps, or -1 if sums in the type aren't exact. */
+    /**
+     * Returns the decimal places that a type keeps, or -1 if sums in the type aren't exact.
+     *
+     * @param modifier the column's {@code atttypmod}; -1 if it declares no precision
+     */
     private static int scale(String type, int modifier) {
         if (!type.equals("numeric")) {
             return CanonicalKeyFormat.of(type) == CanonicalKeyFormat.INTEGER ? 0 : -1;
         }
+        // After an offset of 4, the lowest 11 bits are the scale. A negative scale appears there as a large one.
         int scale = modifier == -1 ? ANY_SCALE : (modifier - 4) & 2047;
         return scale <= ANY_SCALE ? scale : -1;
     }

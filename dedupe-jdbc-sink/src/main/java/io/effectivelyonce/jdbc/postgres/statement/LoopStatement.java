@@ -10,7 +10,13 @@ import java.util.List;
 
 /**
  * Turns a statement into a branch of a PL/pgSQL loop. The loop reads an array of texts, which contains for each
- * execution the label of its branch and then its arguments. So values are bound, and never become a part of the SQL.
+ * execution the label of its branch and then its arguments. So values are bound, and never become a part of the SQL. A
+ * branch for the label 0 and a statement with one parameter looks like this:
+ *
+ * <pre>{@code
+ * WHEN '0' THEN DECLARE "loop parameter 0" "int8" := "loop input"["loop at" + 1];
+ * BEGIN DELETE FROM t WHERE id = "loop parameter 0"; "loop at" := "loop at" + 2; END;
+ * }</pre>
  */
 public final class LoopStatement {
     /**
@@ -30,9 +36,14 @@ public final class LoopStatement {
     /** Once the loop's input has this many characters, further executions go into the next message. */
     public static final int MOST_CHARACTERS = 1_000_000;
 
+    /** The PL/pgSQL command that runs the statement, without a semicolon. */
     private final String command;
+
     private final boolean returnsRows;
+
+    /** The SQL name of the type of each parameter. */
     private final List<String> types;
+
     private final ExpectedRows rows;
 
     /** Holds one execution of a statement, with the text of each argument. */
@@ -55,8 +66,8 @@ public final class LoopStatement {
     }
 
     /**
-     * Creates one of the sink's own statements, which returns no rows. Its parameters are all texts, and its SQL names
-     * them with {@link #variable}.
+     * Creates a statement that the sink has written, and not the user. It returns no rows. Its parameters are all
+     * texts, and its SQL names them with {@link #variable}.
      */
     public static LoopStatement internal(String command, int parameters, ExpectedRows rows) {
         return new LoopStatement(command, false, Collections.nCopies(parameters, "text"), rows);
@@ -71,12 +82,12 @@ public final class LoopStatement {
                 || statement.sql().expression().hasRelativeTime();
         StringBuilder text = new StringBuilder();
         for (Token token : statement.sql().tokens()) {
-            int index = token.parameter();
-            text.append(token.gap())
-                    .append(
-                            !token.isParameter()
-                                    ? token.source()
-                                    : dynamic ? " $" + (index + 1) + " " : variable(index));
+            text.append(token.gap());
+            if (token.isParameter()) {
+                text.append(dynamic ? " $" + (token.parameter() + 1) + " " : variable(token.parameter()));
+            } else {
+                text.append(token.source());
+            }
         }
         String command = dynamic
                 ? "EXECUTE " + quoted(text.toString()) + (types.isEmpty() ? "" : " USING ")

@@ -42,7 +42,10 @@ import org.postgresql.PGStatement;
  * when it was opened.
  */
 public final class PostgresStatements implements Statements {
-    /** Selects the tables whose names occur among the words of a statement. */
+    /**
+     * Selects the tables whose names occur among the words of a statement. Both parameters are those words, of which
+     * any may also be the table's schema.
+     */
     private static final String TABLES = """
             SELECT oid::regclass::text FROM pg_class WHERE relname = ANY (?::text[]::name[]) AND relkind IN ('r', 'p', 'v', 'f')
                 AND (pg_table_is_visible(oid)
@@ -53,15 +56,25 @@ public final class PostgresStatements implements Statements {
     private final LockTimeout lockTimeout;
     private final List<StatementExecutor> byPosition = new ArrayList<>();
     private final StatementGroups groups;
+
+    /** Batches compare this digest, to detect any change of the catalog that could make a plan wrong. */
     private final CatalogDigest catalogDigest;
+
+    /** A single event needs no plan, so it compares only this digest of the tables' definitions. */
     private final DefinitionDigest definitionDigest;
+
     private final SingleEventMigrationCheck singleEvents = new SingleEventMigrationCheck();
 
     /** Is true if {@link SharedTransactionProof} has accepted all statements. */
     private final boolean allPlain;
 
+    /** Is present if the events of a batch must keep their order, or may not share a statement or a transaction. */
     private final Optional<BatchRestriction> batchRestriction;
+
+    /** Runs many single executions in a loop on the server. It is empty if there is an obstacle or no statement. */
     private Optional<StatementBlock> block = Optional.empty();
+
+    /** Says why the statements can't run in a loop on the server, if they can't. */
     private Optional<String> loopObstacle = Optional.empty();
 
     private PostgresStatements(Connection connection, JdbcSinkConfig config, LockTimeout lockTimeout)
@@ -70,14 +83,14 @@ public final class PostgresStatements implements Statements {
         this.lockTimeout = lockTimeout;
         String doing = "looking at the tables of the statements";
         try {
-            // The version is read first, so that any migration during the following steps makes the version outdated.
+            // The digest is read first, so that any migration during the following steps makes it outdated.
             this.catalogDigest = readCatalogDigest(config.statements());
             this.definitionDigest =
                     DefinitionDigest.read(connection, catalogDigest.digests().keySet(), catalogDigest.functions());
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
-                byPosition.add(new StatementExecutor(
-                        connection, statement, config.transactionPerEvent() == TransactionPerEvent.NEVER));
+                boolean sharesTransaction = config.transactionPerEvent() == TransactionPerEvent.NEVER;
+                byPosition.add(new StatementExecutor(connection, statement, sharesTransaction));
             }
             keepTimesOfKeys(config.statements());
             doing = "looking at the tables of the statements";
@@ -147,7 +160,7 @@ public final class PostgresStatements implements Statements {
         return CatalogDigest.read(connection, tables, List.copyOf(functions));
     }
 
-    /** @param runsOtherCode whether the statements may run code that is not in their own text, such as triggers */
+    /** @param runsOtherCode whether the statements may run code that is not in their text, such as triggers */
     private void prepareLoop(boolean runsOtherCode) throws SQLException {
         try {
             if (runsOtherCode) {
@@ -161,6 +174,7 @@ public final class PostgresStatements implements Statements {
         }
     }
 
+    /** @param obstacle says why the events may not share a transaction, if they may not */
     private List<BatchRestriction> restrictions(Optional<BatchRestriction> obstacle, JdbcSinkConfig config)
             throws SQLException {
         if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
@@ -216,20 +230,24 @@ public final class PostgresStatements implements Statements {
 
     @Override
     public List<StatementExplanation> explain(BatchOrder order) {
-        return byPosition.stream()
-                .map(each -> each.plan()
-                        .explanation()
-                        .with(
-                                order == BatchOrder.EVENT && (each.plan().combines() || block.isEmpty())
-                                        ? groups.whyNotConsecutive(each).stream()
-                                                .toList()
-                                        : List.of()))
-                .map(each -> each.with(loopObstacle.stream()
-                        .filter(reason -> each.method() == StatementExplanation.Method.ROW_BY_ROW)
-                        .map(reason -> "It can't run in a loop on the server, because " + reason + ".")
-                        .toList()))
-                .map(each -> batchRestriction.map(each::separated).orElse(each))
-                .toList();
+        return byPosition.stream().map(each -> explain(each, order)).toList();
+    }
+
+    private StatementExplanation explain(StatementExecutor executor, BatchOrder order) {
+        StatementExplanation explanation = executor.plan().explanation();
+        if (batchRestriction.isPresent()) {
+            return explanation.separated(batchRestriction.get());
+        }
+        boolean gainsFromBeingConsecutive = executor.plan().combines() || block.isEmpty();
+        if (order == BatchOrder.EVENT && gainsFromBeingConsecutive) {
+            explanation =
+                    explanation.with(groups.whyNotConsecutive(executor).stream().toList());
+        }
+        if (loopObstacle.isPresent() && explanation.method() == StatementExplanation.Method.ROW_BY_ROW) {
+            explanation = explanation.with(
+                    List.of("It can't run in a loop on the server, because " + loopObstacle.get() + "."));
+        }
+        return explanation;
     }
 
     @Override
@@ -278,13 +296,14 @@ public final class PostgresStatements implements Statements {
 
     /**
      * Returns whether a statement and its tables are proved to run only harmless code. The proofs for sharing a
-     * transaction and for combining executions each show that for the statement's own SQL.
+     * transaction and for combining executions each show that for the statement's SQL.
      */
     boolean runsOnlyHarmlessCode(StatementPlan plan) {
         return (allPlain || plan.footprint().isPresent())
                 && plan.target().orElseThrow().reached().runsOnlyHarmlessCode();
     }
 
+    /** Requests a repeat if a table has been altered to which the triggers of combined statements append rows. */
     void checkAppendedTables(List<StatementPlan> plans) throws SQLException, RepeatException {
         for (StatementPlan plan : plans) {
             if (plan.combines()) {

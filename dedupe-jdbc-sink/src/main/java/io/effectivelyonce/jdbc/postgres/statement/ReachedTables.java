@@ -40,7 +40,7 @@ public final class ReachedTables {
     private record Obstacle(Cause cause, String reason, boolean seesRows, Optional<String> function)
             implements Finding {
         static Obstacle ofTrigger(String reason) {
-            return new Obstacle(Cause.TRIGGER, reason, true, Optional.empty());
+            return new Obstacle(Cause.TRIGGER, reason, /* seesRows= */ true, Optional.empty());
         }
     }
 
@@ -78,6 +78,8 @@ public final class ReachedTables {
     private final List<Column> columns;
     private final Set<String> timedByTrigger = new HashSet<>();
     private boolean triggerReadsClock;
+
+    /** Is {@code NONE} unless the triggers that do more than store the time are proved to only append rows. */
     private AppendingTriggers appending = AppendingTriggers.NONE;
 
     /**
@@ -97,13 +99,14 @@ public final class ReachedTables {
         obstacles.removeIf(each -> each.function().filter(harmless::contains).isPresent());
         List<Trigger> triggers = only(Trigger.class, findings);
         triggers.forEach(trigger -> addTrigger(trigger, sharesTransaction));
-        List<String> others = triggers.stream()
+        List<String> withoutTimestamp = triggers.stream()
                 .filter(each -> each.timestamp().isEmpty())
                 .map(Trigger::oid)
                 .toList();
-        if (sharesTransaction && !others.isEmpty()) {
+        if (sharesTransaction && !withoutTimestamp.isEmpty()) {
             try {
-                appending = AppendingTriggers.prove(connection, this, others);
+                // The proof reads only the write and the columns, which are complete by now.
+                appending = AppendingTriggers.prove(connection, this, withoutTimestamp);
             } catch (NotCombinableException e) {
                 obstacles.add(Obstacle.ofTrigger(e.getMessage()));
             }
@@ -167,12 +170,13 @@ public final class ReachedTables {
                 Catalog.texts(row, row.findColumn("types")));
     }
 
+    /** @param ambiguous the names of built-in clocks that the search path might resolve to a user's function */
     private static Trigger readTrigger(ResultSet row, List<String> ambiguous) throws SQLException {
         boolean beforeEachRow = row.getBoolean("before_each_row");
         String moddatetimeColumn = row.getString("moddatetime_column");
         Optional<TimestampTrigger> timestamp = moddatetimeColumn == null
                 ? TimestampTrigger.match(row.getString("body"), ambiguous)
-                : Optional.of(new TimestampTrigger(Set.of(moddatetimeColumn), false));
+                : Optional.of(new TimestampTrigger(Set.of(moddatetimeColumn), /* readsClock= */ false));
         // The assignment to a column of another type could fail, or call a user's cast.
         List<String> timeColumns = Catalog.texts(row, row.findColumn("time_columns"));
         return new Trigger(
@@ -182,9 +186,15 @@ public final class ReachedTables {
                 timestamp.filter(found -> beforeEachRow && timeColumns.containsAll(found.columns())));
     }
 
+    /**
+     * Records the columns in which a trigger stores the time, and the obstacles that the trigger causes.
+     *
+     * @param mayAppend whether {@link AppendingTriggers} will decide if any other trigger sees rows
+     */
     private void addTrigger(Trigger trigger, boolean mayAppend) {
         if (trigger.timestamp().isEmpty()) {
-            obstacles.add(new Obstacle(Cause.TRIGGER, trigger.description(), !mayAppend, Optional.empty()));
+            obstacles.add(
+                    new Obstacle(Cause.TRIGGER, trigger.description(), /* seesRows= */ !mayAppend, Optional.empty()));
             return;
         }
         TimestampTrigger timestamp = trigger.timestamp().get();
@@ -200,7 +210,7 @@ public final class ReachedTables {
         }
     }
 
-    /** Returns why each event needs a commit of its own, or empty if the tables are plain. */
+    /** Returns why each event needs a separate commit, or empty if the tables are plain. */
     Optional<BatchRestriction> obstacle() {
         return obstacles.stream()
                 .findFirst()

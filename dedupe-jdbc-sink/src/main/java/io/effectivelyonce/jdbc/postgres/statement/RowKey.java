@@ -45,14 +45,18 @@ record RowKey(List<Part> parts) {
             return ofInserted(
                     footprint, footprint.conflictKey().stream().sorted().toList());
         }
-        Map<String, Integer> equal = new TreeMap<>(statement.equalities());
-        equal.keySet()
+        Map<String, Integer> parameterByColumn = new TreeMap<>(statement.equalities());
+        parameterByColumn
+                .keySet()
                 .removeIf(column -> !footprint.table().columns().containsKey(column) || footprint.changes(column));
-        footprint.table().keys().stream()
-                .filter(equal.keySet()::containsAll)
-                .findFirst()
-                .ifPresent(equal.keySet()::retainAll);
-        return new RowKey(equal.entrySet().stream()
+        // If the WHERE clause covers a unique key, that key alone identifies the row.
+        for (List<String> uniqueKey : footprint.table().keys()) {
+            if (parameterByColumn.keySet().containsAll(uniqueKey)) {
+                parameterByColumn.keySet().retainAll(uniqueKey);
+                break;
+            }
+        }
+        return new RowKey(parameterByColumn.entrySet().stream()
                 .map(entry -> part(footprint, entry.getKey(), entry.getValue()))
                 .filter(part -> part.form() != CanonicalKeyFormat.UNKNOWN)
                 .toList());
@@ -91,10 +95,10 @@ record RowKey(List<Part> parts) {
     private static Part part(StatementFootprint footprint, String name, int parameter) {
         PostgresTableDescription.Column column = footprint.table().columns().get(name);
         CanonicalKeyFormat form = CanonicalKeyFormat.of(column.type().name());
-        boolean known = column.deterministic()
-                && form
-                        == CanonicalKeyFormat.of(
-                                footprint.types().get(parameter).name());
+        CanonicalKeyFormat ofParameter =
+                CanonicalKeyFormat.of(footprint.types().get(parameter).name());
+        // A collation that isn't deterministic may treat different texts as equal.
+        boolean known = column.deterministic() && form == ofParameter;
         return new Part(name, parameter, known ? form : CanonicalKeyFormat.UNKNOWN);
     }
 

@@ -23,7 +23,7 @@ import java.util.TreeSet;
  * time, such as {@code now()}, may be stored in a column, but no statement or constraint may read that column.
  *
  * <p>Deferred constraints need no proof. A batch checks them after each statement, and if a check fails, the batch is
- * split until the event has a transaction of its own.
+ * split until the event is alone in its transaction.
  */
 public final class SharedTransactionProof {
     private static final Set<String> TRANSACTION_TIME = Set.of("now", "transaction_timestamp");
@@ -33,6 +33,7 @@ public final class SharedTransactionProof {
     /** Holds the names of the columns, in any table, that get the time of the transaction. */
     private final Set<String> columnsWithTime = new TreeSet<>();
 
+    /** Holds the names of the columns, in any table, that a statement or a constraint reads. */
     private final Set<String> columnsRead = new HashSet<>();
 
     private SharedTransactionProof() {}
@@ -75,18 +76,8 @@ public final class SharedTransactionProof {
         ReachedTables reached = table.reached();
         CalledFunctions.refuseUnknown(connection, statement, table, List.of("now", "transaction_timestamp", "nextval"));
         refuseIf(usesTime(statement.condition()), "its condition uses the time of the transaction");
-        for (Map<String, Expression> values : List.of(
-                statement.assignments(), statement.inserted(table.columns().keySet()))) {
-            for (Map.Entry<String, Expression> value : values.entrySet()) {
-                if (usesTime(value.getValue())) {
-                    refuseIf(
-                            !Collections.disjoint(
-                                    value.getValue().names(), table.columns().keySet()),
-                            "it combines the time of the transaction with a column");
-                    columnsWithTime.add(value.getKey());
-                }
-            }
-        }
+        addColumnsWithTime(statement.assignments(), table);
+        addColumnsWithTime(statement.inserted(table.columns().keySet()), table);
         columnsWithTime.addAll(reached.timedByTrigger());
         refuseIf(
                 !Collections.disjoint(
@@ -96,10 +87,22 @@ public final class SharedTransactionProof {
                 statement.insert().filter(row -> !row.onConflict().isEmpty()).isPresent();
         table.columns().keySet().stream().filter(statement::reads).forEach(columnsRead::add);
         for (ReachedTables.Column column : reached.columns()) {
-            addColumn(
-                    column.name(),
-                    column.timeByDefault(),
-                    column.checked() || (column.keyed() && (handlesConflicts || !column.partitions())));
+            // A partition column has to be in every key, so it counts only if the statement handles conflicts.
+            boolean readByKey = column.keyed() && (handlesConflicts || !column.partitions());
+            addColumn(column.name(), column.timeByDefault(), column.checked() || readByKey);
+        }
+    }
+
+    private void addColumnsWithTime(Map<String, Expression> valuesByColumn, TargetTable table)
+            throws NotCombinableException {
+        for (Map.Entry<String, Expression> value : valuesByColumn.entrySet()) {
+            if (usesTime(value.getValue())) {
+                refuseIf(
+                        !Collections.disjoint(
+                                value.getValue().names(), table.columns().keySet()),
+                        "it combines the time of the transaction with a column");
+                columnsWithTime.add(value.getKey());
+            }
         }
     }
 
@@ -108,11 +111,11 @@ public final class SharedTransactionProof {
                 || !Collections.disjoint(expression.names(), TIME_KEYWORDS);
     }
 
-    private void addColumn(String column, boolean getsTime, boolean isLookedAt) {
+    private void addColumn(String column, boolean getsTime, boolean isRead) {
         if (getsTime) {
             columnsWithTime.add(column);
         }
-        if (isLookedAt) {
+        if (isRead) {
             columnsRead.add(column);
         }
     }

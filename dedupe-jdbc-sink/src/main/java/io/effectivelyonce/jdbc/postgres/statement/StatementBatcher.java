@@ -25,12 +25,14 @@ final class StatementBatcher {
      */
     private static final int MAX_STATEMENTS_IN_MESSAGE = 64;
 
-    /** Fewer consecutive executions of a statement than this aren't worth a round trip of their own. */
+    /** Fewer consecutive executions of a statement than this aren't worth a separate round trip. */
     private static final int FEW = 16;
 
     private final PostgresStatements statements;
     private final LockTimeout lockTimeout;
     private final BatchOrder order;
+
+    /** The executions that wait to be sent row by row, in their order. {@link #flush} sends them. */
     private final List<Execution> pending = new ArrayList<>();
 
     /** Names the statement that a batch is running, for error messages. */
@@ -99,6 +101,7 @@ final class StatementBatcher {
                         .toList();
     }
 
+    /** @param parts the executions in their order, split wherever the statement changes */
     private void runGroup(List<List<StatementRun>> parts) throws SQLException, DatabaseException {
         for (List<StatementRun> same : parts) {
             StatementExecutor executor = statements.executor(same.get(0).statement());
@@ -108,7 +111,8 @@ final class StatementBatcher {
                 flush();
                 running = executor;
             }
-            add(executor, together ? executor.runCombined(same) : executor.arguments(same));
+            List<List<String>> rowByRow = together ? executor.runCombined(same) : executor.arguments(same);
+            add(executor, rowByRow);
         }
         flush();
     }
@@ -152,10 +156,10 @@ final class StatementBatcher {
                 StatementExecutor.bind(combined, offset, execution.arguments());
                 offset += execution.arguments().size();
             }
-            boolean rows = combined.execute();
+            boolean isResultSet = combined.execute();
             for (StatementExecutor executor : executors) {
-                executor.readResult(combined, rows);
-                rows = combined.getMoreResults();
+                executor.readResult(combined, isResultSet);
+                isResultSet = combined.getMoreResults();
             }
         }
     }

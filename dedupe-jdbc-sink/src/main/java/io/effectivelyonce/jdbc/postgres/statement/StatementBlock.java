@@ -18,6 +18,27 @@ import java.util.Set;
  * then parses and plans each statement once for many executions, even behind a pooler. A DO block has no parameters or
  * results, so the arguments are bound to a setting of the transaction, and the block returns the numbers of affected
  * rows in the same setting.
+ *
+ * <p>The input is an array with the position of each execution's statement, followed by its arguments. For two
+ * executions of the first statement, {@code DELETE FROM t WHERE id = :id}, it is <code>{0,"7",0,"8",end}</code>. The
+ * last element matches no branch, and so ends the loop. The block is then, slightly shortened:
+ *
+ * <pre>{@code
+ * DECLARE
+ *     "loop input" text[] := current_setting('effectively_once.loop');
+ *     "loop at" int := 1; "loop end" timestamptz := ...; "loop count" int; "loop counts" int[] := '{}';
+ * BEGIN
+ *     LOOP
+ *         CASE "loop input"["loop at"]
+ *         WHEN '0' THEN DECLARE "loop parameter 0" "int8" := "loop input"["loop at" + 1]; BEGIN
+ *             DELETE FROM t WHERE id = "loop parameter 0";
+ *             GET DIAGNOSTICS "loop count" = ROW_COUNT;
+ *             "loop at" := "loop at" + 2;
+ *         END;
+ *         ELSE EXIT;
+ *         END CASE;
+ *         ...
+ * }</pre>
  */
 final class StatementBlock {
     /** Fewer executions than this don't make up for the time to compile the block. */
@@ -25,13 +46,13 @@ final class StatementBlock {
 
     /**
      * Limits the executions in one block, because each block plans its statements anew. A sequential scan that was
-     * planned for a small table gets slow, as each update adds a row version to the table.
+     * planned for a small table gets slow, as each update leaves a dead row in the table.
      */
     private static final int MOST_EXECUTIONS = 2_000;
 
     /**
-     * The loop ends after a tenth of a second, because {@code statement_timeout} is meant for one execution but applies
-     * to the whole block.
+     * The slot takes one branch for each statement. The loop ends after a tenth of a second, because
+     * {@code statement_timeout} is meant for one execution but applies to the whole block.
      */
     private static final String BLOCK = LoopStatement.DECLARATIONS + """
                 "loop counts" int[] := '{}';
@@ -46,6 +67,9 @@ final class StatementBlock {
                 END LOOP;
                 PERFORM set_config('effectively_once.loop', "loop counts"::text, true);
             END""";
+
+    private static final String IS_COMPOSITE_OR_PSEUDO_TYPE =
+            "SELECT typcategory IN ('C', 'P') FROM pg_type WHERE oid = to_regtype(?)";
 
     private final Connection connection;
     private final String sql;
@@ -70,10 +94,7 @@ final class StatementBlock {
         for (StatementExecutor statement : statements) {
             for (String type : statement.types()) {
                 refuseIf(
-                        Catalog.isTrue(
-                                connection,
-                                "SELECT typcategory IN ('C', 'P') FROM pg_type WHERE oid = to_regtype(?)",
-                                PostgresType.quoted(type)),
+                        Catalog.isTrue(connection, IS_COMPOSITE_OR_PSEUDO_TYPE, PostgresType.quoted(type)),
                         "a parameter has the type " + type);
             }
             refuseIf(statement.isCall() && statement.returnsRows(), statement + " calls a procedure that has results");
@@ -111,6 +132,7 @@ final class StatementBlock {
             message.setFetchSize(ConnectionFactory.ALL_ROWS);
             message.setString(1, input.append("end}").toString());
             message.execute();
+            // The results of set_config and of DO are skipped. The third result has the counts.
             message.getMoreResults();
             message.getMoreResults();
             try (ResultSet counts = message.getResultSet()) {

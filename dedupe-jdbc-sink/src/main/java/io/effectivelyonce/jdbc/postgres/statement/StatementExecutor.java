@@ -37,9 +37,15 @@ public final class StatementExecutor {
     private final LoopStatement inLoop;
     private final StatementPlan plan;
     private final CombinedExecution combined;
+
+    /** Is replaced if {@link #encodeTimesAsKeys} is called, which happens before any execution. */
     private ArgumentEncoder encoder;
 
-    /** Describes and plans the statement. It must be called outside of transactions. */
+    /**
+     * Describes and plans the statement. It must be called outside of transactions.
+     *
+     * @param sharesTransaction whether the user has chosen one transaction for all events of a batch
+     */
     StatementExecutor(Connection connection, StatementConfig statement, boolean sharesTransaction) throws SQLException {
         this.statement = statement;
         this.sql = statement.sql().bareDriverText();
@@ -112,6 +118,10 @@ public final class StatementExecutor {
                 || table.foreignKeys().stream().anyMatch(key -> !Collections.disjoint(columns, key.columns()));
     }
 
+    /**
+     * Keeps the local time of a text with an unusual time zone, instead of converting it to UTC, because existing rows
+     * may be found by that time.
+     */
     void encodeTimesAsKeys() {
         encoder = encoder.withTimesAsKeys();
     }
@@ -148,7 +158,7 @@ public final class StatementExecutor {
         }
     }
 
-    /** Returns the SQL with the driver's placeholders. */
+    /** Returns the SQL with a question mark for each parameter. */
     String sql() {
         return sql;
     }
@@ -209,12 +219,12 @@ public final class StatementExecutor {
      * Binds the arguments after the first {@code offset} parameters, which belong to earlier statements of the same
      * message.
      */
-    static void bind(PreparedStatement target, int offset, List<String> bound) throws SQLException {
+    static void bind(PreparedStatement jdbcStatement, int offset, List<String> bound) throws SQLException {
         for (int i = 0; i < bound.size(); i++) {
             if (bound.get(i) == null) {
-                target.setNull(offset + i + 1, Types.OTHER);
+                jdbcStatement.setNull(offset + i + 1, Types.OTHER);
             } else {
-                target.setObject(offset + i + 1, bound.get(i), Types.OTHER);
+                jdbcStatement.setObject(offset + i + 1, bound.get(i), Types.OTHER);
             }
         }
     }
@@ -248,12 +258,12 @@ public final class StatementExecutor {
         }
     }
 
-    void runBatch(PreparedStatement target, List<List<String>> executions) throws SQLException {
+    void runBatch(PreparedStatement jdbcStatement, List<List<String>> executions) throws SQLException {
         for (List<String> arguments : executions) {
-            bind(target, 0, arguments);
-            target.addBatch();
+            bind(jdbcStatement, 0, arguments);
+            jdbcStatement.addBatch();
         }
-        for (int affected : target.executeBatch()) {
+        for (int affected : jdbcStatement.executeBatch()) {
             checkRows(affected);
         }
     }
@@ -261,12 +271,13 @@ public final class StatementExecutor {
     /**
      * Reads the result of one execution, which may be one of several in a message, and checks its number of rows.
      *
-     * @param rows whether the result is a result set, and not an update count
+     * @param isResultSet whether the result is a result set, and not an update count
      */
-    void readResult(PreparedStatement statement, boolean rows) throws SQLException {
-        checkRows(AffectedRows.of(statement, rows));
+    void readResult(PreparedStatement statement, boolean isResultSet) throws SQLException {
+        checkRows(AffectedRows.of(statement, isResultSet));
     }
 
+    /** Rejects the record if one execution has affected another number of rows than the statement's options expect. */
     void checkRows(int affected) {
         statement.checkRows(affected);
     }

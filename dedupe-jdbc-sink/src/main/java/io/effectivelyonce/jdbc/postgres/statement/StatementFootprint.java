@@ -22,7 +22,8 @@ import java.util.Set;
  *
  * @param types the types of the statement's parameters
  * @param inserted the values of an INSERT by column, in the statement's order
- * @param orderSources the sequences from which the statement takes values, and the clock if the statement reads it
+ * @param orderSources the sequences from which the statement takes values, and the clock if the statement reads it.
+ *     Their values reveal the order of executions.
  */
 record StatementFootprint(
         TableStatement statement,
@@ -43,9 +44,9 @@ record StatementFootprint(
                 "it reads a column in which a trigger stores the time");
         Map<String, Expression> inserted = statement.inserted(table.columns().keySet());
         Set<String> names = CalledFunctions.collect(statement, Expression::names);
+        boolean namesDefault = names.contains("default");
         List<String> defaults = table.columns().values().stream()
-                .filter(column ->
-                        names.contains("default") || !(inserted.isEmpty() || inserted.containsKey(column.name())))
+                .filter(column -> namesDefault || (!inserted.isEmpty() && !inserted.containsKey(column.name())))
                 .map(PostgresTableDescription.Column::effectiveDefault)
                 .toList();
         StatementFootprint footprint = new StatementFootprint(
@@ -98,7 +99,7 @@ record StatementFootprint(
         return table.hasKeyIn(changed());
     }
 
-    /** Returns the assigned columns, except those of the conflicting key that are assigned their own value. */
+    /** Returns the assigned columns, except those of the conflicting key that get their value from EXCLUDED. */
     Set<String> changed() {
         Set<String> changed = new HashSet<>(statement.assignments().keySet());
         changed.removeIf(column -> conflictKey().contains(column)

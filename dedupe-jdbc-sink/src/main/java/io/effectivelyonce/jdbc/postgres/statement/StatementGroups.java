@@ -25,6 +25,8 @@ final class StatementGroups {
     private final List<StatementExecutor> statements;
 
     private final List<Dependency> dependencies = new ArrayList<>();
+
+    /** The foreign keys that tie two statements together only in a batch where a child row precedes its parent. */
     private final List<ForeignKeyDependency> references = new ArrayList<>();
 
     /** Names two statements whose executions must keep their order. */
@@ -52,6 +54,9 @@ final class StatementGroups {
         }
         StatementFootprint first = footprint(earlier);
         StatementFootprint second = footprint(later);
+        // A foreign key always ties the statements if the child's statement is the earlier one, or if its parent can't
+        // be told from the
+        // arguments.
         boolean connected = !first.referencesTo(second).isEmpty();
         for (TargetTable.ForeignKey key : second.referencesTo(first)) {
             Optional<ForeignKeyDependency> reference = ForeignKeyDependency.of(earlier, later, key);
@@ -80,7 +85,11 @@ final class StatementGroups {
         return arranged;
     }
 
-    /** Returns the group of each statement. A group is identified by the lowest position of its statements. */
+    /**
+     * Returns the group of each statement, by position. A group is identified by the lowest position of its statements.
+     *
+     * @param used tells whether the batch has executions of a statement
+     */
     private int[] groups(Predicate<StatementExecutor> used, List<StatementRun> runs) {
         int[] groups = IntStream.range(0, statements.size()).toArray();
         dependencies.stream()
@@ -94,7 +103,7 @@ final class StatementGroups {
                 .forEach(each -> join(groups, each.parent(), each.child()));
         // Joining two groups may move the children of another foreign key before their parents, so the check is
         // repeated.
-        for (int pass = 0; pass < active.size(); pass++) {
+        for (int round = 0; round < active.size(); round++) {
             for (ForeignKeyDependency each : active) {
                 if (groups[each.child().position()] < groups[each.parent().position()]) {
                     join(groups, each.parent(), each.child());
@@ -106,8 +115,8 @@ final class StatementGroups {
 
     private static void join(int[] groups, StatementExecutor one, StatementExecutor other) {
         int kept = Math.min(groups[one.position()], groups[other.position()]);
-        int given = Math.max(groups[one.position()], groups[other.position()]);
-        Arrays.setAll(groups, i -> groups[i] == given ? kept : groups[i]);
+        int dissolved = Math.max(groups[one.position()], groups[other.position()]);
+        Arrays.setAll(groups, i -> groups[i] == dissolved ? kept : groups[i]);
     }
 
     /**
@@ -118,20 +127,19 @@ final class StatementGroups {
         List<StatementExecutor> members = statements.stream()
                 .filter(each -> groups[each.position()] == group)
                 .toList();
-        return members.size() > 1
-                && members.stream()
-                        .allMatch(each -> each.plan()
-                                        .independentKey()
-                                        .filter(RowKey::separatesRows)
-                                        .isPresent()
-                                && !footprint(each).showsOrder())
-                && members.stream()
-                                .map(each -> Map.entry(
-                                        footprint(each).table().root(),
-                                        key(each).columns()))
-                                .distinct()
-                                .count()
-                        == 1;
+        if (members.size() <= 1 || !members.stream().allMatch(StatementGroups::changesIndependentRows)) {
+            return false;
+        }
+        long distinctKeys = members.stream()
+                .map(each -> Map.entry(footprint(each).table().root(), key(each).columns()))
+                .distinct()
+                .count();
+        return distinctKeys == 1;
+    }
+
+    private static boolean changesIndependentRows(StatementExecutor statement) {
+        return statement.plan().independentKey().filter(RowKey::separatesRows).isPresent()
+                && !footprint(statement).showsOrder();
     }
 
     private static RowKey key(StatementExecutor statement) {
@@ -140,10 +148,11 @@ final class StatementGroups {
 
     /**
      * Arranges the executions in rounds, in which each statement has one turn. Each execution gets the earliest turn of
-     * its statement that keeps the order of the changes to its row.
+     * its statement that keeps the order of the changes to its row. Turns are counted across rounds, so with three
+     * statements, the one at position 1 has the turns 1, 4, 7 and so on.
      */
     private List<StatementRun> inRounds(List<StatementRun> runs) {
-        Map<String, Integer> lastTurns = new HashMap<>();
+        Map<String, Integer> lastTurnByKey = new HashMap<>();
         Map<Integer, List<StatementRun>> turns = new TreeMap<>();
         for (StatementRun run : runs) {
             StatementExecutor statement = statements.get(run.statement().position());
@@ -151,10 +160,10 @@ final class StatementGroups {
             if (key.isEmpty()) {
                 return runs;
             }
-            int turn = lastTurns.merge(
+            int turn = lastTurnByKey.merge(
                     key.get(),
                     statement.position(),
-                    (last, own) -> last + Math.floorMod(own - last, statements.size()));
+                    (last, position) -> last + Math.floorMod(position - last, statements.size()));
             turns.computeIfAbsent(turn, first -> new ArrayList<>()).add(run);
         }
         return turns.values().stream().flatMap(List::stream).toList();

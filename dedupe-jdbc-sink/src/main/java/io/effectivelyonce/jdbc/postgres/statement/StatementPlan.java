@@ -23,11 +23,23 @@ import java.util.stream.Collectors;
  * if the catalog proves that it gives the same result. For each other way, the plan keeps the reason for the log.
  */
 final class StatementPlan {
+    /** Makes {@link #attempt} log nothing if the proof fails. */
+    private static final String UNEXPLAINED = "";
+
     private final Connection connection;
     private final StatementConfig config;
+
+    /** The sentences for the log, one for each way that has no proof. */
     private final List<String> whyNotFaster = new ArrayList<>();
+
     private final Optional<TargetTable> target;
+
+    /**
+     * All that an execution can read or change. If it is empty, the statement may touch anything, and the fields below
+     * stay empty. Otherwise the constructor sets those for which it finds a proof.
+     */
     private final Optional<StatementFootprint> footprint;
+
     private Optional<RowKey> independentKey = Optional.empty();
     private Optional<RowKey> conflictKey = Optional.empty();
     private Optional<CopyInsert> copy = Optional.empty();
@@ -37,6 +49,7 @@ final class StatementPlan {
     /** Holds the aggregator that sums the executions, and the rewritten statements that take the sums as arguments. */
     record Sums(IncrementAggregator aggregator, StatementText text, Optional<UnnestInsert> arrays) {}
 
+    /** Finds a way to send executions, or throws the reason why there is none. */
     private interface Proof<T> {
         T find() throws SQLException, NotCombinableException;
     }
@@ -45,20 +58,20 @@ final class StatementPlan {
      * Plans the statement from the catalog. It must be called outside of transactions.
      *
      * @param types the types of the parameters as the driver names them
-     * @param sharesTransaction see {@link ReachedTables}
+     * @param sharesTransaction whether the user has chosen one transaction for all events of a batch
      */
     StatementPlan(Connection connection, StatementConfig config, List<String> types, boolean sharesTransaction)
             throws SQLException {
         this.connection = connection;
         this.config = config;
-        String limit = "Its executions can't be combined";
+        String conclusion = "Its executions can't be combined";
         this.target = attempt(
-                limit,
+                conclusion,
                 () -> new TargetTableReader(connection, TableStatement.of(config.sql()), sharesTransaction).read());
         this.footprint = target.isEmpty()
                 ? Optional.empty()
                 : attempt(
-                        limit,
+                        conclusion,
                         () -> StatementFootprint.of(
                                 connection,
                                 TableStatement.of(config.sql()),
@@ -73,13 +86,13 @@ final class StatementPlan {
         if (known.triggerAppends()) {
             whyNotFaster.add("Its rows keep the order of the events, because " + AppendingTriggers.REASON + ".");
         }
-        independentKey = attempt("", () -> RowKey.ofIndependentRows(known));
+        independentKey = attempt(UNEXPLAINED, () -> RowKey.ofIndependentRows(known));
         if (IncrementAggregator.adds(known.statement())) {
             sums = attempt("Its amounts can't be summed", () -> planSums(known, text));
         }
         if (known.inserts()) {
             boolean sumsHaveArrays = sums.flatMap(Sums::arrays).isPresent();
-            arrays = attempt(sumsHaveArrays ? "" : "It can't take arrays", () -> planArrays(known, text));
+            arrays = attempt(sumsHaveArrays ? UNEXPLAINED : "It can't take arrays", () -> planArrays(known, text));
             // An upsert that adds to a column usually finds its row, so trying COPY would be wasted.
             if (arrays.isPresent() && !IncrementAggregator.adds(known.statement())) {
                 copy = attempt("It can't be a COPY", () -> planCopy(known));
@@ -90,15 +103,16 @@ final class StatementPlan {
     }
 
     /**
-     * @param limit the beginning of the log sentence that explains why the proof failed; empty if no explanation is
-     *     needed
+     * Returns the result of a proof, or empty if it fails.
+     *
+     * @param conclusion the beginning of the sentence that explains a failure in the log, or {@link #UNEXPLAINED}
      */
-    private <T> Optional<T> attempt(String limit, Proof<T> proof) throws SQLException {
+    private <T> Optional<T> attempt(String conclusion, Proof<T> proof) throws SQLException {
         try {
             return Optional.of(proof.find());
         } catch (NotCombinableException e) {
-            if (!limit.isEmpty()) {
-                whyNotFaster.add(limit + ", because " + e.getMessage() + ".");
+            if (!conclusion.isEmpty()) {
+                whyNotFaster.add(conclusion + ", because " + e.getMessage() + ".");
             }
             return Optional.empty();
         }
@@ -113,9 +127,12 @@ final class StatementPlan {
         IncrementAggregator aggregator = new IncrementAggregator(known, key);
         StatementText summed = text.summedBy(aggregator);
         return new Sums(
-                aggregator, summed, known.inserts() ? attempt("", () -> planArrays(known, summed)) : Optional.empty());
+                aggregator,
+                summed,
+                known.inserts() ? attempt(UNEXPLAINED, () -> planArrays(known, summed)) : Optional.empty());
     }
 
+    /** Plans a statement that takes an array for each parameter. For an upsert, this also sets {@link #conflictKey}. */
     private UnnestInsert planArrays(StatementFootprint known, StatementText text)
             throws SQLException, NotCombinableException {
         if (known.statement().upserts()) {
@@ -212,13 +229,13 @@ final class StatementPlan {
             method = StatementExplanation.Method.ARRAYS;
         }
         String others = sums.map(this::otherParameters).orElse("");
-        return new StatementExplanation(
-                        config.name(), method, sums.isPresent() && others.isEmpty(), List.copyOf(whyNotFaster))
-                .with(
-                        others.isEmpty()
-                                ? List.of()
-                                : List.of("Its amounts are summed only while the executions on a row have the same "
-                                        + others + "."));
+        boolean alwaysSummed = sums.isPresent() && others.isEmpty();
+        StatementExplanation explanation =
+                new StatementExplanation(config.name(), method, alwaysSummed, List.copyOf(whyNotFaster));
+        return others.isEmpty()
+                ? explanation
+                : explanation.with(List.of(
+                        "Its amounts are summed only while the executions on a row have the same " + others + "."));
     }
 
     /** Returns the names of the parameters that must have equal values for executions on one row to be summed. */

@@ -21,6 +21,17 @@ public record TableWrite(
         Set<String> changed,
         Optional<Set<String>> supplied) {
 
+    /** Describes an INSERT that may use the default of any column. */
+    static TableWrite insertInto(String table) {
+        return new TableWrite(
+                table,
+                /* inserts= */ true,
+                /* updates= */ false,
+                /* deletes= */ false,
+                Set.of(),
+                Optional.of(Set.of()));
+    }
+
     /** @param inserted the columns to which an INSERT gives a value */
     static TableWrite of(TableStatement statement, Set<String> inserted) {
         boolean namesDefault =

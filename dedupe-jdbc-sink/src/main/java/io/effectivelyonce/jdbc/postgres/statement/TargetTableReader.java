@@ -21,35 +21,44 @@ import java.util.Set;
 final class TargetTableReader {
     private static final String OF_TABLE = " WHERE c.oid = to_regclass(?)";
 
-    private static final String TABLE =
-            """
-            SELECT coalesce(pg_partition_root(c.oid)::oid, c.oid),
+    /**
+     * Selects one row, whose columns are named after the components of {@link TargetTable}. In all queries, the only
+     * parameter is the table's name, and {@link RowOrder#FROM_TABLE} provides the table as {@code c}, and its OID with
+     * those of its partitions and inheriting tables as {@code family}.
+     */
+    private static final String TABLE = """
+            SELECT coalesce(pg_partition_root(c.oid)::oid, c.oid) AS root,
                 NOT EXISTS (SELECT FROM pg_index JOIN pg_class i ON i.oid = indexrelid,
                                  unnest(indkey::int2[], indclass::oid[], indcollation::oid[]) AS part (number, class, rules)
                             WHERE indrelid = ANY (family) AND (indisunique OR indisexclusion) AND class IS NOT NULL
                                 AND (indisexclusion OR indpred IS NOT NULL OR indrelid <> c.oid AND NOT i.relispartition
                                      OR NOT EXISTS (SELECT FROM pg_attribute, pg_opclass o
                                                     WHERE attrelid = indrelid AND attnum = number AND attgenerated = ''
-                                                        AND attcollation = rules AND o.oid = class AND opcdefault))),
-                EXISTS (SELECT FROM pg_constraint WHERE confrelid = ANY (family)),
-                relkind = 'r' AND relhassubclass,
-                relkind = 'p',
+                                                        AND attcollation = rules AND o.oid = class AND opcdefault))) AS plain_keys,
+                EXISTS (SELECT FROM pg_constraint WHERE confrelid = ANY (family)) AS referenced,
+                relkind = 'r' AND relhassubclass AS inherited,
+                relkind = 'p' AS partitioned,
                 relkind = 'p' OR relispartition
                     OR EXISTS (SELECT FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '')
-                    OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND (indexprs IS NOT NULL OR indpred IS NOT NULL)),
-            """ + RowOrder.CAPTURED + ", " + RowOrder.IMMEDIATE_KEYS + RowOrder.FROM_TABLE + OF_TABLE;
+                    OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND (indexprs IS NOT NULL OR indpred IS NOT NULL)) AS has_derived_values,
+            """ + RowOrder.CAPTURED + " AS captured, " + RowOrder.IMMEDIATE_KEYS
+            + " AS immediate_keys" + RowOrder.FROM_TABLE + OF_TABLE;
 
     private static final String CONSTRAINTS =
             RowOrder.FROM_TABLE + " JOIN pg_constraint k ON conrelid = ANY (family)" + OF_TABLE;
 
     private static final String FOREIGN_KEYS = "SELECT DISTINCT " + names("conrelid", "conkey")
-            + ", coalesce(pg_partition_root(confrelid)::oid, confrelid), " + names("confrelid", "confkey") + CONSTRAINTS
+            + " AS key_columns, coalesce(pg_partition_root(confrelid)::oid, confrelid) AS parent, "
+            + names("confrelid", "confkey") + " AS parent_columns" + CONSTRAINTS
             + " AND contype = 'f'";
 
-    /** Selects the check constraints with their columns. A check that uses the whole row counts for all columns. */
+    /**
+     * Selects the check constraints with their columns. A check that uses the whole row has the column number 0, and
+     * counts for all columns.
+     */
     private static final String CHECKS =
             "SELECT DISTINCT conname, ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = conrelid"
-                    + " AND conkey OPERATOR(pg_catalog.&&) ARRAY[attnum, 0::int2]), pg_get_constraintdef(k.oid)"
+                    + " AND conkey OPERATOR(pg_catalog.&&) ARRAY[attnum, 0::int2]) AS checked_columns, pg_get_constraintdef(k.oid) AS definition"
                     + CONSTRAINTS
                     + " AND contype = 'c'";
 
@@ -78,28 +87,37 @@ final class TargetTableReader {
         Set<String> inserted = statement.inserted(columns.keySet()).keySet();
         return new TargetTable(
                 new ReachedTables(connection, TableWrite.of(statement, inserted), sharesTransaction),
-                row.getLong(1),
+                row.getLong("root"),
                 columns,
                 description.uniqueIndexes().stream()
                         .map(TargetTableReader::plainColumns)
                         .toList(),
-                rows(
-                        FOREIGN_KEYS,
-                        key -> new TargetTable.ForeignKey(
-                                Catalog.texts(key, 1), key.getLong(2), Catalog.texts(key, 3))),
-                rows(
-                        CHECKS,
-                        check ->
-                                new TargetTable.Check(check.getString(1), Catalog.texts(check, 2), check.getString(3))),
-                row.getBoolean(2),
-                row.getBoolean(8),
-                row.getBoolean(3),
-                row.getBoolean(4),
-                row.getBoolean(5),
-                row.getBoolean(6),
-                row.getBoolean(7));
+                rows(FOREIGN_KEYS, TargetTableReader::foreignKey),
+                rows(CHECKS, TargetTableReader::check),
+                row.getBoolean("plain_keys"),
+                row.getBoolean("immediate_keys"),
+                row.getBoolean("referenced"),
+                row.getBoolean("inherited"),
+                row.getBoolean("partitioned"),
+                row.getBoolean("has_derived_values"),
+                row.getBoolean("captured"));
     }
 
+    private static TargetTable.ForeignKey foreignKey(ResultSet row) throws SQLException {
+        return new TargetTable.ForeignKey(
+                Catalog.texts(row, row.findColumn("key_columns")),
+                row.getLong("parent"),
+                Catalog.texts(row, row.findColumn("parent_columns")));
+    }
+
+    private static TargetTable.Check check(ResultSet row) throws SQLException {
+        return new TargetTable.Check(
+                row.getString("conname"),
+                Catalog.texts(row, row.findColumn("checked_columns")),
+                row.getString("definition"));
+    }
+
+    /** Returns the columns of an index without its expressions, which have empty names. */
     private static List<String> plainColumns(UniqueIndex index) {
         return index.columns().stream()
                 .filter(name -> !name.isEmpty())

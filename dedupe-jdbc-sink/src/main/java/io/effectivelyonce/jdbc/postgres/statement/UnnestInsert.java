@@ -21,9 +21,17 @@ import java.util.function.IntFunction;
 
 /**
  * Executes an INSERT many times with one statement, which takes an array for each parameter and inserts in the order of
- * the elements.
+ * the elements. For example, {@code INSERT INTO t VALUES (:id, lower(:name))} becomes:
+ *
+ * <pre>{@code
+ * INSERT INTO t SELECT "$0", lower("$1") FROM (SELECT unnest(?::"int8"[]) AS "$0", unnest(?::"text"[]) AS "$1") AS "$"
+ * }</pre>
  */
 final class UnnestInsert {
+    /** Selects whether a type has arrays whose elements are separated by commas, and isn't composite. */
+    private static final String HAS_PLAIN_ARRAY =
+            "SELECT typarray <> 0 AND typdelim = ',' AND typtype <> 'c' FROM pg_type WHERE oid = to_regtype(?)";
+
     private final Connection connection;
     private final String sql;
     private final int parameters;
@@ -47,21 +55,17 @@ final class UnnestInsert {
         refuseIf(types.isEmpty(), "it has no parameter");
         for (String type : new TreeSet<>(types)) {
             refuseIf(
-                    !Catalog.isTrue(
-                            connection,
-                            "SELECT typarray <> 0 AND typdelim = ',' AND typtype <> 'c' FROM pg_type WHERE oid = to_regtype(?)",
-                            PostgresType.quoted(type)),
+                    !Catalog.isTrue(connection, HAS_PLAIN_ARRAY, PostgresType.quoted(type)),
                     "a parameter has the type " + type);
         }
         IntFunction<String> element = i -> " \"$" + i + "\"";
+        String values = SqlFragments.listed(
+                insert.values().size(), i -> text.sql(insert.values().get(i), element));
         // In a select list, unnest streams the elements. In FROM, it would store all elements first.
-        String sql = text.sql(insert.head(), element) + " SELECT "
-                + SqlFragments.listed(
-                        insert.values().size(), i -> text.sql(insert.values().get(i), element)) + " FROM (SELECT "
-                + SqlFragments.listed(
-                        types.size(),
-                        i -> "unnest(?::" + PostgresType.quoted(types.get(i)) + "[]) AS" + element.apply(i))
-                + ") AS \"$\" " + text.sql(insert.onConflict(), element);
+        String arrays = SqlFragments.listed(
+                types.size(), i -> "unnest(?::" + PostgresType.quoted(types.get(i)) + "[]) AS" + element.apply(i));
+        String sql = text.sql(insert.head(), element) + " SELECT " + values + " FROM (SELECT " + arrays + ") AS \"$\" "
+                + text.sql(insert.onConflict(), element);
         try (PreparedStatement described = connection.prepareStatement(sql)) {
             described.getParameterMetaData();
         } catch (SQLException e) {
@@ -88,6 +92,7 @@ final class UnnestInsert {
         }
     }
 
+    /** Binds to each parameter an array literal with its value in each row. */
     private void bind(PreparedStatement prepared, List<List<String>> rows) throws SQLException {
         StringBuilder[] arrays = new StringBuilder[parameters];
         Arrays.setAll(arrays, i -> new StringBuilder());
