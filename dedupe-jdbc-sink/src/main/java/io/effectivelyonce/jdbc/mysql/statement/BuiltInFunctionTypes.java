@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * Knows the argument and result types of those built-in functions for which the server would otherwise convert a value
- * silently.
+ * silently. A {@link MySqlParameter} pairs the type that an argument needs with the way in which its value is used.
+ * Function names are in lower case, and arguments are counted from 0.
  */
 final class BuiltInFunctionTypes {
     static final MySqlType DECIMAL = MySqlType.of("decimal");
@@ -29,12 +30,12 @@ final class BuiltInFunctionTypes {
     private static final Set<String> RETURN_TIME = names("""
             adddate addtime convert_tz current_timestamp date_add date_sub from_unixtime localtimestamp now str_to_date subdate subtime
             sysdate timestamp timestampadd utc_timestamp""");
-    private static final Set<String> READ_TIME = names("""
+    private static final Set<String> TAKE_TIME = names("""
             adddate addtime convert_tz date date_add date_format date_sub datediff day dayname dayofmonth dayofweek dayofyear extract hour
             last_day microsecond minute month monthname quarter second subdate subtime time time_format time_to_sec timediff timestamp
             timestampadd timestampdiff to_days to_seconds unix_timestamp week weekday weekofyear year yearweek""");
 
-    private static final Set<String> OF_TEXT = names("""
+    private static final Set<String> TAKE_AND_RETURN_TEXT = names("""
             concat concat_ws lcase left lower lpad ltrim repeat replace reverse right rpad rtrim substr substring substring_index trim ucase
             upper""");
 
@@ -42,8 +43,8 @@ final class BuiltInFunctionTypes {
     private static final Set<String> COUNTS = names("""
             adddate:1 elt:0 left:1 lpad:1 repeat:1 right:1 rpad:1 subdate:1 substr:1 substr:2 substring:1 substring:2 substring_index:2""");
 
-    private static final Set<String> OF_NUMBERS = names("ceil ceiling floor mod round sum truncate");
-    private static final Set<String> OF_DOCUMENTS =
+    private static final Set<String> TAKE_NUMBERS = names("ceil ceiling floor mod round sum truncate");
+    private static final Set<String> TAKE_ONLY_DOCUMENTS =
             names("json_contains json_merge json_merge_patch json_merge_preserve json_overlaps");
 
     /** These functions take a JSON document, and then paths and values in turn. */
@@ -63,13 +64,13 @@ final class BuiltInFunctionTypes {
         if (COUNTS.contains(function + ":" + index)) {
             return Optional.of(OperandTypes.COUNT);
         }
-        if (READ_TIME.contains(function)) {
+        if (TAKE_TIME.contains(function)) {
             return Optional.of(TIME);
         }
-        if (OF_TEXT.contains(function)) {
+        if (TAKE_AND_RETURN_TEXT.contains(function)) {
             return Optional.of(STRING);
         }
-        if (OF_NUMBERS.contains(function)) {
+        if (TAKE_NUMBERS.contains(function)) {
             return Optional.of(NUMBER);
         }
         return function.startsWith("json_") ? Optional.of(ofJson(function, index)) : Optional.empty();
@@ -81,7 +82,7 @@ final class BuiltInFunctionTypes {
             case "json_object", "json_objectagg" -> index % 2 == 1 ? JSON_VALUE : STRING;
             case "json_quote", "json_unquote", "json_valid" -> STRING;
             default -> {
-                if (index == 0 || OF_DOCUMENTS.contains(function)) {
+                if (index == 0 || TAKE_ONLY_DOCUMENTS.contains(function)) {
                     yield DOCUMENT;
                 }
                 yield CHANGE_JSON.contains(function) && index % 2 == 0 ? JSON_VALUE : STRING;
@@ -101,7 +102,7 @@ final class BuiltInFunctionTypes {
     }
 
     static boolean returnsText(String function) {
-        return OF_TEXT.contains(function) || function.equals("json_unquote");
+        return TAKE_AND_RETURN_TEXT.contains(function) || function.equals("json_unquote");
     }
 
     /**

@@ -24,9 +24,16 @@ final class DeclaredTypes {
             + " ORDER BY ordinal_position";
 
     private final Connection connection;
+
+    /** Is true if the first of the {@link #tables} is the one that the statement writes. */
     private final boolean beginsWithTarget;
+
     private final QueryScopes scopes;
+
+    /** The types of each table's columns by name, with the tables in the order of the statement. */
     private final Map<TableReference, Map<String, MySqlType>> tables = new LinkedHashMap<>();
+
+    /** Caches each {@link #signature} under its kind and name, such as {@code FUNCTIONtotal}. */
     private final Map<String, List<MySqlType>> routines = new TreeMap<>();
 
     DeclaredTypes(Connection connection, Expression statement) throws SQLException {
@@ -43,23 +50,22 @@ final class DeclaredTypes {
      * that name, their types must be of one family.
      */
     Optional<MySqlType> column(Expression name) {
-        int last = name.size() - 1;
-        if (!(last == 0 || (last % 2 == 0 && last <= 4 && name.has(1, ".") && name.has(last - 1, ".")))
-                || !name.tokens().get(last).isName()) {
+        if (!isColumnName(name)) {
             return Optional.empty();
         }
-        String qualifier = last == 0 ? "" : name.tokens().get(last - 2).name();
+        boolean isQualified = name.size() > 1;
+        String qualifier = isQualified ? name.tokens().get(name.size() - 3).name() : "";
+        String column = name.last().name();
         // A qualifier that names no table belongs to a subquery or to the new row of an upsert, so all tables are
-        // searched.
-        boolean ofTable = tables.keySet().stream().anyMatch(table -> table.isCalled(qualifier));
-        String column = name.tokens().get(last).name();
-        List<TableReference> owners = tables.keySet().stream()
-                .filter(table -> last == 0 || !ofTable || table.isCalled(qualifier))
+        // searched, and none is nearer than another.
+        boolean namesTable = isQualified && tables.keySet().stream().anyMatch(table -> table.isCalled(qualifier));
+        List<TableReference> withColumn = tables.keySet().stream()
+                .filter(table -> !namesTable || table.isCalled(qualifier))
                 .filter(table -> tables.get(table).containsKey(column))
                 .toList();
-        ToIntFunction<TableReference> distance = last == 0 || ofTable ? distanceFrom(name) : table -> 0;
-        int nearest = owners.stream().mapToInt(distance).min().orElse(0);
-        List<MySqlType> candidates = owners.stream()
+        ToIntFunction<TableReference> distance = isQualified && !namesTable ? table -> 0 : distanceFrom(name);
+        int nearest = withColumn.stream().mapToInt(distance).min().orElse(0);
+        List<MySqlType> candidates = withColumn.stream()
                 .filter(table -> distance.applyAsInt(table) == nearest)
                 .map(table -> tables.get(table).get(column))
                 .toList();
@@ -68,9 +74,17 @@ final class DeclaredTypes {
                 : Optional.empty();
     }
 
+    /** Returns whether the tokens are {@code column}, {@code table.column} or {@code database.table.column}. */
+    private static boolean isColumnName(Expression name) {
+        boolean hasForm = name.size() == 1
+                || (name.size() == 3 && name.has(1, "."))
+                || (name.size() == 5 && name.has(1, ".") && name.has(3, "."));
+        return hasForm && name.last().isName();
+    }
+
     /**
      * Ranks the tables in the order in which the server looks for the expression's columns. A table that the expression
-     * can't see comes later, because a derived table may pass its columns on, and an INSERT's target comes last.
+     * can't see comes later, because a derived table may select its columns, and an INSERT's target comes last.
      */
     private ToIntFunction<TableReference> distanceFrom(Expression expression) {
         List<Integer> visible = expression.isEmpty()
@@ -90,13 +104,14 @@ final class DeclaredTypes {
      * may have a column of the same name.
      */
     MySqlType assigned(Expression name) {
-        return tables.values().stream()
-                .limit(beginsWithTarget && name.size() == 1 ? 1 : 0)
-                .flatMap(target ->
-                        Optional.ofNullable(target.get(name.tokens().get(0).name())).stream())
-                .findFirst()
-                .or(() -> column(name))
-                .orElse(MySqlType.UNKNOWN);
+        if (beginsWithTarget && name.size() == 1 && !tables.isEmpty()) {
+            MySqlType inTarget =
+                    tables.values().iterator().next().get(name.last().name());
+            if (inTarget != null) {
+                return inTarget;
+            }
+        }
+        return column(name).orElse(MySqlType.UNKNOWN);
     }
 
     /**

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * <p>An item of a subquery that has an alias gets the type that the statement needs where it uses the alias. For all
  * other forms, such as column lists, unions and {@code SELECT *}, the server is asked which columns carry the
  * parameter.
+ *
+ * <p>{@link ParameterTypeResolver} calls the {@code add} methods while it visits the statement. It visits twice, so
+ * that {@link #expectedOf} knows the uses that follow an alias. It calls {@link #trace} after both visits.
  */
 final class DerivedColumns {
     /** Sends a whole number as its digits, so that 7 matches neither the text 007 nor the seventh member of an enum. */
@@ -38,13 +41,27 @@ final class DerivedColumns {
      */
     private static final Destination UNPROVEN = new Destination(Flow.CONVERTED, TOWARDS_INTEGER);
 
-    /** A column that may carry a parameter, and the type that the statement needs of that column. */
+    /**
+     * A column that may carry a parameter.
+     *
+     * @param flow whether the parameter arrives in the column unchanged, converted, possibly or not at all
+     * @param expected the type that the statement needs of the column. {@code TOWARDS_INTEGER} has no type, but rejects
+     *     fractions, because the server may round them.
+     */
     private record Destination(Flow flow, MySqlParameter expected) {}
 
     private final TypeProbe probe;
+
+    /** The type that the statement needs where it uses a name, by that name in lower case. */
     private final Map<String, MySqlParameter> expectedByName = new HashMap<>();
+
+    /** The names, in lower case, whose value the server may round at any of their uses. */
     private final Set<String> namesUsedAsIntegers = new HashSet<>();
+
+    /** The entries of FROM clauses that are subqueries or common table expressions. */
     private final Set<Part> derivedTables = new LinkedHashSet<>();
+
+    /** The queries that select {@code *}, each with the types that are needed of its columns, in order. */
     private final Map<Part, List<MySqlParameter>> starQueries = new LinkedHashMap<>();
 
     DerivedColumns(TypeProbe probe) {
@@ -53,13 +70,15 @@ final class DerivedColumns {
 
     /** Records the type that the statement needs at one place where it uses the name. The first known type counts. */
     void addUse(String name, MySqlParameter expected) {
-        expectedByName.merge(
-                MySqlStatementFootprint.folded(name),
-                expected,
-                (first, next) -> first.equals(UNKNOWN) || (first.isUnknown() && !next.isUnknown()) ? next : first);
+        expectedByName.merge(MySqlStatementFootprint.folded(name), expected, DerivedColumns::betterKnown);
         if (expected.becomesInteger()) {
             addIntegerUse(name);
         }
+    }
+
+    private static MySqlParameter betterKnown(MySqlParameter first, MySqlParameter next) {
+        boolean nextSaysMore = first.equals(UNKNOWN) || (first.isUnknown() && !next.isUnknown());
+        return nextSaysMore ? next : first;
     }
 
     /** Records that the server may round the value of a column of this name. */
@@ -115,32 +134,47 @@ final class DerivedColumns {
 
     private List<Destination> destinations(int parameter) throws SQLException {
         List<Destination> all = new ArrayList<>();
-        for (Part table :
-                derivedTables.stream().filter(each -> contains(each, parameter)).toList()) {
-            Optional<List<TracedColumn>> columns = probe.trace("SELECT * FROM", table, parameter);
-            if (columns.isEmpty() && !namesUsedAsIntegers.isEmpty()) {
-                all.add(UNPROVEN);
-            }
-            for (TracedColumn column : columns.orElse(List.of())) {
-                boolean rounded = namesUsedAsIntegers.contains(MySqlStatementFootprint.folded(column.name()));
-                all.add(new Destination(
-                        column.flow(),
-                        rounded ? TOWARDS_INTEGER : expectedOf(column.name()).orElse(UNKNOWN)));
+        for (Part table : derivedTables) {
+            if (contains(table, parameter)) {
+                all.addAll(destinationsInTable(table, parameter));
             }
         }
-        for (Part query : starQueries.keySet().stream()
-                .filter(each -> contains(each, parameter))
-                .toList()) {
-            List<MySqlParameter> expected = starQueries.get(query);
-            List<TracedColumn> columns = probe.trace("", query, parameter).orElse(List.of());
-            if (columns.isEmpty() && expected.stream().anyMatch(MySqlParameter::becomesInteger)) {
-                all.add(UNPROVEN);
-            }
-            for (int i = 0; i < Math.min(expected.size(), columns.size()); i++) {
-                all.add(new Destination(columns.get(i).flow(), expected.get(i)));
+        for (Part query : starQueries.keySet()) {
+            if (contains(query, parameter)) {
+                all.addAll(destinationsInStarQuery(query, parameter));
             }
         }
         return all;
+    }
+
+    /** The columns of a derived table are matched with their uses by name. */
+    private List<Destination> destinationsInTable(Part table, int parameter) throws SQLException {
+        Optional<List<TracedColumn>> columns = probe.trace("SELECT * FROM", table, parameter);
+        if (columns.isEmpty()) {
+            return namesUsedAsIntegers.isEmpty() ? List.of() : List.of(UNPROVEN);
+        }
+        List<Destination> destinations = new ArrayList<>();
+        for (TracedColumn column : columns.get()) {
+            boolean rounded = namesUsedAsIntegers.contains(MySqlStatementFootprint.folded(column.name()));
+            destinations.add(new Destination(
+                    column.flow(),
+                    rounded ? TOWARDS_INTEGER : expectedOf(column.name()).orElse(UNKNOWN)));
+        }
+        return destinations;
+    }
+
+    /** The columns of a query with a star are matched with their uses by position. */
+    private List<Destination> destinationsInStarQuery(Part query, int parameter) throws SQLException {
+        List<MySqlParameter> expected = starQueries.get(query);
+        List<TracedColumn> columns = probe.trace("", query, parameter).orElse(List.of());
+        if (columns.isEmpty() && expected.stream().anyMatch(MySqlParameter::becomesInteger)) {
+            return List.of(UNPROVEN);
+        }
+        List<Destination> destinations = new ArrayList<>();
+        for (int i = 0; i < Math.min(expected.size(), columns.size()); i++) {
+            destinations.add(new Destination(columns.get(i).flow(), expected.get(i)));
+        }
+        return destinations;
     }
 
     private static boolean contains(Part part, int parameter) {

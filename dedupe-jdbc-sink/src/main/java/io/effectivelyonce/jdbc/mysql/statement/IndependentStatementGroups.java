@@ -60,7 +60,10 @@ final class IndependentStatementGroups {
                         .anyMatch(line -> !TableCatalogEntry.isCheck(line));
     }
 
-    /** Returns whether the statement's group contains other statements, whose executions alternate with its own. */
+    /**
+     * Returns whether the statement's group contains other statements, whose executions alternate with those of this
+     * one.
+     */
     boolean isShared(int position) {
         return Arrays.stream(groups).filter(group -> group == groups[position]).count() > 1;
     }

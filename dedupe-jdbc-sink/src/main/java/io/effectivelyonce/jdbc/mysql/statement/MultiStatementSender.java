@@ -41,6 +41,8 @@ final class MultiStatementSender {
     private final PacketLimit packets;
     private final CancellableStatements running;
     private final boolean mariaDb;
+
+    /** The codes of the warnings that have been classified as harmless, so that they aren't classified again. */
     private final Set<Integer> harmlessWarnings = new HashSet<>();
 
     MultiStatementSender(Connection connection, PacketLimit packets, CancellableStatements running)
@@ -51,7 +53,7 @@ final class MultiStatementSender {
         this.mariaDb = MySqlSessions.isMariaDb(connection);
     }
 
-    /** Sends each statement in a round trip of its own, so that an error names the statement that failed. */
+    /** Sends each statement in a separate round trip, so that an error names the statement that failed. */
     void sendEach(List<BoundStatement> bound) throws DatabaseException {
         for (BoundStatement each : bound) {
             packets.check(size(each));
@@ -64,6 +66,10 @@ final class MultiStatementSender {
         }
     }
 
+    /**
+     * Sends the statements in as few round trips as their size allows. A round trip also ends before a statement that
+     * may read the previous one's count.
+     */
     void sendTogether(List<BoundStatement> bound) throws DatabaseException {
         int first = 0;
         for (int next = 1; next <= bound.size(); next++) {
@@ -111,7 +117,7 @@ final class MultiStatementSender {
     }
 
     private String text(List<BoundStatement> bound) throws SQLException {
-        // MariaDB's driver applies its time limit only to the first statement, so each further statement needs its own.
+        // MariaDB's driver applies its time limit only to the first statement, so each further statement sets it again.
         String limit = mariaDb
                 ? "SET STATEMENT max_statement_time=" + CancellableStatements.seconds(connection) + " FOR "
                 : "";
@@ -127,13 +133,14 @@ final class MultiStatementSender {
         return index < bound.size() - 1 && needsShowWarnings(bound.get(index));
     }
 
+    /** Sends the text, and checks the result and the warnings of each statement. The returned count isn't used. */
     private int execute(Statement message, String text, List<BoundStatement> bound) throws SQLException {
-        boolean rows = message.execute(text);
+        boolean isResultSet = message.execute(text);
         for (int i = 0; i < bound.size(); i++) {
-            int affected = AffectedRows.of(message, rows);
+            int affected = AffectedRows.of(message, isResultSet);
             // The result sets of a procedure are skipped up to the update count that ends them.
-            while (rows && bound.get(i).statement().isCall()) {
-                rows = message.getMoreResults();
+            while (isResultSet && bound.get(i).statement().isCall()) {
+                isResultSet = message.getMoreResults();
             }
             if (isFollowedByWarnings(bound, i)) {
                 message.getMoreResults();
@@ -142,7 +149,7 @@ final class MultiStatementSender {
                 ServerWarnings.throwMisread(message);
             }
             bound.get(i).rowCountCheck().accept(affected);
-            rows = message.getMoreResults();
+            isResultSet = message.getMoreResults();
         }
         return bound.size();
     }
@@ -150,9 +157,9 @@ final class MultiStatementSender {
     private void checkWarnings(Statement message) throws SQLException {
         try (ResultSet warnings = message.getResultSet()) {
             while (warnings.next()) {
-                int code = warnings.getInt(2);
+                int code = warnings.getInt("Code");
                 if (!harmlessWarnings.contains(code)) {
-                    SQLWarning warning = new SQLWarning(warnings.getString(3), null, code);
+                    SQLWarning warning = new SQLWarning(warnings.getString("Message"), null, code);
                     if (SqlStateClassifier.causeOf(DatabaseKind.MYSQL, warning) == FailureCause.MISREAD_VALUE) {
                         throw warning;
                     }

@@ -34,16 +34,26 @@ final class MySqlStatement {
     private final Connection connection;
     private final StatementConfig config;
     private final SqlTemplate sql;
+
+    /** This list and the next two have one element for each parameter, in order. */
     private final List<MySqlParameter> bindings;
+
     private final List<ArgumentCheck> checks = new ArrayList<>();
 
     /** This list has the value that stands for a null in each parameter. Most are null themselves. */
     private final List<Object> nulls = new ArrayList<>();
 
     private final List<KeyType> sortTypes;
+
+    /** Is true if the statement may run a routine or a trigger, or otherwise do more than its text shows. */
     private final boolean runsUnknownCode;
 
+    /**
+     * At most one of these two ways to combine executions is present. Without one, {@link #whyNotCombined} has the
+     * reason.
+     */
     private Optional<MultiRowInsert> insert = Optional.empty();
+
     private Optional<SummedUpdate> update = Optional.empty();
     private List<String> whyNotCombined = List.of();
 
@@ -79,10 +89,14 @@ final class MySqlStatement {
         for (StatementParameter parameter : StatementParameter.in(config)) {
             MySqlParameter type = bindings.get(parameter.index());
             checks.add(MySqlArgumentChecks.of(parameter, type).and(zeroIds.checkOf(parameter)));
-            nulls.add(type.isLongerThanDouble() && !parameter.place().isPlain() ? MySqlParameter.AsInteger.NULL : null);
+            // Inside an expression, a bare NULL would make a double of the result, and so round a long number.
+            boolean needsTypedNull =
+                    type.isLongerThanDouble() && !parameter.place().isPlain();
+            nulls.add(needsTypedNull ? MySqlParameter.AsInteger.NULL : null);
         }
     }
 
+    /** Returns whether the catalog now gives the parameters other types. */
     boolean altered() throws SQLException {
         return !ParameterTypeResolver.of(connection, config.sql()).equals(bindings);
     }
@@ -103,15 +117,19 @@ final class MySqlStatement {
                     .map(part -> new BoundStatement(this, insert.get().sql(part), affected -> {}))
                     .toList();
         }
+        if (update.isEmpty() || runs.size() <= 2) {
+            return singly(runs);
+        }
+        Optional<List<String>> sums =
+                update.get().summed(runs.stream().map(this::arguments).toList(), new Collations(connection, packets));
+        if (sums.isEmpty()) {
+            return singly(runs);
+        }
         // All executions in a sum match the same rows, so the sum's number of affected rows is also that of each
         // execution.
-        Optional<List<String>> sums = update.isPresent() && runs.size() > 2
-                ? update.get().summed(runs.stream().map(this::arguments).toList(), new Collations(connection, packets))
-                : Optional.empty();
-        return sums.map(all -> all.stream()
-                        .map(sum -> new BoundStatement(this, sum, config::checkRows))
-                        .toList())
-                .orElseGet(() -> singly(runs));
+        return sums.get().stream()
+                .map(sum -> new BoundStatement(this, sum, config::checkRows))
+                .toList();
     }
 
     private String row(StatementRun run) {
@@ -200,19 +218,15 @@ final class MySqlStatement {
     }
 
     StatementExplanation explanation() {
+        StatementExplanation.Method method =
+                insert.isPresent() ? StatementExplanation.Method.MANY_ROWS : StatementExplanation.Method.ROW_BY_ROW;
+        StatementExplanation explanation =
+                new StatementExplanation(config.name(), method, /* summed= */ update.isPresent(), whyNotCombined);
         String untyped = untypedParameterNames();
-        return new StatementExplanation(
-                        config.name(),
-                        insert.isPresent()
-                                ? StatementExplanation.Method.MANY_ROWS
-                                : StatementExplanation.Method.ROW_BY_ROW,
-                        update.isPresent(),
-                        whyNotCombined)
-                .with(
-                        untyped.isEmpty()
-                                ? List.of()
-                                : List.of("No column gives a type to " + untyped
-                                        + ", so the record's type applies; use CAST for another."));
+        return untyped.isEmpty()
+                ? explanation
+                : explanation.with(List.of("No column gives a type to " + untyped
+                        + ", so the record's type applies; use CAST for another."));
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /**
  * The tables and the session state that a statement can read or change, as far as its text and the catalog show them.
  *
+ * @param all the tokens of the whole statement
  * @param plain the parsed statement if it names one table and has no subquery
  * @param tables the tables and views that the statement names; the first is the one that a plain statement changes
  */
@@ -33,13 +34,13 @@ record MySqlStatementFootprint(
         for (TableReference table : all.has(0, "CALL") ? List.<TableReference>of() : TableReference.in(all)) {
             TableCatalogEntry.read(connection, table.name(), grants).ifPresent(tables::add);
         }
-        return new MySqlStatementFootprint(
-                config, all, TableStatement.find(config.sql()).filter(any -> tables.size() == 1), tables);
+        Optional<TableStatement> plain = tables.size() == 1 ? TableStatement.find(config.sql()) : Optional.empty();
+        return new MySqlStatementFootprint(config, all, plain, tables);
     }
 
     /** Returns the statement's only table if the catalog proves that writing to that table has no side effects. */
     Optional<TableCatalogEntry> plainTable() {
-        return plain.map(any -> tables.get(0)).filter(TableCatalogEntry::isPlain);
+        return plain.isPresent() && tables.get(0).isPlain() ? Optional.of(tables.get(0)) : Optional.empty();
     }
 
     /**
@@ -80,6 +81,7 @@ record MySqlStatementFootprint(
         return Optional.empty();
     }
 
+    /** Returns whether the part has a call such as {@code now(6)}, which returns fractions of a second. */
     static boolean readsClock(Expression part) {
         return TableCatalogEntry.CLOCK
                 .matcher(part.tokens().stream()

@@ -38,12 +38,23 @@ import java.util.stream.Stream;
 public final class MySqlStatements implements Statements {
     private final Connection connection;
     private final List<MySqlStatement> byPosition = new ArrayList<>();
+
+    /** For each table of the statements, a text that changes when the table is altered. */
     private final Map<TableName, String> definitionDigests = new HashMap<>();
+
     private final PacketLimit packets;
     private final MultiStatementSender sender;
     private final ProcedureCheck procedures;
+
+    /** Is present if executions may be neither combined nor reordered, such as because of a trigger. */
     private final Optional<BatchRestriction> restriction;
+
     private final IndependentStatementGroups groups;
+
+    /**
+     * Is true if each statement has one table and no subquery, and the catalog proves that this table has no triggers
+     * or other side effects.
+     */
     private final boolean allTablesArePlain;
 
     public MySqlStatements(
@@ -82,6 +93,7 @@ public final class MySqlStatements implements Statements {
         }
     }
 
+    /** Validates a statement, and adds it to {@link #byPosition} and its tables to {@link #definitionDigests}. */
     private MySqlStatementFootprint prepare(StatementConfig statement, MySqlGrants grants)
             throws SQLException, DatabaseException {
         Optional<String> problem = MySqlStatementValidator.problem(connection, statement);
@@ -100,15 +112,15 @@ public final class MySqlStatements implements Statements {
                 restriction.isPresent() ? BatchOrder.EVENT : order,
                 inEventOrder,
                 statement -> byPosition.get(statement.position()).sortTypes());
-        String calls = byPosition.stream()
+        String callNames = byPosition.stream()
                 .filter(each -> each.isCall() && runs.stream().anyMatch(run -> statementOf(run) == each))
                 .map(MySqlStatement::toString)
                 .collect(Collectors.joining(" or "));
         try {
-            if (calls.isEmpty()) {
+            if (callNames.isEmpty()) {
                 send(runs, alone);
             } else {
-                procedures.run(calls, runs, alone, part -> send(part, alone));
+                procedures.run(callNames, runs, alone, part -> send(part, alone));
             }
         } catch (RecordException e) {
             requireUnaltered(inEventOrder);
@@ -141,7 +153,8 @@ public final class MySqlStatements implements Statements {
             MySqlStatement statement = statementOf(same.get(0));
             // The last execution runs alone, because a hidden trigger of the next statement may read its
             // LAST_INSERT_ID().
-            int together = same.size() - (parts.hasNext() && !allTablesArePlain ? 1 : 0);
+            boolean lastRunsAlone = parts.hasNext() && !allTablesArePlain;
+            int together = lastRunsAlone ? same.size() - 1 : same.size();
             try {
                 bound.addAll(statement.combined(same.subList(0, together), packets));
             } catch (SQLException e) {

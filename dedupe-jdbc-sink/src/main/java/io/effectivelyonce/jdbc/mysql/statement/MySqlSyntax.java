@@ -53,7 +53,7 @@ final class MySqlSyntax {
     }
 
     /**
-     * The characters {@code <} and {@code >} are tokens of their own, so those in JSON arrows and bit shifts must be
+     * The characters {@code <} and {@code >} are separate tokens, so those in JSON arrows and bit shifts must be
      * excluded.
      */
     private static boolean compares(Expression all, int at) {
@@ -81,18 +81,19 @@ final class MySqlSyntax {
      * database name qualifies it.
      */
     static Optional<Call> call(Expression all) {
-        int open = all.has(0, "(") ? 0 : all.has(1, ".") ? 3 : 1;
-        if (!all.has(open, "(")
-                || all.after(open) != all.size()
-                || (open > 0 && !all.tokens().get(0).isName())) {
+        // The forms are (...), database.name(...) and name(...).
+        int parenthesis = all.has(0, "(") ? 0 : all.has(1, ".") ? 3 : 1;
+        if (!all.has(parenthesis, "(")
+                || all.after(parenthesis) != all.size()
+                || (parenthesis > 0 && !all.tokens().get(0).isName())) {
             return Optional.empty();
         }
-        String name = switch (open) {
+        String name = switch (parenthesis) {
             case 0 -> "";
             case 1 -> all.tokens().get(0).name();
             default -> TableReference.at(all, 0).name().toString();
         };
-        return Optional.of(new Call(name, all.part(open + 1, all.size() - 1)));
+        return Optional.of(new Call(name, all.part(parenthesis + 1, all.size() - 1)));
     }
 
     static boolean isQuery(Expression all) {

@@ -17,9 +17,13 @@ import java.util.Optional;
 
 /**
  * Derives the type that an operand must have from the other operands and from the type that is expected of the result.
+ * Each {@code for} method returns a {@link MySqlParameter}: that type, together with the {@link Use} that says how the
+ * value reaches its column. It applies to every parameter among the operands.
  */
 final class OperandTypes {
     private static final MySqlType BIGINT = MySqlType.of("bigint");
+
+    /** The type for a length, a position or a LIMIT, which must be a whole number. */
     static final MySqlParameter COUNT = new MySqlParameter(BIGINT, Use.INDIRECT);
 
     /**
@@ -54,6 +58,10 @@ final class OperandTypes {
                 .orElse(List.of(row));
     }
 
+    /**
+     * Returns the type for compared operands. It comes from the first that is a column, or else from the first whose
+     * type the text shows. The server is not asked.
+     */
     MySqlParameter forComparison(List<Expression> operands) {
         Optional<MySqlType> column =
                 operands.stream().flatMap(each -> catalog.column(each).stream()).findFirst();
@@ -103,13 +111,17 @@ final class OperandTypes {
         return isComputedText(operands) ? keepingNumbers() : withAmbiguousMidnight(forComparison(operands), operands);
     }
 
-    /** With {@code <} or {@code >}, a midnight may be meant as a day or as an instant. BETWEEN has three operands. */
+    /**
+     * If a date is compared by {@code <} or {@code >}, a midnight with an offset may be meant as a day or as an
+     * instant. With BETWEEN, which has three operands, it stays a day.
+     */
     private static MySqlParameter withAmbiguousMidnight(MySqlParameter compared, List<Expression> operands) {
         return compared.midnight() == LocalMidnight.IS_ITS_DAY && operands.size() == 2
                 ? compared.withMidnight(LocalMidnight.IS_AMBIGUOUS)
                 : compared;
     }
 
+    /** Returns the binding that sends a number as a number, and rejects one that the comparison would round. */
     private MySqlParameter keepingNumbers() throws SQLException {
         return probe.comparesTextsAsDoubles() ? MySqlParameter.AS_DOUBLE : MySqlParameter.UNKNOWN;
     }
@@ -127,8 +139,8 @@ final class OperandTypes {
     }
 
     /**
-     * An operand that consists only of parameters, literals and functions has no type of its own, because its type
-     * depends on the record.
+     * An operand that consists only of parameters, literals and functions has no fixed type, because its type depends
+     * on the record.
      */
     private static boolean hasFixedType(Expression operand) {
         return operand.tokens().stream().noneMatch(Token::isParameter)
@@ -154,10 +166,11 @@ final class OperandTypes {
             return expected.withType(ofAmount(type)).through(Use.INDIRECT);
         }
         MySqlParameter compared = forComparison(arguments);
-        return (type.isTime() || compared.isUnknown() || isComputedText(arguments) ? expected : compared)
-                .through(Use.INDIRECT);
+        boolean keepsExpected = type.isTime() || compared.isUnknown() || isComputedText(arguments);
+        return (keepsExpected ? expected : compared).through(Use.INDIRECT);
     }
 
+    /** Returns the type for the operands of plus and minus. */
     MySqlParameter forSummands(List<Expression> summands, MySqlParameter expected) {
         if (summands.stream().anyMatch(each -> each.has(0, "INTERVAL"))) {
             return BuiltInFunctionTypes.TIME;
@@ -187,6 +200,7 @@ final class OperandTypes {
      */
     private static MySqlType ofComparison(MySqlType column) {
         return switch (column.family()) {
+            // A boolean is a tinyint(1).
             case INTEGER -> column.name().endsWith("int") && column.length() != 1 ? DECIMAL : column;
             case DECIMAL -> DECIMAL;
             case DATE, DATETIME -> DATETIME;

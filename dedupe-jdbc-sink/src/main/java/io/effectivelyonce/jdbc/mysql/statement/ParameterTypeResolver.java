@@ -21,9 +21,13 @@ import java.util.Optional;
  * Derives the types of a statement's parameters, which MySQL doesn't report. Without the types the server would convert
  * values silently: the number 7 equals the text 007, 1.5 is stored as 2, and a time loses its offset.
  *
- * <p>Each expression is visited with the type that its context expects. That type is passed from a column, comparison,
+ * <p>Each expression is visited with the type that its context expects. That type is handed from a column, comparison,
  * routine or cast down to the parameters. If the type is lost on the way, {@link MySqlParameter} sends the value in a
  * safe form or rejects the record.
+ *
+ * <p>An expected type is a {@link MySqlParameter}, whose {@link Use} says how the value reaches its column.
+ * {@code through(use)} keeps the type for the argument of a function that may return it. A function call with an empty
+ * name is a bare pair of parentheses.
  */
 final class ParameterTypeResolver {
     private static final String[] CLAUSES = {
@@ -64,6 +68,8 @@ final class ParameterTypeResolver {
     private final TypeProbe probe;
     private final OperandTypes types;
     private final DerivedColumns derived;
+
+    /** The result, by parameter. {@link #visit} sets an element when it arrives at that parameter. */
     private final List<MySqlParameter> bindings;
 
     /** This is the innermost WITH clause around the part that is being visited. */
@@ -81,24 +87,25 @@ final class ParameterTypeResolver {
     /** Returns how to bind each parameter, in the order of the parameters. */
     static List<MySqlParameter> of(Connection connection, ParsedSql sql) throws SQLException {
         Expression all = sql.expression();
-        ParameterTypeResolver walk =
+        ParameterTypeResolver resolver =
                 new ParameterTypeResolver(connection, all, sql.parameters().size());
         // The statement is visited twice, because it may use a subquery's columns before or after it defines them.
-        walk.visitStatement(all);
-        walk.visitStatement(all);
-        for (int i = 0; i < walk.bindings.size(); i++) {
-            MySqlParameter parameter = walk.bindings.get(i);
-            MySqlParameter traced = parameter.isUnprotected() ? walk.derived.trace(i) : UNKNOWN;
-            walk.bindings.set(
+        resolver.visitStatement(all);
+        resolver.visitStatement(all);
+        for (int i = 0; i < resolver.bindings.size(); i++) {
+            MySqlParameter parameter = resolver.bindings.get(i);
+            MySqlParameter traced = parameter.isUnprotected() ? resolver.derived.trace(i) : UNKNOWN;
+            resolver.bindings.set(
                     i, traced.equals(UNKNOWN) ? parameter : traced.withNullIfLiteral(parameter.nullIfLiteral()));
         }
-        return List.copyOf(walk.bindings);
+        return List.copyOf(resolver.bindings);
     }
 
     private void visitStatement(Expression all) throws SQLException {
         if (all.has(0, "CALL")) {
-            for (Call call : MySqlSyntax.call(all.from(1)).stream().toList()) {
-                visitRoutineArguments(call, true, UNKNOWN);
+            Optional<Call> call = MySqlSyntax.call(all.from(1));
+            if (call.isPresent()) {
+                visitRoutineArguments(call.get(), /* procedure= */ true, UNKNOWN);
             }
         } else if (all.has(0, "INSERT", "REPLACE")) {
             visitInsert(all);
@@ -127,6 +134,7 @@ final class ParameterTypeResolver {
         Expression outer = with;
         int verb = all.has(0, "WITH") ? all.find("SELECT", "UPDATE", "DELETE") : 0;
         with = verb > 0 ? all.part(0, verb) : outer;
+        // The query lies between the WITH clause and ON DUPLICATE KEY UPDATE or RETURNING.
         int duplicate = all.find("DUPLICATE");
         Expression query = all.part(verb, all.has(duplicate + 1, "KEY") ? duplicate - 1 : all.find("RETURNING"));
         Expression tables = query.from(query.has(0, "UPDATE") ? 1 : query.find("FROM") + 1);
@@ -157,32 +165,46 @@ final class ParameterTypeResolver {
         } else if (clause.has(0, "(")) {
             visitRow(clause, selected);
         } else if (clause.has(0, "NATURAL")) {
-            // A natural join compares the columns that have the same name, and any column name in the statement may be
-            // one of those.
-            for (int at = 0; at < whole.size(); at++) {
-                Expression name = whole.part(at, at + 1);
-                if (catalog.column(name).isPresent()) {
-                    visit(name, types.forComparison(List.of(name)));
-                }
-            }
+            visitNaturalJoin();
         } else {
             for (Expression part : clause.from(1).split(",")) {
-                int equals = part.find("=", ":=");
-                if (clause.has(0, "SET", "UPDATE") && equals < part.size()) {
-                    MySqlType column = catalog.assigned(part.part(0, equals));
-                    visit(part.from(equals + 1), new MySqlParameter(column, Use.DIRECT));
-                } else if (clause.has(0, "USING") && part.has(0, "(") && part.has(part.size() - 1, ")")) {
-                    for (Expression name : OperandTypes.columns(part)) {
-                        visit(name, types.forEquality(List.of(name)));
-                    }
-                } else {
-                    if (clause.has(0, "FROM", "JOIN", "STRAIGHT_JOIN", "UPDATE", "USING")) {
-                        derived.addTable(new Part(with, part));
-                    }
-                    visit(part, clause.has(0, "LIMIT", "OFFSET") ? OperandTypes.COUNT : UNKNOWN);
-                }
+                visitPartOfClause(clause, part);
             }
         }
+    }
+
+    /**
+     * A natural join compares the columns that have the same name, and any column name in the statement may be one of
+     * those.
+     */
+    private void visitNaturalJoin() throws SQLException {
+        for (int at = 0; at < whole.size(); at++) {
+            Expression name = whole.part(at, at + 1);
+            if (catalog.column(name).isPresent()) {
+                visit(name, types.forComparison(List.of(name)));
+            }
+        }
+    }
+
+    /** Visits one of the parts that commas separate after the clause's keyword. */
+    private void visitPartOfClause(Expression clause, Expression part) throws SQLException {
+        int equals = part.find("=", ":=");
+        if (clause.has(0, "SET", "UPDATE") && equals < part.size()) {
+            visitAssignment(part.part(0, equals), part.from(equals + 1));
+        } else if (clause.has(0, "USING") && part.has(0, "(") && part.has(part.size() - 1, ")")) {
+            for (Expression name : OperandTypes.columns(part)) {
+                visit(name, types.forEquality(List.of(name)));
+            }
+        } else {
+            if (clause.has(0, "FROM", "JOIN", "STRAIGHT_JOIN", "UPDATE", "USING")) {
+                derived.addTable(new Part(with, part));
+            }
+            visit(part, clause.has(0, "LIMIT", "OFFSET") ? OperandTypes.COUNT : UNKNOWN);
+        }
+    }
+
+    private void visitAssignment(Expression column, Expression value) throws SQLException {
+        visit(value, new MySqlParameter(catalog.assigned(column), Use.DIRECT));
     }
 
     private void visitItems(List<Expression> items, List<MySqlParameter> selected, Part query) throws SQLException {
@@ -231,6 +253,7 @@ final class ParameterTypeResolver {
         }
     }
 
+    /** Visits any expression, by splitting it at the operator with the lowest precedence. */
     private void visit(Expression part, MySqlParameter expected) throws SQLException {
         int in = part.find("IN");
         if (part.bareParameter().isPresent()) {
@@ -242,18 +265,23 @@ final class ParameterTypeResolver {
         } else if (MySqlSyntax.compared(part).size() > 1) {
             visitComparison(MySqlSyntax.compared(part), MySqlSyntax.isEquality(part));
         } else if (in < part.size()) {
-            List<Expression> operands = new ArrayList<>(List.of(part.part(0, in - (part.has(in - 1, "NOT") ? 1 : 0))));
-            Expression list = part.from(in + 1);
-            operands.addAll(MySqlSyntax.call(list)
-                    .filter(call -> !MySqlSyntax.isQuery(call.inside()))
-                    .map(Call::arguments)
-                    .orElse(List.of(list)));
-            visitComparison(operands, true);
+            visitIn(part.part(0, part.has(in - 1, "NOT") ? in - 1 : in), part.from(in + 1));
         } else {
             visitOperand(part, expected);
         }
     }
 
+    /** Visits {@code value IN list} as a test for equality with each element, or with the subquery. */
+    private void visitIn(Expression value, Expression list) throws SQLException {
+        List<Expression> operands = new ArrayList<>(List.of(value));
+        operands.addAll(MySqlSyntax.call(list)
+                .filter(call -> !MySqlSyntax.isQuery(call.inside()))
+                .map(Call::arguments)
+                .orElse(List.of(list)));
+        visitComparison(operands, /* equality= */ true);
+    }
+
+    /** Visits the operands of a comparison. Rows, as in {@code (a, b) = (:a, :b)}, are compared column by column. */
     private void visitComparison(List<Expression> operands, boolean equality) throws SQLException {
         int width = operands.stream()
                 .mapToInt(each -> OperandTypes.columns(each).size())
@@ -347,13 +375,14 @@ final class ParameterTypeResolver {
         List<Expression> tests = new ArrayList<>();
         List<Expression> results = new ArrayList<>();
         for (int i = 1; i < parts.size(); i++) {
-            (i % 2 == 1 && i < parts.size() - 1 ? tests : results).add(parts.get(i));
+            boolean isTest = i % 2 == 1 && i < parts.size() - 1;
+            (isTest ? tests : results).add(parts.get(i));
         }
         if (parts.get(0).isEmpty()) {
             visitAll(tests, UNKNOWN);
         } else {
             tests.add(0, parts.get(0));
-            visitComparison(tests, true);
+            visitComparison(tests, /* equality= */ true);
         }
         visitAll(results, types.forAlternatives(results, expected).through(Use.BRANCH));
     }
@@ -389,7 +418,7 @@ final class ParameterTypeResolver {
                         call.inside().part(0, end),
                         BuiltInFunctionTypes.cast(call.inside().from(end + 1)));
             }
-            case "field" -> visitComparison(arguments, true);
+            case "field" -> visitComparison(arguments, /* equality= */ true);
             case "extract" -> visit(first.from(first.find("FROM") + 1), BuiltInFunctionTypes.TIME);
             case "timestampadd" -> {
                 for (int i = 1; i < arguments.size(); i++) {
@@ -401,7 +430,7 @@ final class ParameterTypeResolver {
             default ->
                 visitRoutineArguments(
                         call,
-                        false,
+                        /* procedure= */ false,
                         mayReturnArgument(part, call, expected) ? MySqlParameter.TOWARDS_INTEGER : UNKNOWN);
         }
     }

@@ -24,13 +24,15 @@ import org.apache.kafka.connect.errors.ConnectException;
  *
  * <ul>
  *   <li>The sink's XA transaction refuses commands that would end it. The session's status counts those commands even
- *       if they are refused, so the guard compares the counters before and after the calls.
- *   <li>The sink's session has a lock timeout. The guard times the calls, and {@link CallLockTimeout} refuses those
+ *       if they are refused, so this class compares the counts before and after the calls.
+ *   <li>The sink's session has a lock timeout. This class times the calls, and {@link CallLockTimeout} refuses those
  *       that may have reached it.
  * </ul>
  */
 final class ProcedureCheck {
-    /** Matches the counters of the commands that begin or end a transaction, also by an implicit commit. */
+    /**
+     * Matches the status variables that count the commands that begin or end a transaction, also by an implicit commit.
+     */
     private static final Pattern ENDS_TRANSACTION = Pattern.compile("Com_(begin|commit|rollback|xa_(?!recover).*"
             + "|(alter|create|drop|rename)_(?!temporary).*|truncate|lock_tables"
             + "|analyze|check|optimize|repair|flush|grant.*|revoke.*)");
@@ -38,7 +40,7 @@ final class ProcedureCheck {
     private final Connection connection;
     private final CallLockTimeout lockTimeout = new CallLockTimeout();
 
-    /** Holds the counters that also rise for commands which the server accepts. */
+    /** Holds the status variables that also rise for commands which the server accepts. */
     private final Set<String> ambiguous;
 
     /** Sends a part of the transaction's statements. */
@@ -95,7 +97,7 @@ final class ProcedureCheck {
         lockTimeout.requireInTime(names, Duration.ofNanos(System.nanoTime() - begin));
     }
 
-    /** A handler may have answered the refusal with an error of its own, which must not reject a valid record. */
+    /** A handler may have answered the refused command with another error, which must not reject a valid record. */
     private void finishFailed(String names, Map<String, Long> before) {
         try {
             finish(names, before);
@@ -104,11 +106,12 @@ final class ProcedureCheck {
         }
     }
 
+    /** Restores the session's lock timeout, and throws if a command was counted since the counts {@code before}. */
     private void finish(String names, Map<String, Long> before) throws SQLException {
         MySqlSessions.limitLockWaits(connection, MySqlSessions.LOCK_WAIT);
         List<String> refused = readCommandCounts().entrySet().stream()
-                .filter(counter -> counter.getValue() > before.get(counter.getKey()))
-                .map(counter -> commandOf(counter.getKey()))
+                .filter(variable -> variable.getValue() > before.get(variable.getKey()))
+                .map(variable -> commandOf(variable.getKey()))
                 .toList();
         if (!refused.isEmpty()) {
             throw new ConnectException("The procedure of " + names + " tried to run " + String.join(", ", refused)
@@ -119,19 +122,19 @@ final class ProcedureCheck {
     }
 
     private Map<String, Long> readCommandCounts() throws SQLException {
-        Map<String, Long> counters = new TreeMap<>();
+        Map<String, Long> counts = new TreeMap<>();
         Sql.forEach(connection, "SHOW SESSION STATUS LIKE 'Com%'", row -> {
             String name = row.getString(1);
             if (ENDS_TRANSACTION.matcher(name).matches() && !ambiguous.contains(name)) {
-                counters.put(name, row.getLong(2));
+                counts.put(name, row.getLong(2));
             }
         });
-        return counters;
+        return counts;
     }
 
-    private static String commandOf(String counter) {
-        return counter.equals("Com_begin")
+    private static String commandOf(String variable) {
+        return variable.equals("Com_begin")
                 ? "START TRANSACTION"
-                : counter.substring("Com_".length()).replace('_', ' ').toUpperCase(Locale.ROOT);
+                : variable.substring("Com_".length()).replace('_', ' ').toUpperCase(Locale.ROOT);
     }
 }

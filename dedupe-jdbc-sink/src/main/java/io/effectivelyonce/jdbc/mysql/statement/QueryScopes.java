@@ -10,31 +10,35 @@ import java.util.Map;
 
 /**
  * Knows the SELECT to which each token of a statement belongs, because a column without a qualifier is looked up in the
- * tables of its own query first. A scope is identified by the index of its SELECT, and tokens by their position.
+ * tables of the nearest query first. A scope is identified by the index of its SELECT, and tokens by their position.
  */
 final class QueryScopes {
     /** This is the scope of the tokens outside of any SELECT, such as the table that the statement changes. */
     static final int STATEMENT = -1;
 
+    /** The scope of each token, by its position. */
     private final Map<Integer, Integer> scopes = new HashMap<>();
 
-    /** An INSERT's own SELECT has no entry here, because it can't see the table that gets its rows. */
+    /**
+     * The scope around each subquery. The SELECT of an INSERT has no entry, because it can't see the table that gets
+     * its rows.
+     */
     private final Map<Integer, Integer> outerScopes = new HashMap<>();
 
     QueryScopes(Expression all) {
-        Deque<Integer> open = new ArrayDeque<>();
+        Deque<Integer> enclosing = new ArrayDeque<>();
         int scope = STATEMENT;
         for (int at = 0; at < all.size(); at++) {
             if (all.has(at, "(")) {
-                open.push(scope);
-            } else if (all.has(at, ")") && !open.isEmpty()) {
-                scope = open.pop();
+                enclosing.push(scope);
+            } else if (all.has(at, ")") && !enclosing.isEmpty()) {
+                scope = enclosing.pop();
             } else if (all.has(at, "DUPLICATE") && all.has(at + 1, "KEY")) {
                 scope = STATEMENT;
             } else if (all.has(at, "SELECT")) {
                 scope = at;
-                if (!open.isEmpty()) {
-                    outerScopes.put(at, open.peek());
+                if (!enclosing.isEmpty()) {
+                    outerScopes.put(at, enclosing.peek());
                 }
             }
             scopes.put(all.tokens().get(at).position(), scope);

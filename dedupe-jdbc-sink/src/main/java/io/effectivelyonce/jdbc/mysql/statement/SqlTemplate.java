@@ -58,7 +58,7 @@ final class SqlTemplate {
         return sql.toString();
     }
 
-    /** Returns the SQL with every parameter replaced by the same literal or placeholder. */
+    /** Returns the SQL with every parameter replaced by the same literal, or by a question mark. */
     String withAll(String literal) {
         return String.join(literal, texts);
     }

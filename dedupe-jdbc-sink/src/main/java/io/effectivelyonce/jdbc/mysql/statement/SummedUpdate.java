@@ -46,6 +46,8 @@ final class SummedUpdate {
     private final TableStatement statement;
     private final TableCatalogEntry table;
     private final Map<String, MySqlType> columns;
+
+    /** The assigned columns, in lower case. */
     private final Set<String> changed;
 
     /**
@@ -60,6 +62,7 @@ final class SummedUpdate {
      */
     private final int[] scales;
 
+    /** The amounts that are integer literals. A sum multiplies them by its number of executions. */
     private final Set<Token> constants = new HashSet<>();
 
     /**
@@ -95,7 +98,9 @@ final class SummedUpdate {
                 key.put(parameter, columns.get(column));
             }
         });
-        this.sql = new SqlTemplate(statement.all(), constants, scales.length);
+        // A sum has the number of its executions as a further argument, after those of the parameters.
+        int executionCountIndex = scales.length;
+        this.sql = new SqlTemplate(statement.all(), constants, executionCountIndex);
         this.order = new KeySort(footprint.config().sorts() ? List.of() : keyColumns(connection));
     }
 
@@ -142,13 +147,13 @@ final class SummedUpdate {
                 .anyMatch(name -> changed.contains(name) || table.changesOnUpdate(name));
     }
 
+    /** Records the assignment's amount, if it has one, and throws if the assignment prevents sums. */
     private void addAssignment(String column, Expression value) throws NotCombinableException {
         Optional<TableStatement.Increment> increment = statement.increment(column);
         for (String line : table.linesThatUse(column).toList()) {
-            refuseIf(
-                    !TableCatalogEntry.isPlainIndex(line)
-                            && !(TableCatalogEntry.isCheck(line) && (increment.isEmpty() || onlyLimits(line))),
-                    "a key, a constraint or a generated column has to see each value of " + column);
+            boolean isHarmless = TableCatalogEntry.isPlainIndex(line)
+                    || (TableCatalogEntry.isCheck(line) && (increment.isEmpty() || onlyLimits(line)));
+            refuseIf(!isHarmless, "a key, a constraint or a generated column has to see each value of " + column);
         }
         if (increment.isEmpty()) {
             refuseIf(readsChanged(value), "the new value of " + column + " may depend on earlier executions");
@@ -165,12 +170,10 @@ final class SummedUpdate {
     }
 
     private boolean onlyLimits(String check) {
-        return rowsFulfilChecks
-                && LIMITS.matcher(check.replaceAll("[()]", "")).matches()
-                && changed.stream()
-                                .filter(column -> TableCatalogEntry.uses(check, column))
-                                .count()
-                        == 1;
+        long changedColumns = changed.stream()
+                .filter(column -> TableCatalogEntry.uses(check, column))
+                .count();
+        return rowsFulfilChecks && LIMITS.matcher(check.replaceAll("[()]", "")).matches() && changedColumns == 1;
     }
 
     private static boolean isExactNumber(MySqlType type) {
@@ -195,22 +198,29 @@ final class SummedUpdate {
     Optional<List<String>> summed(List<List<Object>> rows, Collations collations) throws SQLException {
         List<List<String>> literals =
                 rows.stream().map(MySqlStatement::literals).toList();
-        Map<Integer, Map<String, String>> spellings = new TreeMap<>();
-        for (Map.Entry<Integer, MySqlType> part : key.entrySet()) {
-            Map<String, Object> values = new LinkedHashMap<>();
-            for (int i = 0; i < rows.size(); i++) {
-                values.put(literals.get(i).get(part.getKey()), rows.get(i).get(part.getKey()));
-            }
-            spellings.put(part.getKey(), normalForms(values, part.getValue(), collations));
-        }
-        Function<List<String>, String> keyOf = row -> spellings.entrySet().stream()
-                .map(part -> part.getValue().get(row.get(part.getKey())))
-                .collect(Collectors.joining("\0"));
+        Map<Integer, Map<String, String>> normalValues = normalKeyValues(rows, literals, collations);
         BiFunction<List<String>, Integer, String> keyValue =
-                (row, parameter) -> spellings.get(parameter).get(row.get(parameter));
-        return IncrementSums.of(literals, scales, keyOf)
+                (row, parameter) -> normalValues.get(parameter).get(row.get(parameter));
+        Function<List<String>, String> wholeKey = row -> key.keySet().stream()
+                .map(parameter -> keyValue.apply(row, parameter))
+                .collect(Collectors.joining("\0"));
+        return IncrementSums.of(literals, scales, wholeKey)
                 .map(sums ->
                         order.sorted(sums, keyValue).stream().map(sql::with).toList());
+    }
+
+    /** Returns, for each parameter of the key, the normal form of each literal that it has in these executions. */
+    private Map<Integer, Map<String, String>> normalKeyValues(
+            List<List<Object>> rows, List<List<String>> literals, Collations collations) throws SQLException {
+        Map<Integer, Map<String, String>> byParameter = new TreeMap<>();
+        for (int parameter : key.keySet()) {
+            Map<String, Object> valuesByLiteral = new LinkedHashMap<>();
+            for (int i = 0; i < rows.size(); i++) {
+                valuesByLiteral.put(literals.get(i).get(parameter), rows.get(i).get(parameter));
+            }
+            byParameter.put(parameter, normalForms(valuesByLiteral, key.get(parameter), collations));
+        }
+        return byParameter;
     }
 
     /**
@@ -227,12 +237,14 @@ final class SummedUpdate {
                         .map(String.class::cast)
                         .toList(),
                 type);
-        Map<String, String> comparable = new HashMap<>();
-        values.forEach((literal, value) -> comparable.put(
-                literal,
-                value instanceof Number
-                        ? new BigDecimal(literal).stripTrailingZeros().toPlainString()
-                        : value instanceof String text ? texts.get(text) : literal));
-        return comparable;
+        Map<String, String> forms = new HashMap<>();
+        values.forEach((literal, value) -> {
+            if (value instanceof Number) {
+                forms.put(literal, new BigDecimal(literal).stripTrailingZeros().toPlainString());
+            } else {
+                forms.put(literal, value instanceof String text ? texts.get(text) : literal);
+            }
+        });
+        return forms;
     }
 }

@@ -46,13 +46,17 @@ public record TableCatalogEntry(
     static final Pattern CLOCK =
             Pattern.compile("(?i)\\b(now|sysdate|curtime|(current_|local|utc_)time(stamp)?)\\(0*[1-6]");
 
+    /** Matches the beginning of a line that defines a column. The group is the column's name. */
     private static final Pattern COLUMN = Pattern.compile("  `((?:[^`]|``)+)` ");
+
     private static final Pattern QUOTED = Pattern.compile("`[^`]*+`|'(?:[^'\\\\]|\\\\.)*+'");
 
     /** Matches the default in a column's definition, which ends at the column's CHECK constraint if there is one. */
     private static final Pattern DEFAULT = Pattern.compile(" default (.*?)(?: check \\(|$)", Pattern.DOTALL);
 
     private static final Pattern CALL_OR_VARIABLE = Pattern.compile("\\w++(?=\\()|@");
+
+    /** Matches the REFERENCES of a foreign key. The group is the name of the table, without its database. */
     private static final Pattern PARENT = Pattern.compile("references (?:`(?:[^`]|``)+`\\.)?`((?:[^`]|``)+)`");
 
     /**
@@ -65,7 +69,7 @@ public record TableCatalogEntry(
         if (type.isEmpty()) {
             return Optional.empty();
         }
-        String version = ShowCreateTable.definitionDigest(connection, name);
+        String definitionDigest = ShowCreateTable.definitionDigest(connection, name);
         String definition = type.get().endsWith("VIEW") ? "" : ShowCreateTable.full(connection, name);
         return Optional.of(new TableCatalogEntry(
                 name,
@@ -73,7 +77,7 @@ public record TableCatalogEntry(
                 MySqlCatalog.triggers(connection, name),
                 grants.showsTriggers(name),
                 definition.toLowerCase(Locale.ROOT).lines().toList(),
-                version));
+                definitionDigest));
     }
 
     /**
@@ -83,7 +87,7 @@ public record TableCatalogEntry(
     public Stream<BatchRestriction> batchRestrictions() {
         List<BatchRestriction> found = new ArrayList<>();
         if (type.equals("SYSTEM VERSIONED")) {
-            // MariaDB may keep only one version of a row for each transaction.
+            // MariaDB may keep only one state of a row for each transaction.
             found.add(new BatchRestriction(Need.SEPARATE_TRANSACTION, "table " + name + " is system-versioned"));
         }
         triggers.forEach(trigger -> found.add(separateStatements("table " + name + " has the trigger " + trigger)));
@@ -164,6 +168,7 @@ public record TableCatalogEntry(
      * expressions of columns.
      */
     Stream<String> linesThatUse(String column) {
+        // The first line has the table's name, and a column's line begins with that column's name. Neither counts.
         return definition.stream()
                 .skip(1)
                 .map(line ->

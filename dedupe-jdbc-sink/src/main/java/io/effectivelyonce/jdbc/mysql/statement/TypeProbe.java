@@ -24,7 +24,7 @@ import java.util.function.IntFunction;
  * Asks the server for the types of parts of a statement, with queries that return no row.
  *
  * <p>To learn where a parameter goes, the probe writes a long decimal in its place, the tracer. A result column that is
- * too narrow for the tracer doesn't pass the parameter on.
+ * too narrow for the tracer can't carry the parameter.
  */
 final class TypeProbe {
     private static final int TRACER_DIGITS = 59;
@@ -70,6 +70,8 @@ final class TypeProbe {
     private final DeclaredTypes catalog;
     private final boolean mariaDb;
     private final Set<Part> fromClauses = new LinkedHashSet<>();
+
+    /** Caches each probe's columns. An empty value means that the server has refused the query. */
     private final Map<String, Optional<List<Column>>> columnsByQuery = new HashMap<>();
 
     TypeProbe(Connection connection, DeclaredTypes catalog) throws SQLException {
@@ -96,6 +98,7 @@ final class TypeProbe {
      */
     Optional<MySqlType> typeOf(Expression expression) throws SQLException {
         return resultOf(expression, "NULL")
+                // A column of the precision 0 has only the type of the NULL that stands for a parameter.
                 .filter(column -> column.precision() != 0 || column.mayHoldTracer())
                 .map(column -> family(column.type()));
     }
@@ -129,6 +132,10 @@ final class TypeProbe {
         return Optional.empty();
     }
 
+    /**
+     * Describes the expression with the literal for each parameter. It is tried alone, then with each table, and then
+     * with each FROM clause, until the server accepts it.
+     */
     private Optional<Column> resultOf(Expression expression, String literal) throws SQLException {
         String item = new SqlTemplate(expression).withAll(literal);
         Optional<List<Column>> result = describe("SELECT " + item);
@@ -147,8 +154,8 @@ final class TypeProbe {
     }
 
     /**
-     * MySQL fills a derived table of one row even for LIMIT 0, so NULL replaces each call of a stored function, which
-     * might write.
+     * Returns the SQL with a literal for each parameter. MySQL fills a derived table of one row even for LIMIT 0, so
+     * NULL replaces each call of a stored function, which might write.
      */
     private String text(Expression part, IntFunction<String> literals) throws SQLException {
         StringBuilder text = new StringBuilder();

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Passes rows of values to a query as one JSON document, which the server reads as the table {@code k}. That costs far
+ * Sends rows of values to a query as one JSON document, which the server reads as the table {@code k}. That costs far
  * less than an expression for each value. Each value travels as text, so that no digit is lost.
  */
 public final class JsonTable {

@@ -72,6 +72,7 @@ final class MySqlNumberEncoder {
     }
 
     private static BigDecimal ofText(String text, MySqlType type) {
+        // A boolean is a tinyint(1) or a bit(1).
         if (type.length() == 1 && (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"))) {
             return text.equalsIgnoreCase("true") ? BigDecimal.ONE : BigDecimal.ZERO;
         }
@@ -121,6 +122,7 @@ final class MySqlNumberEncoder {
         return year == 0 || (year >= 1901 && year <= 2155);
     }
 
+    /** Rounds the number to the type's scale. A type without a declared length gets the server's widest decimal. */
     private static BigDecimal decimal(BigDecimal number, MySqlType type, Consumer<String> warnings) {
         int places = type.length() < 0 ? MAX_PLACES : Math.max(0, type.scale());
         BigDecimal kept =

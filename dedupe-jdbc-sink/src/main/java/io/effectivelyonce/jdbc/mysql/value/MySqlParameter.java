@@ -13,10 +13,13 @@ import java.util.function.Supplier;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Describes how a statement uses one parameter, and converts record values accordingly.
+ * Describes how a statement uses one parameter, and converts record values accordingly, in {@link #bind}. The server
+ * would otherwise convert them silently, such as by rounding. {@code ParameterTypeResolver} derives the description
+ * from the statement, with the methods that return a changed one.
  *
  * @param type the type that the value is stored as, compared with or converted to
- * @param nullIfLiteral the literal in {@code NULLIF(:name, literal)}, as it is written; empty if there is none
+ * @param nullIfLiteral the literal in {@code NULLIF(:name, literal)}, as it is written; empty if there is none. A value
+ *     that equals it becomes null, and so needn't fit the type.
  * @param midnight what a midnight with an offset means for the parameter
  */
 public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, LocalMidnight midnight) {
@@ -41,10 +44,10 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         /** The value is stored in a column, or compared with a column. */
         DIRECT,
         /**
-         * The value passes through a function, a routine or a cast, which may turn text into bytes or bytes into text.
+         * The value goes through a function, a routine or a cast, which may turn text into bytes or bytes into text.
          */
         INDIRECT,
-        /** The value passes through a branch of IF or CASE, which the server may not take. */
+        /** The value goes through a branch of IF or CASE, which the server may not take. */
         BRANCH,
         /**
          * The value is read as a time. The sink converts texts in ISO 8601, and leaves all other values to the server.
@@ -117,7 +120,10 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         this(type, use, "", LocalMidnight.IS_AN_INSTANT);
     }
 
-    /** Returns the description for an argument of a function that may return that argument as its result. */
+    /**
+     * Returns the description for an argument of a function that may return that argument as its result. The type
+     * stays, and so does a use that says more than the given way.
+     */
     public MySqlParameter through(Use way) {
         return new MySqlParameter(
                 type,
@@ -147,6 +153,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         return type.family() == MySqlType.Family.DECIMAL || type.name().equals("bigint");
     }
 
+    /** Returns whether the statement says nothing about the type of the value. */
     public boolean isUnknown() {
         return type.name().isEmpty() && use != Use.JSON_VALUE && use != Use.TOWARDS_JSON;
     }
@@ -208,6 +215,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
             return asTextIfNullIfComparesText(MySqlValues.of(value, typeFor(value), encoder, name));
         } catch (RecordException e) {
             if (use == Use.BRANCH && (type.isNumber() || type.isTime())) {
+                // The server may take the other branch, so it decides whether the record fails.
                 return isLongerThanDouble() ? AsInteger.UNFIT : UNFIT_TEXT;
             }
             throw e;
@@ -239,6 +247,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         return nullIfLiteral.startsWith("'") && bound instanceof Number number ? plain(number) : bound;
     }
 
+    /** Converts or rejects a value for the uses in which no column gives it a type. */
     private Object untyped(SelectedValue value, Object bound, Supplier<String> name) {
         try {
             if (value.value() instanceof Boolean) {
@@ -264,6 +273,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         return number instanceof BigDecimal decimal ? decimal.toPlainString() : number.toString();
     }
 
+    /** Returns the type to which a value is converted, or the unknown type if it is sent as the record has it. */
     private MySqlType typeFor(SelectedValue selected) {
         Object value = selected.value();
         if (!nullIfLiteral.isEmpty()

@@ -107,6 +107,7 @@ final class MySqlTextEncoder {
         return text.toLowerCase(Locale.ROOT);
     }
 
+    /** Returns the text unchanged, and warns if the server would round a number in it. */
     private static String json(String text, Consumer<String> warnings) {
         if (!mayHaveLongNumber(text)) {
             return text;
@@ -142,20 +143,26 @@ final class MySqlTextEncoder {
      * key with an unsupported character would look like a fault of the table.
      */
     private static String requireFit(String text, MySqlType type) {
-        boolean tooLong = type.length() >= 0
-                ? text.length() > type.length() && text.codePointCount(0, text.length()) > type.length()
-                : 3L * text.length() > type.capacity()
-                        && (type.collation().startsWith("utf8")
-                                        ? text.getBytes(StandardCharsets.UTF_8).length
-                                        : text.length())
-                                > type.capacity();
-        if (tooLong) {
+        if (isTooLong(text, type)) {
             throw type.invalidValue("the text is too long");
         }
         if (!type.collation().startsWith("utf8mb4") && !hasCharacters(type.charset(), text)) {
             throw unsupportedCharacter(type);
         }
         return text;
+    }
+
+    /** A declared length counts characters, and the capacity of a text type counts bytes. */
+    private static boolean isTooLong(String text, MySqlType type) {
+        if (type.length() >= 0) {
+            return text.length() > type.length() && text.codePointCount(0, text.length()) > type.length();
+        }
+        // A Java character takes at most three bytes, so most texts needn't be encoded.
+        if (3L * text.length() <= type.capacity()) {
+            return false;
+        }
+        int bytes = type.collation().startsWith("utf8") ? text.getBytes(StandardCharsets.UTF_8).length : text.length();
+        return bytes > type.capacity();
     }
 
     static RecordException unsupportedCharacter(MySqlType type) {

@@ -24,13 +24,17 @@ import org.apache.kafka.connect.data.Schema;
  * digits that the column lacks are cut off, because MySQL would round 23:59:59.7 to the next day.
  */
 final class MySqlTimeEncoder {
-    private static final String ZONE = " ?(Z|[+-]\\d\\d(?::?\\d\\d)?)?";
-    private static final Pattern MOMENT = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ]([\\d:.]{5,18}))?" + ZONE);
+    private static final String ZONE = " ?(?<zone>Z|[+-]\\d\\d(?::?\\d\\d)?)?";
+    private static final Pattern MOMENT =
+            Pattern.compile("(?<date>\\d{4}-\\d\\d-\\d\\d)(?:[T ](?<time>[\\d:.]{5,18}))?" + ZONE);
     private static final Pattern LOCAL_MIDNIGHT =
             Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ]00:00[0:.]*)? ?[+-](?![0:]+$)\\d\\d(?::?\\d\\d)?");
-    private static final Pattern TIME =
-            Pattern.compile("(-?)(\\d{1,3}):([0-5]\\d)(?::([0-5]\\d(?:\\.\\d{1,9})?))?" + ZONE);
+    private static final Pattern TIME = Pattern.compile(
+            "(?<sign>-?)(?<hours>\\d{1,3}):(?<minutes>[0-5]\\d)(?::(?<seconds>[0-5]\\d(?:\\.\\d{1,9})?))?" + ZONE);
+
+    /** The type time holds up to 838:59:59. */
     private static final Duration LONGEST = Duration.ofHours(839).minusSeconds(1);
+
     private static final int NANOS_PER_SECOND = 1_000_000_000;
 
     private MySqlTimeEncoder() {}
@@ -92,11 +96,11 @@ final class MySqlTimeEncoder {
     private static LocalDateTime parsed(String text, MySqlType type) {
         Matcher parts = MOMENT.matcher(text);
         require(parts.matches());
-        LocalDateTime local = LocalDate.parse(parts.group(1))
-                .atTime(parts.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(2)));
-        return parts.group(3) == null || type.family() == MySqlType.Family.DATE
+        LocalDateTime local = LocalDate.parse(parts.group("date"))
+                .atTime(parts.group("time") == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group("time")));
+        return parts.group("zone") == null || type.family() == MySqlType.Family.DATE
                 ? local
-                : inUtc(local.toInstant(ZoneOffset.of(parts.group(3))));
+                : inUtc(local.toInstant(ZoneOffset.of(parts.group("zone"))));
     }
 
     private static LocalDateTime inUtc(Instant instant) {
@@ -114,9 +118,11 @@ final class MySqlTimeEncoder {
         }
         Matcher parts = TIME.matcher(value instanceof String text ? text : TimeEncoder.of(schema, value));
         require(parts.matches());
-        Duration time = Duration.parse(parts.group(1) + "PT" + parts.group(2) + "H" + parts.group(3) + "M"
-                + Objects.requireNonNullElse(parts.group(4), "0") + "S");
-        int offset = parts.group(5) == null ? 0 : ZoneOffset.of(parts.group(5)).getTotalSeconds();
+        Duration time = Duration.parse(parts.group("sign") + "PT" + parts.group("hours") + "H" + parts.group("minutes")
+                + "M" + Objects.requireNonNullElse(parts.group("seconds"), "0") + "S");
+        int offset = parts.group("zone") == null
+                ? 0
+                : ZoneOffset.of(parts.group("zone")).getTotalSeconds();
         return offset == 0
                 ? time
                 : Duration.ofNanos(LocalTime.ofNanoOfDay(time.toNanos())
@@ -146,12 +152,14 @@ final class MySqlTimeEncoder {
         twoDigits(time.toHours(), text).append(':');
         twoDigits(time.toMinutesPart(), text).append(':');
         twoDigits(time.toSecondsPart(), text);
-        int lost = time.toNanosPart() % (NANOS_PER_SECOND / (int) Math.pow(10, Math.max(0, type.length())));
-        if (lost > 0) {
+        // The type's length is its number of fractional digits.
+        int lostNanos = time.toNanosPart() % (NANOS_PER_SECOND / (int) Math.pow(10, Math.max(0, type.length())));
+        if (lostNanos > 0) {
             warnings.accept(type.lossOfDigits());
         }
-        if (time.toNanosPart() > lost) {
-            text.append('.').append(Integer.toString(NANOS_PER_SECOND + time.toNanosPart() - lost), 1, 7);
+        if (time.toNanosPart() > lostNanos) {
+            // Adding a second keeps the leading zeros of the fraction, of which six digits are written.
+            text.append('.').append(Integer.toString(NANOS_PER_SECOND + time.toNanosPart() - lostNanos), 1, 7);
         }
         return text.toString();
     }
@@ -160,6 +168,7 @@ final class MySqlTimeEncoder {
         return to.append(number < 10 ? "0" : "").append(number);
     }
 
+    /** Throws an exception that {@link #of} turns into the record's error. */
     private static void require(boolean valid) {
         if (!valid) {
             throw new DateTimeException("invalid");

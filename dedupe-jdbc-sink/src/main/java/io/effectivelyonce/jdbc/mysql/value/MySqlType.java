@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  * @param scale the number of decimal places; -1 if the type declares none
  * @param labels the members of an enum or a set
  * @param collation the collation; empty if the type has none, or if it is unknown
- * @param replacesNull whether the server may store a value of its own instead of null
+ * @param replacesNull whether the server may store the current time instead of null
  */
 public record MySqlType(
         String declared,
@@ -43,7 +43,9 @@ public record MySqlType(
         String collation,
         boolean replacesNull)
         implements ColumnType {
+    /** The groups are the name, the length and the scale, as in {@code decimal(10,2)}. */
     private static final Pattern DECLARED = Pattern.compile("(\\w*)(?:\\((\\d+)(?:,(\\d+))?\\))?");
+
     private static final Pattern LABEL = Pattern.compile("'((?:[^']|'')*+)'");
     private static final int DIGITS_OF_LONG = 18;
 
@@ -139,6 +141,7 @@ public record MySqlType(
         return switch (family) {
             case INTEGER, DECIMAL, FLOAT -> MySqlNumberEncoder.of(value, this, warnings);
             case DATE, DATETIME, TIME -> MySqlTimeEncoder.of(value, this, warnings);
+            // ISO 8859-1 makes one character of each byte, which parameter() reverses.
             case BYTES, GEOMETRY -> new String(MySqlBytesEncoder.of(value, this), StandardCharsets.ISO_8859_1);
             case TEXT, OTHER -> MySqlTextEncoder.of(value, this, decodesJson, warnings);
         };
