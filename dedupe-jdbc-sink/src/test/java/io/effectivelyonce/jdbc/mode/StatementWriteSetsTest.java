@@ -87,14 +87,14 @@ class StatementWriteSetsTest {
                 "a = case when new.v > v then new.a else a end, v = case when new.v > v then new.v else v end",
                 "v = greatest(v, new.v)"
             })
-    void acceptsGuardInEachAssignment(String assignments) {
+    void acceptsVersionConditionInEachAssignment(String assignments) {
         assertThat(overwrites("mariadb", MYSQL_UPSERT + assignments)).isFalse();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             an equal version wins          | v = greatest(v, new.v), a = if(v <= new.v, new.a, a)
-            a column has no guard          | a = if(new.v > v, new.a, a), b = new.b, v = greatest(v, new.v)
+            a column has no condition      | a = if(new.v > v, new.a, a), b = new.b, v = greatest(v, new.v)
             the version can fall           | a = if(new.v > v, new.a, a), v = new.v
             the version is not stored      | a = if(new.v > v, new.a, a)
             the version is a counter       | a = if(new.v > v, new.a, a), v = v + 1
@@ -108,14 +108,14 @@ class StatementWriteSetsTest {
             both branches are new          | a = if(new.v > v, new.a, new.a), v = greatest(v, new.v)
             the old value is changed       | a = if(new.v > v, new.a, a) + abs(new.a), v = greatest(v, new.v)
             any other version wins         | a = if(v <> new.v, new.a, a), v = greatest(v, new.v)
-            the guard has an alternative   | a = if(v < new.v or new.a > 0, new.a, a), v = greatest(v, new.v)
-            the guard is negated           | a = if(not new.v > v, new.a, a), v = greatest(v, new.v)
+            the condition has an OR        | a = if(v < new.v or new.a > 0, new.a, a), v = greatest(v, new.v)
+            the condition is negated       | a = if(not new.v > v, new.a, a), v = greatest(v, new.v)
             another value is compared      | a = if(v < new.id, new.a, a), v = greatest(v, new.v)
             the version is the clock       | a = if(v < now(), new.a, a), v = greatest(v, now())
             the inserted one is the clock  | a = if(b < new.b, new.a, a), b = greatest(b, new.b)
             a second branch overwrites     | a = case when new.v > v then new.a when a > 0 then 0 else a end, v = greatest(v, new.v)
             """)
-    void refusesIncompleteGuard(String fault, String assignments) {
+    void refusesIncompleteVersionCondition(String fault, String assignments) {
         assertThat(overwrites("mariadb", MYSQL_UPSERT + assignments)).as(fault).isTrue();
     }
 

@@ -19,12 +19,13 @@ class VersionConditionTest {
 
     @Test
     void findsKeyAndVersion() {
-        assertThat(guard(UPSERT + " where t.version < excluded.version")).contains(new VersionCondition(List.of(0), 2));
-        assertThat(guard(UPDATE + ":v > version")).contains(new VersionCondition(List.of(2), 1));
-        assertThat(guard(INSERT + "on duplicate key update a = if(values(version) > version, values(a), a),"
+        assertThat(condition(UPSERT + " where t.version < excluded.version"))
+                .contains(new VersionCondition(List.of(0), 2));
+        assertThat(condition(UPDATE + ":v > version")).contains(new VersionCondition(List.of(2), 1));
+        assertThat(condition(INSERT + "on duplicate key update a = if(values(version) > version, values(a), a),"
                         + " version = greatest(version, values(version))"))
                 .contains(new VersionCondition(List.of(0), 2));
-        assertThat(guard(INSERT
+        assertThat(condition(INSERT
                         + "as new on duplicate key update a = case when new.version > version then new.a else a end,"
                         + " version = greatest(version, new.version)"))
                 .contains(new VersionCondition(List.of(0), 2));
@@ -41,10 +42,10 @@ class VersionConditionTest {
                 "update t set a = :a, score = :v where id = :id and score < :v"
             })
     void ignoresStatementsThatAllowEqualValues(String sql) {
-        assertThat(guard(sql)).isEmpty();
+        assertThat(condition(sql)).isEmpty();
     }
 
-    private static Optional<VersionCondition> guard(String sql) {
+    private static Optional<VersionCondition> condition(String sql) {
         IdentifierSyntax syntax = sql.contains("duplicate") ? IdentifierSyntax.MYSQL : IdentifierSyntax.POSTGRES;
         return VersionCondition.of(
                 TableStatement.find(ParsedSql.parse(sql, syntax)).orElseThrow());
