@@ -32,13 +32,18 @@ final class Batch {
     private final List<? extends Column> key;
     private final List<Row> rows;
     private final ReadRows read;
+    /** The positions of the rows that Connect has confirmed, whether it has sent or dropped their records. */
     private final BitSet confirmed = new BitSet();
+    /** The positions of the rows whose records Connect hasn't sent, as when a transform has filtered them out. */
     private final BitSet dropped = new BitSet();
+    /** The topic that the transforms gave each row's record, for messages; null while it is unknown. */
     private final String[] topics;
+
     private final long readAt = System.nanoTime();
     private final Map<Integer, RecordMetadata> positions = new ConcurrentHashMap<>();
     private boolean logged;
-    private int passed;
+    /** The position after the last row whose record Connect has handed to the producer. */
+    private int handedToProducer;
 
     /** Null when {@link #dropped} has changed. */
     private String droppedText;
@@ -75,13 +80,13 @@ final class Batch {
     }
 
     /** Returns the memory that the rows and their records take. */
-    long memory(SizeEstimator counter) {
-        counter.reset();
+    long memory(SizeEstimator sizes) {
+        sizes.reset();
         for (Row row : rows) {
-            row.key().forEach(part -> counter.add(null, part));
-            counter.add(null, row.values().orElseThrow());
+            row.key().forEach(part -> sizes.add(null, part));
+            sizes.add(null, row.values().orElseThrow());
         }
-        return counter.heap() + ROW_BYTES * size();
+        return sizes.heap() + ROW_BYTES * size();
     }
 
     void unacknowledged() {
@@ -98,16 +103,19 @@ final class Batch {
                 .toList();
     }
 
-    /** The offset of a record that Connect sends. It has dropped the earlier ones that it has passed over. */
+    /**
+     * Returns the offset of a record that Connect is about to send. Connect sends in order, so it has dropped the
+     * earlier records that it has skipped.
+     */
     synchronized BatchOffset sending(int index) {
-        if (index > passed) {
-            dropped.set(passed, index);
+        if (index > handedToProducer) {
+            dropped.set(handedToProducer, index);
             droppedText = null;
         }
         if (droppedText == null) {
             droppedText = BatchOffset.encode(dropped);
         }
-        passed = Math.max(passed, index + 1);
+        handedToProducer = Math.max(handedToProducer, index + 1);
         return new BatchOffset(id, index + 1, droppedText);
     }
 
@@ -115,9 +123,11 @@ final class Batch {
         topics[index] = topic;
     }
 
+    /** @param sent true if Kafka has the row's record, false if Connect has dropped it */
     synchronized void confirm(int index, boolean sent) {
         confirmed.set(index);
-        if (dropped.get(index) == sent) {
+        boolean isDropped = !sent;
+        if (dropped.get(index) != isDropped) {
             dropped.flip(index);
             droppedText = null;
         }
@@ -128,13 +138,13 @@ final class Batch {
 
     /** The rows whose records are in Kafka, up to the first unconfirmed one. */
     synchronized ReadRows sent() {
-        int end = confirmed();
+        int end = firstUnconfirmed();
         return read.only(i -> i < end && !dropped.get(i));
     }
 
     /** Whether Connect has given the producer a record, and not dropped all. */
     synchronized boolean hasSentAny() {
-        return passed > 0;
+        return handedToProducer > 0;
     }
 
     synchronized void confirmAll() {
@@ -154,7 +164,7 @@ final class Batch {
             return;
         }
         logged = true;
-        int published = passed - dropped.get(0, passed).cardinality();
+        int published = handedToProducer - dropped.get(0, handedToProducer).cardinality();
         LOG.debug(
                 "Connect confirmed {} in {} ms: {} published, {} dropped",
                 this,
@@ -166,7 +176,7 @@ final class Batch {
             LOG.trace(
                     "Row {}: {}",
                     rows.get(i).key(),
-                    i >= passed || dropped.get(i) ? "dropped" : "published" + position);
+                    i >= handedToProducer || dropped.get(i) ? "dropped" : "published" + position);
         }
     }
 
@@ -179,8 +189,8 @@ final class Batch {
                         + rows.get(0).key() + ".." + rows.get(size() - 1).key() + ")";
     }
 
-    /** The number of rows before the first unconfirmed one. */
-    private synchronized int confirmed() {
+    /** The position of the first unconfirmed row; the batch's size if all rows are confirmed. */
+    private synchronized int firstUnconfirmed() {
         return confirmed.nextClearBit(0);
     }
 
@@ -189,7 +199,7 @@ final class Batch {
     }
 
     boolean isConfirmed() {
-        return confirmed() == size();
+        return firstUnconfirmed() == size();
     }
 
     synchronized boolean awaitConfirmed(Duration atMost) throws InterruptedException {
@@ -207,7 +217,7 @@ final class Batch {
      */
     synchronized Optional<String> describeUnconfirmed() {
         List<String> waiting = unconfirmedTopics();
-        List<Row> rest = rows.subList(confirmed(), size());
+        List<Row> rest = rows.subList(firstUnconfirmed(), size());
         return rest.stream()
                 .max(Comparator.comparingLong(Row::bytes))
                 .map(largest -> rest.size() + " rows" + (waiting.isEmpty() ? "" : " for the topics " + waiting)

@@ -37,7 +37,7 @@ final class OutboxCleaner {
                 "outbox-source-cleanup", this::run, end -> LOG.debug("The cleanup has ended: {}", end.getMessage()));
     }
 
-    /** To be called when the connector is known to own the outbox. */
+    /** To be called when the connector is known to be the owner of the outbox. */
     void startOnce() {
         if (config.deletesLater() && !started) {
             started = true;

@@ -13,7 +13,7 @@ import io.effectivelyonce.source.table.OutboxRowState;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Row;
 import io.effectivelyonce.source.table.RowSearch;
-import io.effectivelyonce.source.table.StateTables.Note;
+import io.effectivelyonce.source.table.StateTables.StatusRow;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -31,8 +31,10 @@ import org.apache.kafka.connect.source.SourceRecord;
 
 /** Answers the command's questions about the outbox of a connector's configuration, and changes nothing. */
 public final class OutboxInspector implements AutoCloseable {
-    /** A task renews its note more often, so an older one is that of a task that has ended. */
-    private static final Duration NOTE_AGE = StallWatcher.PATIENCE.multipliedBy(5);
+    /**
+     * A stalled task renews the status row of its stall more often, so an older row is that of a task that has ended.
+     */
+    private static final Duration MAX_STALL_ROW_AGE = StallWatcher.PATIENCE.multipliedBy(5);
 
     /** The time that the watcher needs for a look. */
     private static final Duration LOOK = Duration.ofSeconds(4);
@@ -67,13 +69,14 @@ public final class OutboxInspector implements AutoCloseable {
     public OutboxStatus status() throws SQLException {
         return database.run((connection, outbox) -> {
             OutboxTable<?> table = outbox.table();
-            Advice known = new Advice(outbox, Dialects.of(config), config);
-            // Without a status, the count would read the whole table every time, for a mistake that validation has
+            Advice advisor = new Advice(outbox, Dialects.of(config), config);
+            // Without a published value or a condition, the count would read the whole table every time, for a mistake
+            // that validation has
             // named.
             Optional<LeftAlone> leftAlone =
-                    table.published().areChosen() ? known.leftAlone(connection) : Optional.empty();
+                    table.published().areChosen() ? advisor.leftAlone(connection) : Optional.empty();
             List<String> advice = Stream.concat(
-                            leftAlone.map(LeftAlone::text).stream(), known.warnings(connection).stream())
+                            leftAlone.map(LeftAlone::text).stream(), advisor.warnings(connection).stream())
                     .toList();
             return Sql.query(
                             connection,
@@ -102,12 +105,13 @@ public final class OutboxInspector implements AutoCloseable {
 
     public boolean isPending(List<String> key) throws SQLException {
         return database.run((connection, outbox) ->
-                !outbox.marker().pending(connection, List.of(key)).isEmpty());
+                !outbox.updater().pending(connection, List.of(key)).isEmpty());
     }
 
-    /** What holds up the running task, if it has noted something. */
+    /** What holds up the running task, if it has stored a status row that says so. */
     public Optional<Stall> stall() throws SQLException {
-        return Stall.of(database.run((connection, outbox) -> outbox.state().read(connection, Note.STALL, NOTE_AGE)));
+        return Stall.of(database.run(
+                (connection, outbox) -> outbox.state().read(connection, StatusRow.STALL, MAX_STALL_ROW_AGE)));
     }
 
     /** Why a task of this connector couldn't use the source's own tables. */
@@ -115,7 +119,7 @@ public final class OutboxInspector implements AutoCloseable {
         return database.run((connection, outbox) -> outbox.state().problem(connection));
     }
 
-    /** Within this time a running task either marks the next row or notes why it can't. */
+    /** Within this time a running task either publishes the next row or stores why it can't. */
     public Duration reactionTime() {
         return config.interval().multipliedBy(2).plus(StallWatcher.PATIENCE).plus(LOOK);
     }

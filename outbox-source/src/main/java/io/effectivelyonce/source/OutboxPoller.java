@@ -46,13 +46,18 @@ final class OutboxPoller {
     private final MemoryPool.Share share;
     private final PollPause pause;
     private final InstantSource clock;
-    private final SizeEstimator counter = new SizeEstimator();
+    private final SizeEstimator sizes = new SizeEstimator();
     private OutboxSession session;
+    /** Whether the task has finished the batch of the committed offset, which shows that the configuration works. */
     private boolean recovered;
+    /** Whether the outbox had no owner before this task took it. */
     private boolean firstTask;
-    private long fitting = FIRST_LIMIT;
+    /** How many rows of the recent size fit into a batch; see {@link #measure}. */
+    private long rowsThatFit = FIRST_LIMIT;
+
     private volatile Instant polledAt = Instant.now();
     private volatile Optional<String> failing = Optional.empty();
+    /** When the next poll is due, on the clock of {@link System#nanoTime()}. */
     private long dueAt = System.nanoTime();
 
     OutboxPoller(
@@ -95,13 +100,16 @@ final class OutboxPoller {
         return left <= atMost.toNanos();
     }
 
-    /** Marks a confirmed batch and reads the next. Empty after a failure: the same batch is then passed again. */
+    /**
+     * Sets a confirmed batch as published, and reads the next. Returns empty after a failure, and the caller must then
+     * pass the same batch again.
+     */
     Optional<OutboxSession.Poll> poll(Batch confirmed) {
         long began = System.nanoTime();
         BooleanSupplier staleCredentials = connections.staleCredentialsCheck();
         // The server converts every row that is asked for, also those for which the batch has no bytes left.
-        int limit =
-                (int) Math.min(Math.min(config.batchSize(), fitting), Math.max(SMALLEST_LIMIT, 2 * confirmed.size()));
+        int limit = (int)
+                Math.min(Math.min(config.batchSize(), rowsThatFit), Math.max(SMALLEST_LIMIT, 2 * confirmed.size()));
         try {
             OutboxSession.Poll poll = session().poll(confirmed, limit);
             outage.endAndLogRecovery();
@@ -111,7 +119,7 @@ final class OutboxPoller {
             Duration took = Duration.ofNanos(System.nanoTime() - began);
             metrics.polled(confirmed.size(), poll, took);
             if (LOG.isDebugEnabled() && confirmed.size() + poll.batch().size() > 0) {
-                LOG.debug("Poll marked {} and read {} in {} ms", confirmed, poll.batch(), took.toMillis());
+                LOG.debug("Poll set {} as published and read {} in {} ms", confirmed, poll.batch(), took.toMillis());
             }
             dueAt = poll.full()
                     ? began
@@ -135,12 +143,12 @@ final class OutboxPoller {
 
     /** Finds out how many rows like those of this batch fit into the next one, and into the task's share of memory. */
     private void measure(Batch batch) {
-        long memory = batch.memory(counter);
+        long memory = batch.memory(sizes);
         long allowed = share.update(memory);
         metrics.holds(memory);
         if (batch.size() > 0) {
             long byOption = (long) config.batchBytes() * batch.size() / Math.max(1, batch.bytes());
-            fitting = Math.max(1, Math.min(byOption, allowed / (memory / batch.size())));
+            rowsThatFit = Math.max(1, Math.min(byOption, allowed / (memory / batch.size())));
         }
     }
 
@@ -150,7 +158,7 @@ final class OutboxPoller {
         }
         if (session == null) {
             session = new OutboxSession(connections.open(), config, clock);
-            firstTask |= session.own();
+            firstTask |= session.takeOwnership();
         }
         if (!recovered) {
             session.recover(committed, firstTask);
@@ -165,7 +173,7 @@ final class OutboxPoller {
                     + first.bytes() + " bytes, more than " + SourceOptions.BATCH_BYTES
                     + ", and stays unpublished. Raise that option,"
                     + " producer.override.max.request.size and the topic's max.message.bytes, or shorten the row,"
-                    + " or mark it if its event must never be published; then restart the task");
+                    + " or set it as published if its event must never be sent; then restart the task");
         }
     }
 
@@ -194,7 +202,7 @@ final class OutboxPoller {
             return hints.of(failure);
         }
         return "a constraint, a trigger or the partitions of the table refuse "
-                + (config.deletesAtOnce() ? "the deletion" : "the mark") + " of a published row"
+                + (config.deletesAtOnce() ? "the deletion" : "the update") + " of a published row"
                 + (config.condition().isPresent() ? ", or " + SourceOptions.CONDITION + " fails for a row" : "")
                 + ". The server's log has the details. Change the table or "
                 + (config.deletesAtOnce() ? SourceOptions.RETENTION : SourceOptions.ASSIGNMENTS)
@@ -212,21 +220,21 @@ final class OutboxPoller {
         }
     }
 
-    /** Marks what is confirmed if the database is connected, and disconnects. */
+    /** Sets the confirmed rows as published if the database is connected, and disconnects. */
     void stop(Batch last) {
         share.close();
         try {
             if (session != null && last.size() > 0) {
                 session().finish(last);
-                LOG.debug("Marked what Kafka has confirmed of the last {}", last);
+                LOG.debug("Set as published what Kafka has confirmed of the last {}", last);
             }
         } catch (SQLException e) {
             LOG.warn(
-                    "{}; the next task marks the batch or publishes it again",
-                    SqlStateClassifier.ofStatement(config.connection().kind(), "Marking the last batch", e)
+                    "{}; the next task sets the batch as published or publishes it again",
+                    SqlStateClassifier.ofStatement(config.connection().kind(), "Setting the last batch as published", e)
                             .getMessage());
         } catch (ConnectException e) {
-            LOG.warn("The last batch stays unmarked: {}", e.getMessage());
+            LOG.warn("The last batch stays pending: {}", e.getMessage());
         } finally {
             disconnect();
         }

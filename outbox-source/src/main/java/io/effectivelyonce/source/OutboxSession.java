@@ -16,7 +16,7 @@ import io.effectivelyonce.source.table.Retention;
 import io.effectivelyonce.source.table.RouterCheck;
 import io.effectivelyonce.source.table.Row;
 import io.effectivelyonce.source.table.StateTables;
-import io.effectivelyonce.source.table.StateTables.Note;
+import io.effectivelyonce.source.table.StateTables.StatusRow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -39,7 +39,11 @@ import org.slf4j.LoggerFactory;
 final class OutboxSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxSession.class);
     private static final Duration DEFINITION_AGE = Duration.ofSeconds(10);
+    /**
+     * After this time, an unused connection is pinged, and an idle poll checks again that the server is the primary.
+     */
     private static final Duration IDLE = Duration.ofSeconds(1);
+
     private static final int PING_SECONDS = 2;
 
     /**
@@ -54,14 +58,16 @@ final class OutboxSession implements AutoCloseable {
 
     private final Connection connection;
     private final SourceConfig config;
-    private final Marking marking;
+    private final BatchUpdater batchUpdater;
     private final Dialect dialect;
     private final InstantSource clock;
     private Outbox outbox;
     private StateTables state;
     private ChangeEvents events;
     private RouterCheck routerCheck;
-    private List<String> definitionVersion;
+    /** Changes with the table's columns and primary key. It was read together with {@link #outbox}. */
+    private List<String> definitionDigest;
+
     private Instant describedAt;
     private long primaryCheckedAt = System.nanoTime();
     private long usedAt = System.nanoTime();
@@ -71,35 +77,39 @@ final class OutboxSession implements AutoCloseable {
         this.connection = connection;
         this.config = config;
         this.dialect = Dialects.of(config);
-        this.marking = new Marking(connection, dialect, config);
+        this.batchUpdater = new BatchUpdater(connection, dialect, config);
     }
 
     /**
-     * Takes the outbox. Each session does, because the server may be a standby that never got the source's own rows.
+     * Stores this connector as the owner of the outbox, and returns whether the outbox had no owner. Each session does
+     * this first, because the server may be a standby that never got the source's own rows.
      */
-    boolean own() throws SQLException {
+    boolean takeOwnership() throws SQLException {
         describe();
         state.create(connection);
         state.warnIfUnreliable(connection);
         dialect.begin(connection);
-        boolean first = state.own(connection);
+        boolean hadNoOwner = state.takeOwnership(connection);
         connection.commit();
-        Optional<? extends Column> mark = outbox.table().rows().mark().filter(Column::isTimestamp);
-        if (mark.isPresent()) {
-            noteTakeover(mark.get());
+        Optional<? extends Column> publishedColumn =
+                outbox.table().rows().publishedColumn().filter(Column::isTimestamp);
+        if (publishedColumn.isPresent()) {
+            storeTakeoverTime(publishedColumn.get());
         }
-        return first;
+        return hadNoOwner;
     }
 
     /**
-     * Without this time the retention deletes fewer rows, so a search that takes too long must not keep the task from
-     * publishing.
+     * Stores the time of the takeover, from which on only this source writes the published column. Without this time
+     * the retention merely deletes fewer rows, so a search that takes too long must not keep the task from publishing.
      */
-    private void noteTakeover(Column mark) throws SQLException {
+    private void storeTakeoverTime(Column publishedColumn) throws SQLException {
         dialect.begin(connection);
         try {
-            state.noteTakeover(
-                    connection, mark, !mark.isInstant() && new Retention(outbox.table(), config).needsTakeover());
+            state.storeTakeoverTime(
+                    connection,
+                    publishedColumn,
+                    !publishedColumn.isInstant() && new Retention(outbox.table(), config).needsTakeover());
             connection.commit();
         } catch (SQLException e) {
             if (SqlStateClassifier.causeOf(config.connection().kind(), e) != FailureCause.STATEMENT_TIMEOUT) {
@@ -108,18 +118,19 @@ final class OutboxSession implements AutoCloseable {
             connection.rollback();
             LOG.warn(
                     "The search for the most recently published row in {} took too long, so published.retention.ms deletes"
-                            + " none of the rows that this task marks. Create an index on column {}, and restart the task.",
+                            + " none of the rows that this task publishes. Create an index on column {}, and restart the task.",
                     outbox.table().name(),
-                    mark.name());
+                    publishedColumn.name());
         }
     }
 
     /**
-     * Marks the rows that an earlier task has published but not marked, and logs what this one will do.
+     * Sets the rows as published that an earlier task has sent to Kafka but left pending, and logs what this task will
+     * do.
      *
      * <p>The committed offset is trusted, although Kafka 3's transaction protocol can commit it without its records
-     * (KAFKA-17754). An ordinary crash between Kafka's commit and the mark leaves the same offset and the same unmarked
-     * rows. So publishing them again would repeat events for the readers that rely on transactions.
+     * (KAFKA-17754). An ordinary crash between Kafka's commit and the update leaves the same offset and the same
+     * pending rows. So publishing them again would repeat events for the readers that rely on transactions.
      */
     void recover(Optional<BatchOffset> committed, boolean firstTask) throws SQLException {
         begin();
@@ -130,16 +141,17 @@ final class OutboxSession implements AutoCloseable {
                     "Resuming at the committed offset: Kafka has {} rows of batch {}",
                     committed.get().rows(),
                     batch);
-            marking.mark(
-                    outbox, batch, marking.findable(outbox, committed.get().sent(state.rows(connection, batch))), true);
+            ReadRows sent = committed.get().sent(state.rows(connection, batch));
+            batchUpdater.setAsPublished(
+                    outbox, batch, batchUpdater.identifiedByDigest(outbox, sent), /* removeStoredBatch= */ true);
         } else {
-            // A role that can't mark, or an order column that can't be sorted, fails the task before it publishes.
-            outbox.marker().mark(connection, ReadRows.NONE);
+            // A role that can't update, or an order column that can't be sorted, fails the task before it publishes.
+            outbox.updater().setAsPublished(connection, ReadRows.NONE);
             outbox.read(connection, events.rowSchema(), 0);
         }
         state.removeAbandoned(connection);
-        for (Note note : Note.values()) {
-            state.write(connection, note, List.of());
+        for (StatusRow statusRow : StatusRow.values()) {
+            state.write(connection, statusRow, List.of());
         }
         connection.commit();
         logAdvice(firstTask);
@@ -174,8 +186,8 @@ final class OutboxSession implements AutoCloseable {
     }
 
     private void describe() throws SQLException {
-        // The version is read first, so that a migration between the two steps leaves it outdated.
-        List<String> version = dialect.definitionVersion(connection, config.table());
+        // The digest is read first, so that a migration between the two steps leaves it outdated.
+        List<String> digest = dialect.definitionDigest(connection, config.table());
         Outbox current = dialect.describe(connection, config);
         if (outbox == null || !current.table().equals(outbox.table())) {
             events = new ChangeEvents(config.name(), current);
@@ -183,7 +195,7 @@ final class OutboxSession implements AutoCloseable {
         }
         outbox = current;
         state = current.state();
-        definitionVersion = version;
+        definitionDigest = digest;
         describedAt = clock.instant();
     }
 
@@ -202,7 +214,7 @@ final class OutboxSession implements AutoCloseable {
         }
     }
 
-    /** Marks a confirmed batch and reads the next, in one transaction. */
+    /** Sets a confirmed batch as published and reads the next, in one transaction. */
     Poll poll(Batch confirmed, int limit) throws SQLException {
         begin();
         if (confirmed.size() > 0 || System.nanoTime() - primaryCheckedAt > IDLE.toNanos()) {
@@ -210,7 +222,7 @@ final class OutboxSession implements AutoCloseable {
             primaryCheckedAt = System.nanoTime();
         }
         if (confirmed.size() > 0) {
-            mark(confirmed, confirmed.rows(), true);
+            setAsPublished(confirmed, confirmed.rows(), /* removeStoredBatch= */ true);
         }
         long readAt = System.nanoTime();
         List<Row> rows = read(limit);
@@ -264,30 +276,33 @@ final class OutboxSession implements AutoCloseable {
     }
 
     private boolean isDefinitionCurrent() throws SQLException {
-        return definitionVersion.equals(dialect.definitionVersion(connection, config.table()));
+        return definitionDigest.equals(dialect.definitionDigest(connection, config.table()));
     }
 
     /**
-     * Marks what Kafka has of the last batch. Dropped rows are left to the next task: a stop also ends the retries of a
-     * converter.
+     * Sets those rows of the last batch as published that Kafka has. Dropped rows are left to the next task: a stop
+     * also ends the retries of a converter.
      */
     void finish(Batch last) throws SQLException {
         begin();
         dialect.requirePrimary(connection);
-        // Connect commits the offsets of unacknowledged records too, and by those the next task would mark their rows.
-        mark(last, last.sent(), last.isConfirmed() || last.isUnacknowledged());
+        // Connect commits the offsets of unacknowledged records too, and by those the next task would set their rows as
+        // published if it found the stored batch.
+        boolean removeStoredBatch = last.isConfirmed() || last.isUnacknowledged();
+        setAsPublished(last, last.sent(), removeStoredBatch);
         connection.commit();
     }
 
-    private void mark(Batch batch, ReadRows rows, boolean last) throws SQLException {
+    private void setAsPublished(Batch batch, ReadRows rows, boolean removeStoredBatch) throws SQLException {
         boolean sameKey = batch.key().equals(outbox.table().key());
-        marking.mark(outbox, batch.id(), sameKey ? rows : marking.findable(outbox, rows), last);
+        batchUpdater.setAsPublished(
+                outbox, batch.id(), sameKey ? rows : batchUpdater.identifiedByDigest(outbox, rows), removeStoredBatch);
     }
 
     /** Asks the connector to restart the task. */
     void requestRestart() throws SQLException {
         begin();
-        state.write(connection, Note.RESTART, List.of(UUID.randomUUID().toString()));
+        state.write(connection, StatusRow.RESTART, List.of(UUID.randomUUID().toString()));
         connection.commit();
     }
 

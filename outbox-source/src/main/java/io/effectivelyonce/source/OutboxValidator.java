@@ -91,26 +91,26 @@ final class OutboxValidator {
             tryOption(
                     connection,
                     SourceOptions.ASSIGNMENTS,
-                    "UPDATE " + name + " SET " + table.rows().marking() + " WHERE false");
+                    "UPDATE " + name + " SET " + table.rows().publishingAssignments() + " WHERE false");
         }
         outbox.read(connection, new ChangeEvents(config.name(), outbox).rowSchema(), 0);
-        outbox.marker().mark(connection, ReadRows.NONE);
+        outbox.updater().setAsPublished(connection, ReadRows.NONE);
         if (config.deletesLater()) {
             outbox.deleteExpired(connection, 0);
         }
-        Advice known = new Advice(outbox, Dialects.of(config), config);
-        advice = Stream.concat(known.plan(connection).stream(), known.firstWarnings(connection).stream())
+        Advice advisor = new Advice(outbox, Dialects.of(config), config);
+        advice = Stream.concat(advisor.plan(connection).stream(), advisor.firstWarnings(connection).stream())
                 .toList();
         Optional<String> problem = outbox.state().problem(connection);
         if (problem.isEmpty() && !outbox.state().isOwner(connection)) {
-            advice = Stream.concat(advice.stream(), known.beforeTakeover(connection).stream())
+            advice = Stream.concat(advice.stream(), advisor.beforeTakeover(connection).stream())
                     .toList();
             // A connector that runs already gets only the warning, so that it can still be changed.
             problem = FrameworkOutboxWarning.of(table, config)
                     .filter(FrameworkOutboxWarning::losesEvents)
                     .map(FrameworkOutboxWarning::warning);
         }
-        return problem.or(() -> new RouterCheck(table, config).refusal());
+        return problem.or(() -> new RouterCheck(table, config).validationFailure());
     }
 
     /** Blames the option for what the server says of its SQL. No row is read, so the message has no values. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * Chooses the pause after a poll that has found no backlog. Polls become slow while a long transaction keeps the
- * database from removing old versions of marked rows, and at the usual interval they would keep a session busy. Only
+ * database from removing old versions of published rows, and at the usual interval they would keep a session busy. Only
  * the server's search in an empty outbox lengthens the pause, because a poll that waits for the network costs the
  * server nothing, and one that publishes rows is needed.
  */

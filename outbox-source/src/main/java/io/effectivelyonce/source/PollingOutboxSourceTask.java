@@ -45,8 +45,11 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private final MemoryPool memory;
     private volatile Batch batch = new Batch(List.of(), List.of(), List.of());
     private volatile Thread pollingThread;
+    /** Whether Connect has ended the batch's transaction. {@link #commit} sets it, and the next poll resets it. */
     private volatile boolean transactionEnded;
+    /** When the current batch was handed to Connect, in milliseconds since 1970. */
     private volatile long sentAt;
+
     private TaskThread watcher;
     private RefreshableConnectionConfig connections;
     private TaskMetrics metrics;
@@ -116,7 +119,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private boolean awaitConfirmed() throws InterruptedException {
         if (batch.isUnacknowledged()) {
             throw new ConnectException("Kafka gave the records no offsets, so it may not have them, and their rows stay"
-                    + " unmarked. The worker has producer.acks=0; set producer.override.acks=all on this connector");
+                    + " pending. The worker has producer.acks=0; set producer.override.acks=all on this connector");
         }
         if (transactionEnded) {
             requireWholeTransaction();
@@ -130,18 +133,18 @@ public final class PollingOutboxSourceTask extends SourceTask {
     /**
      * After a commit, Connect confirms every record of a batch, or none if it has dropped them all. But Kafka's
      * producer can report a commit without the last records, if its thread is held up just after it has found nothing
-     * to send. Their rows must not be marked, or their events would be lost.
+     * to send. Their rows must not be set as published, or their events would be lost.
      */
     private void requireWholeTransaction() {
         if (batch.isPartlyConfirmed()) {
             throw new ConnectException("Kafka's producer has committed a transaction without "
                     + batch.describeUnconfirmed().orElse("its last rows")
-                    + ". They stay unmarked in the outbox; restart the task, which publishes them");
+                    + ". They stay pending in the outbox; restart the task, which publishes them");
         }
     }
 
     /**
-     * Returns the time at which the current batch was passed to Connect, if Kafka has left the batch unconfirmed for
+     * Returns the time at which the current batch was handed to Connect, if Kafka has left the batch unconfirmed for
      * longer than {@link #LATE}; otherwise returns 0. A batch whose transaction has ended is never late, because a
      * paused task is not polled and so cannot mark the batch as confirmed.
      */
@@ -180,7 +183,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private void warnOfUnconfirmed() {
         batch.describeUnconfirmed()
                 .ifPresent(rows -> LOG.warn(
-                        "After {} s, Kafka has not confirmed {}. They stay unmarked in the outbox. If the task"
+                        "After {} s, Kafka has not confirmed {}. They stay pending in the outbox. If the task"
                                 + " has failed, see its error. Otherwise, if this happens repeatedly, create the topic if it is missing, or check the brokers,"
                                 + " a schema registry, and the size limits of the producer and the topic.",
                         (System.currentTimeMillis() - sentAt) / 1000,
@@ -188,8 +191,8 @@ public final class PollingOutboxSourceTask extends SourceTask {
     }
 
     /**
-     * A record without metadata was dropped. If another poll follows, a transform has done that, and the poll marks its
-     * row too, or it would be read forever. Nothing else marks such a row.
+     * A record without metadata was dropped. If another poll follows, a transform has done that, and the poll sets its
+     * row as published too, or it would be read forever. Nothing else changes such a row.
      */
     @Override
     public void commitRecord(SourceRecord record, RecordMetadata metadata) {

@@ -7,6 +7,9 @@ import java.time.InstantSource;
 /**
  * Decides when a task needs a new producer, because the brokers may forget its transactional id. See
  * {@link TaskRestarter}.
+ *
+ * <p>The task calls {@link #sending} before each batch and {@link #transactionEnded} after it. After an empty poll it
+ * asks {@link #becomesTooLong}, and when it stops with an unconfirmed batch it asks {@link #mayExplainFailure}.
  */
 final class ProducerSilence {
     /** Well within the week that brokers wait by default. */
@@ -17,8 +20,11 @@ final class ProducerSilence {
 
     private final InstantSource clock;
     private Instant silentSince;
+    /** Whether a transaction has ever ended. Without exactly-once support none does, and there is no id to expire. */
     private boolean transactional;
+    /** Whether the batch in flight is the first after a silence. */
     private boolean afterSilence;
+    /** Whether the task has requested a restart during the present silence. */
     private boolean requested;
 
     ProducerSilence(InstantSource clock) {
@@ -41,7 +47,10 @@ final class ProducerSilence {
         afterSilence = exceeds(SHORTEST);
     }
 
-    /** Whether the task should be restarted before its id expires. True once for each silence. */
+    /**
+     * Whether the task should be restarted before its id expires. It stays true until {@link #restartRequested} is
+     * called.
+     */
     boolean becomesTooLong() {
         return !requested && exceeds(LONGEST);
     }

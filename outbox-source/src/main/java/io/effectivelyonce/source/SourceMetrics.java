@@ -20,10 +20,11 @@ final class SourceMetrics {
                     + " created_at if one is a timestamptz (timestamp in MySQL). Without such a column, or while the"
                     + " database doesn't respond, it is the time since the task last saw the end of the table.");
     private static final Metric PUBLISHED = Metric.of(
-            "rows-published-total", "Rows that were marked or deleted, including those that a transform dropped.");
+            "rows-published-total",
+            "Rows that were set as published or deleted, including those that a transform dropped.");
     private static final Metric DURATION = Metric.of(
             "poll-duration-ms",
-            "How long the last poll took in the database, including the time to mark the previous batch.");
+            "How long the last poll took in the database, including the time to set the previous batch as published.");
 
     private static final Metric PENDING_BYTES =
             Metric.of("pending-bytes", "Memory that the current batch takes, in bytes, as the task counts it.");
@@ -53,9 +54,9 @@ final class SourceMetrics {
         pendingBytes = bytes;
     }
 
-    synchronized void polled(int marked, OutboxSession.Poll poll, Duration took) {
+    synchronized void polled(int rows, OutboxSession.Poll poll, Duration took) {
         Instant now = Instant.now();
-        published.addAndGet(marked);
+        published.addAndGet(rows);
         pollMillis = took.toNanos() / 1e6;
         looked(now, poll.first());
         if (!poll.full()) {
@@ -63,7 +64,7 @@ final class SourceMetrics {
         }
     }
 
-    /** Takes note of the first waiting row at a time, unless a later look is known. */
+    /** Remembers the first waiting row at a time, unless a later look is known. */
     synchronized void looked(Instant at, Optional<Row> first) {
         if (at.isBefore(lookedAt) && Instant.now().isAfter(lookedAt)) {
             return;

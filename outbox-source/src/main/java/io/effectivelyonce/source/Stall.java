@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Why a task gets nowhere, as it has noted in the database.
+ * Why a task gets nowhere, as it has stored in a status row of the database.
  *
  * @param topics the topics of the records that Kafka hasn't confirmed; none if the database is the cause
  */
 public record Stall(Instant since, String reason, List<String> topics) {
-    static Optional<Stall> of(List<String> note) {
-        return Optional.of(note)
+    static Optional<Stall> of(List<String> stored) {
+        return Optional.of(stored)
                 .filter(texts -> texts.size() >= 2 && texts.get(0).matches("\\d{1,15}"))
                 .map(texts -> new Stall(
                         Instant.ofEpochMilli(Long.parseLong(texts.get(0))),
@@ -20,7 +20,7 @@ public record Stall(Instant since, String reason, List<String> topics) {
                         texts.subList(2, texts.size())));
     }
 
-    List<String> note() {
+    List<String> texts() {
         return Stream.concat(Stream.of(Long.toString(since.toEpochMilli()), reason), topics.stream())
                 .toList();
     }

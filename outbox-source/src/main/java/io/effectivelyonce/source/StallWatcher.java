@@ -3,7 +3,7 @@ package io.effectivelyonce.source;
 import io.effectivelyonce.core.RedactedException;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.source.config.SourceConfig;
-import io.effectivelyonce.source.table.StateTables.Note;
+import io.effectivelyonce.source.table.StateTables.StatusRow;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * While a task doesn't poll, because it is paused or held up, this keeps the age metric true and notes the cause for
+ * While a task doesn't poll, because it is paused or held up, this keeps the age metric true and stores the cause for
  * the command.
  */
 final class StallWatcher implements AutoCloseable {
@@ -26,7 +26,7 @@ final class StallWatcher implements AutoCloseable {
     private final OutboxConnection database;
     private final SourceMetrics metrics;
     private Instant lookedAt = Instant.EPOCH;
-    private boolean noted;
+    private boolean hasStoredStall;
 
     StallWatcher(SourceConfig config, ConnectionFactory connections, SourceMetrics metrics) {
         this.config = config;
@@ -44,12 +44,12 @@ final class StallWatcher implements AutoCloseable {
         Instant now = Instant.now();
         try {
             if (now.isBefore(polledAt.plus(config.interval()).plus(PATIENCE))) {
-                note(Optional.empty());
+                storeStall(Optional.empty());
                 database.close();
             } else if (now.isAfter(lookedAt.plus(PATIENCE))) {
                 lookedAt = now;
                 look(now);
-                note(stall);
+                storeStall(stall);
             }
         } catch (SQLException | RuntimeException e) {
             // The task's own thread reports what is wrong with the database. If a value didn't fit its column's old
@@ -67,12 +67,15 @@ final class StallWatcher implements AutoCloseable {
                                 .findFirst()));
     }
 
-    private void note(Optional<Stall> stall) throws SQLException {
-        if (noted || stall.isPresent()) {
-            noted = stall.isPresent();
+    private void storeStall(Optional<Stall> stall) throws SQLException {
+        if (hasStoredStall || stall.isPresent()) {
+            hasStoredStall = stall.isPresent();
             database.run((connection, outbox) -> {
                 outbox.state()
-                        .write(connection, Note.STALL, stall.map(Stall::note).orElse(List.of()));
+                        .write(
+                                connection,
+                                StatusRow.STALL,
+                                stall.map(Stall::texts).orElse(List.of()));
                 return null;
             });
         }

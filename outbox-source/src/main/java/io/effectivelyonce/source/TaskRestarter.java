@@ -4,7 +4,7 @@ import io.effectivelyonce.core.RedactedException;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.config.SourceConfig;
-import io.effectivelyonce.source.table.StateTables.Note;
+import io.effectivelyonce.source.table.StateTables.StatusRow;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs in the connector, and passes on a task's request for a restart.
+ * Runs in the connector, and hands on a task's request for a restart.
  *
  * <p>Brokers forget a transactional id that has been silent for a week, and its producer then fails. Only a restart
  * gives a task a new producer, only the connector can cause one, and it may run on another worker. A heartbeat would
@@ -25,14 +25,14 @@ import org.slf4j.LoggerFactory;
 final class TaskRestarter {
     private static final Logger LOG = LoggerFactory.getLogger(TaskRestarter.class);
     private static final long INTERVAL_SECONDS = 5;
-    private static final long MINUTES_AFTER_REFUSAL = 10;
+    private static final long MINUTES_AFTER_FAILED_LOGIN = 10;
 
     /** A new task removes the request, so it needs no limit of its own. */
     private static final Duration ANY_AGE = Duration.ofDays(3650);
 
     private TaskRestarter() {}
 
-    /** Gives the id of the open request to the consumer, every few seconds until the thread is interrupted. */
+    /** Gives the id of the pending request to the consumer, every few seconds until the thread is interrupted. */
     static void run(Map<String, String> configured, Consumer<String> restart) throws InterruptedException {
         TimeUnit.SECONDS.sleep(INTERVAL_SECONDS);
         SourceConfig config = SourceConfig.of(configured);
@@ -47,16 +47,16 @@ final class TaskRestarter {
 
     private static List<String> request(OutboxConnection database, SourceConfig config) throws InterruptedException {
         try {
-            return database.run((connection, outbox) -> outbox.state().read(connection, Note.RESTART, ANY_AGE));
+            return database.run((connection, outbox) -> outbox.state().read(connection, StatusRow.RESTART, ANY_AGE));
         } catch (SQLException | KafkaException e) {
-            if (e instanceof SQLException refusal
-                    && SqlStateClassifier.beforeAnyRecord(config.connection().kind(), "connecting", refusal)
+            if (e instanceof SQLException databaseError
+                    && SqlStateClassifier.beforeAnyRecord(config.connection().kind(), "connecting", databaseError)
                             .refusesLogin()) {
                 // unlike a task, a connector can't read its configuration again
                 LOG.warn(
                         "The database refuses the connector's own login, so the connector can't restart its task if the"
                                 + " transactional id of the idle producer expires. If the password has changed, restart the connector.");
-                TimeUnit.MINUTES.sleep(MINUTES_AFTER_REFUSAL);
+                TimeUnit.MINUTES.sleep(MINUTES_AFTER_FAILED_LOGIN);
             }
             // the task reports what is wrong with the database
             LOG.debug("The connector could not query the database", RedactedException.of(e));

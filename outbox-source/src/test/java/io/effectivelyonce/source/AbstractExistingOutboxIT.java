@@ -322,7 +322,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
             "Column status looks like a status, but rows are published and deleted whatever it says",
             "Column attempts may show that your relay has given up on a row",
             "Set due.column=available_at",
-            "Column sent_at looks like the mark"
+            "Column sent_at looks like a published column"
         };
 
         assertThat(String.join("\n", notes(deleting))).contains(expected);
@@ -337,8 +337,8 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
                         .get(0))
                 .contains(
                         "1 row of",
-                        "marked with status = 1, ",
-                        "1 row with a mark older than published.retention.ms will be deleted");
+                        "updated with status = 1, ",
+                        "1 row published longer ago than published.retention.ms will be deleted");
         try (LogCapture log = new LogCapture();
                 SourceHarness source = start(deleting)) {
             List<SourceRecord> records = source.poll();
@@ -407,7 +407,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         try (SourceHarness source =
                 start("order.column", "id", "pending.condition", "status < 2", "published.assignments", "status = 1")) {
             source.confirm(source.poll());
-            assertThatThrownBy(source::poll).hasMessageContaining("make pending.condition false for a marked row");
+            assertThatThrownBy(source::poll).hasMessageContaining("make pending.condition false for a published row");
         }
     }
 
@@ -521,7 +521,8 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         cleanUp("order.column", "id");
 
         assertThat(database.count("outbox_event")).isOne();
-        assertThat(notes("order.column", "id")).anyMatch(note -> note.contains("may set the mark published_at"));
+        assertThat(notes("order.column", "id"))
+                .anyMatch(note -> note.contains("may set the published column published_at"));
 
         run("alter table outbox_event alter published_at set default null");
         database.run(triggerThatMarksNewRows());
@@ -543,9 +544,9 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         assertThat(notes("order.column", "id"))
                 .anyMatch(note -> note.matches("Neither waiting nor published .*: 1 row\\..*"));
         assertThat(notes("order.column", "id", "published.column", "sent"))
-                .anyMatch(note -> note.contains("may set the mark sent"));
+                .anyMatch(note -> note.contains("may set the published column sent"));
         assertThat(notes("order.column", "id", "published.column", "done"))
-                .noneMatch(note -> note.contains("may set the mark"));
+                .noneMatch(note -> note.contains("may set the published column"));
     }
 
     @ParameterizedTest
@@ -608,7 +609,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         run(RAILS + """
                 ; insert into outbox_event (type, status, sent_at) values ('sent', 1, now()), ('sent before', 1, null), ('waiting', 0, null),
                   ('set back', 0, now()), ('processing', 2, null), ('failed', 3, now())""");
-        String counted = "3 rows, 1 of them pending but with a mark";
+        String counted = "3 rows, 1 of them pending but with the published column set";
 
         OutboxStatus status = SourceHarness.status(SourceHarness.config(database, RAILS_OPTIONS));
 
@@ -789,7 +790,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
                 SourceHarness source = start(RAILS_OPTIONS)) {
             assertThat(source.drain()).containsExactly("a");
             assertThat(log.text())
-                    .contains("refuse the mark", "published.assignments")
+                    .contains("refuse the update", "published.assignments")
                     .doesNotContain("missing partition");
 
             run("alter table outbox_event drop constraint unsent; insert into outbox_event (type) values ('b')");

@@ -284,7 +284,7 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
     @CsvSource(delimiter = '|', textBlock = """
             engine = MyISAM  | InnoDB
             drop primary key | no primary key
-            modify id float  | can't be marked by column id
+            modify id float  | can't be found again by column id
             """)
     void aTableWithoutTransactionsOrExactKeysIsRefused(String change, String message) {
         database.run("alter table outbox_event " + change);

@@ -128,8 +128,9 @@ abstract class AbstractSourceConcurrencyIT extends SourceFixture {
             Outbox outbox = Dialects.of(config).describe(source, config);
             List<Row> rows = outbox.read(source, new ChangeEvents("relay", outbox).rowSchema(), 10);
             assertThat(outbox.deleteExpired(source, 10)).isEqualTo(2);
-            assertThat(outbox.marker()
-                            .mark(source, new Batch(outbox.table().key(), outbox.digestColumns(), rows).rows()))
+            assertThat(outbox.updater()
+                            .setAsPublished(
+                                    source, new Batch(outbox.table().key(), outbox.digestColumns(), rows).rows()))
                     .isEqualTo(3);
 
             Sql.execute(application, "insert into outbox_event (type) values ('meanwhile')");

@@ -137,7 +137,7 @@ public record RouterOptions(String prefix, Map<String, String> options) {
         }
     }
 
-    boolean passesOtherTables() {
+    boolean handsOnOtherTables() {
         return options.getOrDefault("behavior.on.other.table", "pass").equalsIgnoreCase("pass");
     }
 

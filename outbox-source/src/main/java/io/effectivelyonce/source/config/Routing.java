@@ -25,7 +25,7 @@ public final class Routing {
             Transform transform = transforms.get(i);
             Applies applies = transform.appliesTo(current, earlier);
             if (applies == Applies.NO) {
-                noteSkipped(transform, current.orElse(topic));
+                reportSkipped(transform, current.orElse(topic));
             } else if (transform.isRouter() && RouterOptions.of(transform).includes(table)) {
                 router = Optional.of(RouterOptions.of(transform));
                 later = transforms.subList(i + 1, transforms.size());
@@ -34,7 +34,7 @@ public final class Routing {
             } else if (transform.isRouter()) {
                 obstacles.add(transform.name() + "." + RouterOptions.TABLES + " doesn't match " + table
                         + ". Remove that option, because this source reads only one table");
-                if (applies == Applies.YES && !RouterOptions.of(transform).passesOtherTables()) {
+                if (applies == Applies.YES && !RouterOptions.of(transform).handsOnOtherTables()) {
                     obstacles.add("That transform drops or refuses the rows of other tables");
                     return;
                 }
@@ -50,7 +50,7 @@ public final class Routing {
         }
     }
 
-    private void noteSkipped(Transform transform, String topic) {
+    private void reportSkipped(Transform transform, String topic) {
         if (transform.isRouter() || transform.isUnknown()) {
             obstacles.add(transform.name() + ".predicate makes Connect skip that transform for the topic " + topic
                     + ". Remove that option, because this source reads only one table");

@@ -44,7 +44,7 @@ public final class SourceOptions extends ConnectorOptions {
     private SourceOptions() {
         DatabaseOptions.define(
                 new OptionGroup(definitions, "Database"),
-                "SELECT on the outbox, UPDATE to mark rows, DELETE to remove them, and the"
+                "SELECT on the outbox, UPDATE to set rows as published, DELETE to remove them, and the"
                         + " privileges for the source's own tables",
                 "the table");
         defineTable(new OptionGroup(definitions, "Outbox table"));
@@ -53,12 +53,19 @@ public final class SourceOptions extends ConnectorOptions {
         foreign = new ForeignOptions(definitions.names())
                 .refused(
                         "errors.tolerance",
-                        "Connect would drop events, and their rows would be marked. Use the transform's"
+                        "Connect would drop events, and their rows would be set as published. Use the transform's"
                                 + " behavior.on.invalid.row=quarantine",
                         "none")
                 .refused("transaction.boundary", "each batch must be committed before the next is read", "poll")
-                .refused("producer.override.acks", "a row may be marked only when all replicas have it", "all", "-1")
-                .refused("mode", "this source keeps no cursor, but reads the rows without a mark in " + PUBLISHED)
+                .refused(
+                        "producer.override.acks",
+                        "a row may be set as published only when all replicas have it",
+                        "all",
+                        "-1")
+                .refused(
+                        "mode",
+                        "this source keeps no cursor, but reads the rows that are unpublished according to "
+                                + PUBLISHED)
                 .refused("query", "name the outbox in " + TABLE + ", and choose its rows with " + CONDITION)
                 .refused("database.*", "use connection.url, connection.user and connection.password")
                 .ignored("the transform chooses the topics", "topic.prefix")
@@ -88,7 +95,7 @@ public final class SourceOptions extends ConnectorOptions {
                 null,
                 Importance.HIGH,
                 "The column that marks a row as published: a timestamp that is null until the row is published, or a"
-                        + " boolean. A marked row is not published again. The table needs no such column if pending.condition is"
+                        + " boolean. Such a row is not published again. The table needs no such column if pending.condition is"
                         + " set. Without pending.condition, this option may be empty only if published.retention.ms is 0.");
         group.add(
                 CONDITION,
@@ -98,7 +105,7 @@ public final class SourceOptions extends ConnectorOptions {
                 Importance.HIGH,
                 "An SQL condition that selects the rows to publish, such as status = 'pending' and"
                         + " attempts < 5. If the table has the column that published.column names, a row must"
-                        + " also be unmarked there. The source neither publishes nor changes other rows.");
+                        + " also be unpublished according to that column. The source neither publishes nor changes other rows.");
         group.add(
                 ASSIGNMENTS,
                 ConfigDef.Type.STRING,
@@ -124,7 +131,7 @@ public final class SourceOptions extends ConnectorOptions {
                 ConfigDef.Range.between(-1, HUNDRED_YEARS),
                 Importance.MEDIUM,
                 "How long a row stays in the table after the time at which it was published, in milliseconds;"
-                        + " -1 keeps rows forever, and 0 deletes a row instead of marking it. The source deletes a row"
+                        + " -1 keeps rows forever, and 0 deletes a row instead of updating it. The source deletes a row"
                         + " only if it is certain that the row was published, for example because published.assignments"
                         + " sets a constant status. Validation reports the rows that will not be deleted.");
     }
@@ -154,7 +161,7 @@ public final class SourceOptions extends ConnectorOptions {
                 ConfigDef.Range.atLeast(1),
                 Importance.LOW,
                 "The maximum size of the rows of a batch, in bytes. A single larger row"
-                        + " stops the task, which names the row and leaves it unmarked. The default"
+                        + " stops the task, which names the row and leaves it pending. The default"
                         + " is just below the largest record that Kafka accepts by default.");
     }
 
@@ -186,9 +193,9 @@ public final class SourceOptions extends ConnectorOptions {
         if (values.is(PUBLISHED, "") && !deletes && !values.isSet(CONDITION)) {
             rules.refuse(
                     PUBLISHED,
-                    "is empty, so rows can't be marked. Name a timestamp or a boolean column. If the table has a status"
+                    "is empty, so rows can't be set as published. Name a timestamp or a boolean column. If the table has a status"
                             + " instead, set " + CONDITION + " and " + ASSIGNMENTS + ". With " + RETENTION
-                            + "=0 the source needs no mark, but it publishes and deletes every row, including rows that were sent before");
+                            + "=0 the source needs no such column, but it publishes and deletes every row, including rows that were sent before");
         }
         if (deletes && values.isSet(ASSIGNMENTS)) {
             rules.refuse(
@@ -197,14 +204,14 @@ public final class SourceOptions extends ConnectorOptions {
         if (RawOptions.list(values.configured(), "transforms").isEmpty()) {
             rules.report(
                     TABLE,
-                    "its rows would be marked without becoming events; add"
+                    "its rows would be set as published without becoming events; add"
                             + " io.effectivelyonce.outbox.OutboxEventRouter to transforms");
         }
         if (workerMayDropRecords() && !values.is(CONNECT_RETRIES, "-1")) {
             rules.refuse(
                     CONNECT_RETRIES,
                     "must be -1 on a worker before 4.1, which may otherwise drop an"
-                            + " event while a converter fails, and its row would be marked");
+                            + " event while a converter fails, and its row would be set as published");
         }
     }
 

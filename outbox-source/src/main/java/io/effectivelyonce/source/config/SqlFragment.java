@@ -98,7 +98,7 @@ public record SqlFragment(String text) {
 
     /** Whether one of the assignments sets the column. */
     public boolean assigns(String column) {
-        return targets().stream().anyMatch(target -> means(target, column));
+        return assignedColumns().stream().anyMatch(assigned -> means(assigned, column));
     }
 
     /** The expression that one of the assignments gives the column. */
@@ -129,7 +129,7 @@ public record SqlFragment(String text) {
     }
 
     /** The columns that the assignments set, as they are written. */
-    public List<String> targets() {
+    public List<String> assignedColumns() {
         return assignments().stream()
                 .flatMap(assignment -> assignment.tokens().stream().limit(1))
                 .toList();
@@ -143,7 +143,10 @@ public record SqlFragment(String text) {
         return shape(column).matches("C=-?L|L=C|Cin[-L,]++|Cisnull|notC|CisnullorC=L|C=LorCisnull");
     }
 
-    /** The tokens without parentheses, with C for the column and L for each literal. */
+    /**
+     * The tokens in lower case, without parentheses and spaces, with C for the column and L for each literal. For the
+     * column {@code status}, {@code (status IS NULL OR status = 0)} gives {@code CisnullorC=L}.
+     */
     private String shape(String column) {
         StringBuilder shape = new StringBuilder();
         for (String token : tokens()) {

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 
 /** Advice in the SQL of MySQL and MariaDB. */
 record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean deletesLater) implements TableAdvice {
-    private static final String BRIEFLY = "SET SESSION lock_wait_timeout = 1; ";
+    private static final String SET_LOCK_TIMEOUT = "SET SESSION lock_wait_timeout = 1; ";
 
     /**
-     * Adding an AUTO_INCREMENT column stops inserts while it copies the table. The counter of uuid_short() rises as
-     * well. It depends on the server, so the seconds come first, which keeps the order across a failover.
+     * Adding an AUTO_INCREMENT column stops inserts while it copies the table. The value of uuid_short() rises as well.
+     * It depends on the server, so the seconds come first, which keeps the order across a failover.
      *
      * <p>unix_timestamp() is the time at which the statement began, which may since have waited for the aggregate's
      * lock, so the time until sysdate() is added. unix_timestamp(sysdate()) would be ambiguous in the hour that a
@@ -29,7 +29,7 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
      * With INSTANT, a server that would have to copy the table refuses. At the default isolation, the UPDATE that
      * follows would lock the gaps between rows.
      */
-    private static final String ADD_COLUMN = BRIEFLY + "ALTER TABLE %1$s ADD %2$s %3$s, ALGORITHM=INSTANT;"
+    private static final String ADD_COLUMN = SET_LOCK_TIMEOUT + "ALTER TABLE %1$s ADD %2$s %3$s, ALGORITHM=INSTANT;"
             + " ALTER TABLE %1$s MODIFY %2$s %3$s DEFAULT (%4$s), ALGORITHM=INSTANT;"
             + " SET TRANSACTION ISOLATION LEVEL READ COMMITTED; ";
 
@@ -68,18 +68,19 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
         PollIndex index = PollIndex.of(table);
         if (index.in(indexes).isEmpty()) {
             advice.add("Each poll may read all of " + addIndex(index.sql()));
-        } else if (deletesLater) { // the advised index begins with the mark, but the user's own may not
+        } else if (deletesLater) { // the advised index begins with the published column, but the user's own may not
             table.rows()
-                    .mark()
-                    .filter(mark -> indexes.beginningWith(List.of(), List.of(mark.name()))
+                    .publishedColumn()
+                    .filter(published -> indexes.beginningWith(List.of(), List.of(published.name()))
                             .isEmpty())
-                    .ifPresent(mark -> advice.add("Each cleanup reads all of " + addIndex("(" + mark.sql() + ")")));
+                    .ifPresent(published ->
+                            advice.add("Each cleanup reads all of " + addIndex("(" + published.sql() + ")")));
         }
         return advice;
     }
 
     private String addIndex(String columns) {
-        return table.name() + ". " + REPEAT + " Run: " + BRIEFLY + "ALTER TABLE "
+        return table.name() + ". " + REPEAT + " Run: " + SET_LOCK_TIMEOUT + "ALTER TABLE "
                 + table.name().sql() + " ADD INDEX " + columns + ", ALGORITHM=INPLACE, LOCK=NONE;";
     }
 }

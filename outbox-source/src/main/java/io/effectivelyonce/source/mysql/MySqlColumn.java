@@ -21,6 +21,8 @@ import org.apache.kafka.connect.errors.ConnectException;
  *
  * @param declared its type as SQL
  * @param virtual whether it is computed when it is read, in MariaDB possibly from the time
+ * @param isSerial whether the database fills it with rising numbers
+ * @param isSetByDatabase whether a default or a trigger may give it a value
  */
 record MySqlColumn(
         String name,
@@ -60,7 +62,7 @@ record MySqlColumn(
     }
 
     @Override
-    public String isUnmarked() {
+    public String isUnpublished() {
         if (isBoolean()) {
             return nullable ? "(%1$s = 0 OR %1$s IS NULL)".formatted(sql()) : sql() + " = 0";
         }
@@ -68,7 +70,7 @@ record MySqlColumn(
     }
 
     @Override
-    public String marking() {
+    public String publishingAssignment() {
         return sql() + (isBoolean() ? " = 1" : " = now(6)");
     }
 
@@ -133,7 +135,8 @@ record MySqlColumn(
     }
 
     /**
-     * Numbers are not bound as text, which the server may compare as doubles: a neighbouring row would be marked too.
+     * Numbers are not bound as text, which the server may compare as doubles: a neighbouring row would be set as
+     * published too.
      */
     @Override
     public Object keyArgument(String text) {

@@ -32,6 +32,7 @@ public final class MySqlDialect implements Dialect {
     /** The transaction of a frozen worker would hold up an ALTER TABLE, behind which all inserts wait. */
     private static final Duration IDLE = Duration.ofSeconds(10);
 
+    /** Takes the schema (null for the current one) and the table, and returns both as the server compares them. */
     private static final String NAME = """
             SELECT if(@@lower_case_table_names, lower(s), s), if(@@lower_case_table_names, lower(t), t)
             FROM (SELECT coalesce(?, database()) AS s, ? AS t) configured""";
@@ -42,10 +43,11 @@ public final class MySqlDialect implements Dialect {
     private static final String TRIGGERS = "SELECT action_statement FROM information_schema.triggers"
             + " WHERE event_object_schema = ? AND event_object_table = ? AND action_timing = 'BEFORE' AND event_manipulation <> 'DELETE'";
 
+    /** Takes a schema and a table, and returns the name, parent schema and parent table of each cascading key. */
     private static final String CASCADES = "SELECT constraint_name, unique_constraint_schema, referenced_table_name"
             + " FROM information_schema.referential_constraints WHERE constraint_schema = ? AND table_name = ? AND delete_rule = 'CASCADE'";
 
-    private static final String DEFINITION_VERSION =
+    private static final String DEFINITION_DIGEST =
             "SELECT json_array(column_name, column_type, is_nullable, column_key, extra) FROM information_schema.columns"
                     + MySqlCatalog.OF_TABLE + " ORDER BY ordinal_position";
 
@@ -68,7 +70,7 @@ public final class MySqlDialect implements Dialect {
                         : "SET max_execution_time = " + limit.toMillis());
     }
 
-    /** The server's own refusal is not enough: an administrator may write in spite of the setting. */
+    /** The server's own error is not enough: an administrator may write in spite of the setting. */
     @Override
     public void requirePrimary(Connection connection) throws SQLException {
         if (MySqlSessions.isReadOnly(connection)) {
@@ -108,8 +110,8 @@ public final class MySqlDialect implements Dialect {
     }
 
     @Override
-    public List<String> definitionVersion(Connection connection, TableName table) throws SQLException {
-        return MySqlCatalog.about(connection, table, DEFINITION_VERSION);
+    public List<String> definitionDigest(Connection connection, TableName table) throws SQLException {
+        return MySqlCatalog.about(connection, table, DEFINITION_DIGEST);
     }
 
     /** Where the server ignores the case of names, all spellings of an outbox must have one owner. */
@@ -169,7 +171,7 @@ public final class MySqlDialect implements Dialect {
         return table.key().stream()
                 .filter(column -> !column.isExact())
                 .findFirst()
-                .map(column -> "rows can't be marked by column " + column.name() + " of type " + column.declared()
+                .map(column -> "rows can't be found again by column " + column.name() + " of type " + column.declared()
                         + "; use integers, text, bytes or times in the primary key");
     }
 

@@ -7,7 +7,7 @@ import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Retention;
 import io.effectivelyonce.source.table.Row;
-import io.effectivelyonce.source.table.RowMarker;
+import io.effectivelyonce.source.table.RowUpdater;
 import io.effectivelyonce.source.table.StateTables;
 import io.effectivelyonce.source.table.TableAdvice;
 import java.sql.Connection;
@@ -64,8 +64,8 @@ final class MySqlOutbox implements Outbox {
     }
 
     @Override
-    public RowMarker marker() {
-        return new MySqlMarker(table, table.deletesAtOnce(config));
+    public RowUpdater updater() {
+        return new MySqlRowUpdater(table, table.deletesAtOnce(config));
     }
 
     @Override

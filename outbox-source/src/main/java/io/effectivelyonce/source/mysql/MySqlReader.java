@@ -34,7 +34,7 @@ final class MySqlReader {
         this.table = table;
         this.key = new PrimaryKey(table);
         this.maxBytes = maxBytes;
-        // with a backlog the optimizer may prefer an index of the order alone, and pass all marked rows
+        // with a backlog the optimizer may prefer an index of the order alone, and scan all published rows
         Optional<String> index = PollIndex.of(table).in(indexes);
         String hint = index.map(name -> " FORCE INDEX (" + IdentifierSyntax.MYSQL.quoted(name) + ")")
                 .orElse("");
@@ -46,6 +46,7 @@ final class MySqlReader {
         String bytes = table.columns().stream()
                 .map(column -> "coalesce(octet_length(" + column.sql() + "), 0)")
                 .collect(joining(" + "));
+        // SELECT key columns, bytes, age FROM outbox FORCE INDEX (i) WHERE waiting ORDER BY seq LIMIT ?
         this.sizesQuery = "SELECT " + table.keySelected() + ", " + bytes + ", " + table.ageMs() + " FROM "
                 + table.name().sql() + hint + " WHERE " + table.rows().waiting() + " ORDER BY "
                 + table.order().sql() + ties + " LIMIT ?";
@@ -66,19 +67,24 @@ final class MySqlReader {
     }
 
     private Row withoutValues(ResultSet row) throws SQLException {
+        int bytesColumn = key.size() + 1;
+        int ageColumn = key.size() + 2;
         return new Row(
-                new ReadRows.Id(table.readKey(row), "", ""),
-                row.getLong(key.size() + 1),
-                Row.readAge(row, key.size() + 2),
+                new ReadRows.Id(table.readKey(row), /* digest= */ "", /* transactionId= */ ""),
+                row.getLong(bytesColumn),
+                Row.readAge(row, ageColumn),
                 Optional.empty());
     }
 
-    /** Leaves out rows that were marked or deleted meanwhile. */
+    /** Leaves out rows that were set as published or deleted meanwhile. */
     private List<Row> withValues(Connection connection, Schema schema, List<Row> rows) throws SQLException {
         record Content(List<String> key, String digest, Struct values) {}
-        String query = "SELECT " + table.keySelected() + ", " + MySqlMarker.digest(compared) + ", "
+        // SELECT key columns, digest, all columns FROM outbox FORCE INDEX (PRIMARY) WHERE waiting AND id IN (?, ?)
+        String query = "SELECT " + table.keySelected() + ", " + MySqlRowUpdater.digest(compared) + ", "
                 + table.columns().stream().map(MySqlColumn::selected).collect(joining(", ")) + " FROM " + key.from()
                 + " WHERE " + table.rows().waiting() + " AND ";
+        int digestColumn = key.size() + 1;
+        int firstValueColumn = key.size() + 2;
         Map<List<String>, Content> contents = new HashMap<>();
         for (PrimaryKey.Condition keys :
                 key.conditions(rows.stream().map(Row::key).toList())) {
@@ -87,8 +93,8 @@ final class MySqlReader {
                             query + keys.sql(),
                             row -> new Content(
                                     table.readKey(row),
-                                    row.getString(key.size() + 1),
-                                    table.values(schema, row, key.size() + 2)),
+                                    row.getString(digestColumn),
+                                    table.values(schema, row, firstValueColumn)),
                             keys.arguments().toArray())
                     .forEach(content -> contents.put(content.key(), content));
         }
@@ -96,7 +102,7 @@ final class MySqlReader {
         for (Row row : rows) {
             Content content = contents.get(row.key());
             if (content != null) {
-                ReadRows.Id id = new ReadRows.Id(row.key(), content.digest(), "");
+                ReadRows.Id id = new ReadRows.Id(row.key(), content.digest(), /* transactionId= */ "");
                 complete.add(new Row(id, row.bytes(), row.ageMs(), Optional.of(content.values())));
             }
         }

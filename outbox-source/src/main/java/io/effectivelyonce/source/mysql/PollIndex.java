@@ -22,7 +22,7 @@ record PollIndex(List<MySqlColumn> fixed, List<MySqlColumn> following) {
         Stream<MySqlColumn> compared = table.columns().stream()
                 .filter(column -> table.rows().conjuncts().stream().anyMatch(part -> part.fixes(column.name())));
         return new PollIndex(
-                Stream.concat(table.rows().mark().stream(), compared)
+                Stream.concat(table.rows().publishedColumn().stream(), compared)
                         .distinct()
                         .filter(column -> !following.contains(column))
                         .toList(),

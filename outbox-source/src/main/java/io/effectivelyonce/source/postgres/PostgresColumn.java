@@ -119,7 +119,7 @@ record PostgresColumn(
     }
 
     @Override
-    public String isUnmarked() {
+    public String isUnpublished() {
         if (isBoolean()) {
             return nullable ? sql() + " IS NOT TRUE" : "NOT " + sql();
         }
@@ -127,7 +127,7 @@ record PostgresColumn(
     }
 
     @Override
-    public String marking() {
+    public String publishingAssignment() {
         return sql() + (isBoolean() ? " = true" : " = now()");
     }
 

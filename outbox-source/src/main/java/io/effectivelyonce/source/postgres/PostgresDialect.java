@@ -27,8 +27,8 @@ public final class PostgresDialect implements Dialect {
     /**
      * Each transaction sets these, because a pooler may give it any session. Row security must fail instead of hiding
      * rows. Statistics never know the current backlog, so scans of the table are ruled out. Unlike a bitmap scan, an
-     * index scan also notes which entries are dead, so that the next poll skips them. A mark must survive a crash of
-     * the server.
+     * index scan also records which entries are dead, so that the next poll skips them. Setting a row as published must
+     * survive a crash of the server.
      */
     private static final String SETTINGS = """
             SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
@@ -38,6 +38,7 @@ public final class PostgresDialect implements Dialect {
               set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true),
               set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)""";
 
+    /** Finds a table whose name differs only in case. It takes the full name, the table, and the schema or null. */
     private static final String OTHER_SPELLING = """
             SELECT format('%I.%I', nspname, relname) FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
             WHERE to_regclass(?) IS NULL AND relkind IN ('r', 'p') AND lower(relname) = lower(?)
@@ -62,7 +63,7 @@ public final class PostgresDialect implements Dialect {
             WHERE tgrelid IN (TABLE family) AND NOT tgisinternal AND tgenabled <> 'D'""";
 
     /** The transactions that wrote the catalog's rows for the table's columns and constraints. */
-    private static final String DEFINITION_VERSION = """
+    private static final String DEFINITION_DIGEST = """
             SELECT concat_ws(' ', attrelid, attnum, xmin) FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0
             UNION ALL SELECT concat_ws(' ', oid, xmin) FROM pg_constraint WHERE conrelid = to_regclass(?) ORDER BY 1""";
 
@@ -141,8 +142,8 @@ public final class PostgresDialect implements Dialect {
     }
 
     @Override
-    public List<String> definitionVersion(Connection connection, TableName table) throws SQLException {
-        return Sql.texts(connection, DEFINITION_VERSION, table.sql(), table.sql());
+    public List<String> definitionDigest(Connection connection, TableName table) throws SQLException {
+        return Sql.texts(connection, DEFINITION_DIGEST, table.sql(), table.sql());
     }
 
     private static PostgresColumn column(Column column, List<String> key, List<Trigger> triggers) {

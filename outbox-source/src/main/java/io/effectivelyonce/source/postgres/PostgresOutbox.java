@@ -7,7 +7,7 @@ import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Retention;
 import io.effectivelyonce.source.table.Row;
-import io.effectivelyonce.source.table.RowMarker;
+import io.effectivelyonce.source.table.RowUpdater;
 import io.effectivelyonce.source.table.StateTables;
 import io.effectivelyonce.source.table.TableAdvice;
 import java.sql.Connection;
@@ -30,14 +30,14 @@ final class PostgresOutbox implements Outbox {
     private final OutboxTable<PostgresColumn> table;
     private final SourceConfig config;
     private final PostgresReader reader;
-    private final PostgresMarker marker;
+    private final PostgresRowUpdater updater;
 
     PostgresOutbox(String database, OutboxTable<PostgresColumn> table, boolean inherited, SourceConfig config) {
         this.database = database;
         this.table = table;
         this.config = config;
         this.reader = new PostgresReader(table, table.compared(config.router()), config.batchBytes());
-        this.marker = new PostgresMarker(table, inherited, table.deletesAtOnce(config));
+        this.updater = new PostgresRowUpdater(table, inherited, table.deletesAtOnce(config));
     }
 
     @Override
@@ -68,8 +68,8 @@ final class PostgresOutbox implements Outbox {
     }
 
     @Override
-    public RowMarker marker() {
-        return marker;
+    public RowUpdater updater() {
+        return updater;
     }
 
     @Override

@@ -17,7 +17,17 @@ import org.apache.kafka.connect.data.Schema;
 final class PostgresReader {
     /**
      * The server adds up the sizes, and sends only the key of the first row that doesn't fit. OFFSET 0 makes it convert
-     * each value once.
+     * each value once. For a table with the columns {@code id} and {@code payload}, the query is in outline:
+     *
+     * <pre>
+     * SELECT k0, bytes, age, __version, digest, c0, c1 FROM (   -- the last three are null if the row doesn't fit
+     *   SELECT *, size AS bytes, sum(size) OVER (ORDER BY __order0 ...) AS total FROM (
+     *     SELECT __order0, __version, ... AS age, id::text AS k0, id AS c0, payload::text AS c1 FROM (
+     *       SELECT id AS __order0, xmin::text AS __version, * FROM outbox WHERE waiting ORDER BY __order0 LIMIT ?
+     *     ) unpublished OFFSET 0
+     *   ) converted
+     * ) measured WHERE total - bytes &lt;= maxBytes ORDER BY __order0
+     * </pre>
      */
     private static final String QUERY = """
             SELECT %1$s FROM (
@@ -73,9 +83,9 @@ final class PostgresReader {
         List<String> digested = compared.stream()
                 .map(column -> values.get(table.columns().indexOf(column)))
                 .toList();
-        // The version and the sort keys are selected beside the table's own columns, so their names must differ.
-        String version = table.freeName("__version");
-        results.add("bytes, age").add(version).add(ifItFits(PostgresMarker.digest(digested)));
+        // The transaction id and the sort keys are selected beside the table's own columns, so their names must differ.
+        String transactionId = table.freeName("__version");
+        results.add("bytes, age").add(transactionId).add(ifItFits(PostgresRowUpdater.digest(digested)));
         values.forEach(value -> results.add(ifItFits(value)));
         StringJoiner order = new StringJoiner(", ");
         StringJoiner sorted = new StringJoiner(", ");
@@ -86,15 +96,15 @@ final class PostgresReader {
             sorted.add(sortKeys.get(i) + " AS " + alias);
         }
         return QUERY.formatted(
-                results,
-                bytes,
-                order,
-                converted,
-                sorted,
-                table.name().sql(),
-                table.rows().waiting(),
-                maxBytes,
-                version);
+                results, // %1$s: the columns that row() reads
+                bytes, // %2$s: the size of a row
+                order, // %3$s: the aliases of the sort keys
+                converted, // %4$s: the age, the key (k0, k1, ...) and the values (c0, c1, ...)
+                sorted, // %5$s: the sort keys with their aliases
+                table.name().sql(), // %6$s
+                table.rows().waiting(), // %7$s
+                maxBytes, // %8$s
+                transactionId); // %9$s: the alias of xmin
     }
 
     private String ifItFits(String value) {
@@ -107,12 +117,17 @@ final class PostgresReader {
 
     private Row row(ResultSet row, Schema schema) throws SQLException {
         List<String> key = table.readKey(row);
-        int at = key.size();
-        String digest = row.getString(at + 4);
+        int bytesColumn = key.size() + 1;
+        int ageColumn = key.size() + 2;
+        int transactionIdColumn = key.size() + 3;
+        int digestColumn = key.size() + 4;
+        int firstValueColumn = key.size() + 5;
+        // The digest is null if the row doesn't fit into the batch.
+        String digest = row.getString(digestColumn);
         return new Row(
-                new ReadRows.Id(key, digest == null ? "" : digest, row.getString(at + 3)),
-                row.getLong(at + 1),
-                Row.readAge(row, at + 2),
-                digest == null ? Optional.empty() : Optional.of(table.values(schema, row, at + 5)));
+                new ReadRows.Id(key, digest == null ? "" : digest, row.getString(transactionIdColumn)),
+                row.getLong(bytesColumn),
+                Row.readAge(row, ageColumn),
+                digest == null ? Optional.empty() : Optional.of(table.values(schema, row, firstValueColumn)));
     }
 }

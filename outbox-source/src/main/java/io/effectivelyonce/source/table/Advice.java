@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * following it.
  */
 public final class Advice {
+    /** A count stops after this many rows. */
     private static final long COUNTED = 1_000_000;
 
     /** The time for each of up to six counts. A table that is too large to count must not make validation time out. */
@@ -50,9 +51,9 @@ public final class Advice {
         warnings.addAll(new RouterCheck(table, config).warnings());
         warnings.addAll(UnconfiguredColumns.warnings(table, config));
         table.rows()
-                .mark()
+                .publishedColumn()
                 .filter(Column::isSetByDatabase)
-                .map(Advice::onDefaultOfMark)
+                .map(Advice::onDefaultOfPublishedColumn)
                 .ifPresent(warnings::add);
         retention.obstacle().ifPresent(warnings::add);
         config.router().flatMap(this::onEventId).ifPresent(warnings::add);
@@ -79,7 +80,9 @@ public final class Advice {
         return warnings;
     }
 
-    /** The warning for an outbox that this connector doesn't own yet. Afterwards the deletes may be its own. */
+    /**
+     * The warning for an outbox whose owner this connector isn't yet. Afterwards the deletes may be the source's own.
+     */
     public Optional<String> beforeTakeover(Connection connection) throws SQLException {
         if (!keepsNoRows(connection)) {
             return Optional.empty();
@@ -125,9 +128,9 @@ public final class Advice {
                 + column.isDueInLocalTime();
     }
 
-    private static String onDefaultOfMark(Column mark) {
-        return "A default or a trigger may set the mark " + mark.name()
-                + ", and a row that gets it that way is never published. Make sure that new rows have no mark:"
+    private static String onDefaultOfPublishedColumn(Column published) {
+        return "A default or a trigger may set the published column " + published.name()
+                + ", and such a row is never published. Make sure that the column is unset in new rows:"
                 + " remove the column's default, any ON UPDATE, and what a trigger writes into it";
     }
 
@@ -141,11 +144,11 @@ public final class Advice {
         if (rows.equals(OptionalLong.of(0))) {
             return Optional.empty();
         }
-        return Optional.of(inWords(rows) + " of " + table.name() + " with a mark will stay despite "
+        return Optional.of(inWords(rows) + " of " + table.name() + " that are set as published will stay despite "
                 + SourceOptions.RETENTION
                 + ", because nothing proves that they were published"
                 + (retention.needsTakeover()
-                        ? ": they were marked before this connector took the table over, and a relay may have"
+                        ? ": they were set as published before this connector took the table over, and a relay may have"
                                 + " recorded a failure in " + String.join(", ", retention.otherColumns())
                         : "")
                 + ". Take a backup and delete only those that were sent, or set a constant status in "
@@ -189,7 +192,8 @@ public final class Advice {
         }
         PendingRows<?> rows = table.rows();
         String plan = count(connection, rows.waiting()) + " of " + table.name() + " will be published now, and then "
-                + (table.deletesAtOnce(config) ? "deleted" : "marked with " + rows.marking()) + ". That is every row"
+                + (table.deletesAtOnce(config) ? "deleted" : "updated with " + rows.publishingAssignments())
+                + ". That is every row"
                 + (rows.waiting().equals("true") ? "" : " with " + rows.waiting());
         if (rows.due().isPresent()) {
             plan += ". "
@@ -198,7 +202,7 @@ public final class Advice {
                             rows.pending() + " AND NOT " + rows.due().get().isDue()) + " will follow when due";
         }
         if (config.deletesLater()) {
-            plan += ". " + count(connection, outbox.expired(connection)) + " with a mark older than "
+            plan += ". " + count(connection, outbox.expired(connection)) + " published longer ago than "
                     + SourceOptions.RETENTION + " will be deleted now";
         }
         return Optional.of(plan);
@@ -217,7 +221,7 @@ public final class Advice {
                         .orElse(0);
         String text = "Neither waiting nor published in " + table.name() + ": "
                 + (rows.isEmpty() ? "the rows could not be counted" : inWords(rows))
-                + (held == 0 ? "" : ", " + held + " of them pending but with a mark")
+                + (held == 0 ? "" : ", " + held + " of them pending but with the published column set")
                 + ". The source doesn't send or delete such rows. To send one, make it meet "
                 + table.rows().pending() + ". This lists them: SELECT * FROM "
                 + table.name().sql() + " WHERE " + published.leftAlone() + ";";

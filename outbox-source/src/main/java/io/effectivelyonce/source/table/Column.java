@@ -58,11 +58,11 @@ public interface Column {
     /** The text of a key for a value as an event shows it; empty if the column can't have that value. */
     Optional<String> keyTextOf(String shown);
 
-    /** For a mark: the condition that it isn't set, as an index would have it. */
-    String isUnmarked();
+    /** For the published column: the condition that it isn't set, as an index would have it. */
+    String isUnpublished();
 
-    /** For a mark: the assignment that sets it. */
-    String marking();
+    /** For the published column: the assignment that sets it. */
+    String publishingAssignment();
 
     /** For a timestamp: the condition that it is null or has come. It is never null itself. */
     String isDue();

@@ -34,7 +34,7 @@ public interface Dialect {
      * Reads, with one query, a value that changes with the table's columns and its primary key. {@link #describe} takes
      * too many queries to run for each batch.
      */
-    List<String> definitionVersion(Connection connection, TableName table) throws SQLException;
+    List<String> definitionDigest(Connection connection, TableName table) throws SQLException;
 
     /** The schema of the table in SQL, if the user needs USAGE on it and lacks that. */
     default Optional<String> closedSchema(Connection connection, TableName table) throws SQLException {

@@ -61,29 +61,32 @@ public final class Grants {
 
     private void tryOutbox(SourceConfig config) throws SQLException {
         String table = config.table().sql();
-        attempt("SELECT", table, "SELECT * FROM " + table);
+        tryOnNoRows("SELECT", table, "SELECT * FROM " + table);
         if (!config.deletesAtOnce()) {
-            List<String> marks = new ArrayList<>(
-                    config.assignments().map(SqlFragment::targets).orElse(List.of()));
-            config.publishedColumn().map(database.identifiers()::quoted).ifPresent(marks::add);
-            for (String mark : marks) {
-                attempt("UPDATE (" + mark + ")", table, "UPDATE " + table + " SET " + mark + " = NULL");
+            List<String> updatedColumns = new ArrayList<>(
+                    config.assignments().map(SqlFragment::assignedColumns).orElse(List.of()));
+            config.publishedColumn().map(database.identifiers()::quoted).ifPresent(updatedColumns::add);
+            for (String column : updatedColumns) {
+                tryOnNoRows("UPDATE (" + column + ")", table, "UPDATE " + table + " SET " + column + " = NULL");
             }
         }
         if (config.deletesAtOnce() || config.deletesLater()) {
-            attempt("DELETE", table, "DELETE FROM " + table);
+            tryOnNoRows("DELETE", table, "DELETE FROM " + table);
         }
     }
 
     void tryStateTable(TableName name) throws SQLException {
         String table = name.sql();
-        attempt("SELECT", table, "SELECT * FROM " + table);
-        attempt("INSERT", table, "INSERT INTO " + table + " (outbox) SELECT '' FROM (SELECT 1) one");
-        attempt("DELETE", table, "DELETE FROM " + table);
+        tryOnNoRows("SELECT", table, "SELECT * FROM " + table);
+        tryOnNoRows("INSERT", table, "INSERT INTO " + table + " (outbox) SELECT '' FROM (SELECT 1) one");
+        tryOnNoRows("DELETE", table, "DELETE FROM " + table);
     }
 
-    /** Other errors, such as a column without a value, say nothing of the privilege. */
-    private void attempt(String privilege, String table, String statement) throws SQLException {
+    /**
+     * Runs the statement with {@code WHERE false}, and adds the privilege to the lacking ones if the server denies it.
+     * Other errors, such as a column without a value, say nothing of the privilege.
+     */
+    private void tryOnNoRows(String privilege, String table, String statement) throws SQLException {
         Savepoint before = connection.setSavepoint();
         try {
             Sql.run(connection, statement + " WHERE false");

@@ -7,8 +7,8 @@ import java.util.OptionalLong;
  *
  * @param rows their number, which stops at a million and one; empty if they could not be counted, as in a very large
  *     table
- * @param heldByPublishedColumn how many of them have the pending status and also a mark, which is a mistake and not a
- *     decision
+ * @param heldByPublishedColumn how many of them meet the pending condition although their published column is set,
+ *     which is a mistake and not a decision
  * @param text the numbers in words, with the remedy and the query that lists the rows
  */
 public record LeftAlone(OptionalLong rows, long heldByPublishedColumn, String text) {}

@@ -20,7 +20,7 @@ public interface Outbox {
 
     StateTables state();
 
-    RowMarker marker();
+    RowUpdater updater();
 
     TableAdvice advice();
 

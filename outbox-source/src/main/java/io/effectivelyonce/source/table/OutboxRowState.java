@@ -6,8 +6,14 @@ public enum OutboxRowState {
     WAITING,
     /** It will be published when its time has come. */
     NOT_DUE,
-    /** It has the published status, or the mark if there is no status, from this source or from another relay. */
+    /**
+     * It has the published value, or a set published column if there is no such value, from this source or from another
+     * relay.
+     */
     MARKED,
-    /** It neither waits nor is published: it is cancelled, has failed, or is pending but has a mark. */
+    /**
+     * It neither waits nor is published: it is cancelled, has failed, or meets the pending condition although its
+     * published column is set.
+     */
     EXCLUDED
 }

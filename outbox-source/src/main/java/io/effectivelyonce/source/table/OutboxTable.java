@@ -23,6 +23,8 @@ import org.apache.kafka.connect.data.Struct;
  * @param name its name with the schema
  * @param cascade a foreign key by which the deletion of a row would delete others of this table; empty without a
  *     retention
+ * @param order the column in whose order rows are published
+ * @param rows which rows are pending, and how they are set as published
  */
 public record OutboxTable<C extends Column>(
         TableName name, List<C> columns, C order, PendingRows<C> rows, Optional<String> cascade) {
@@ -31,21 +33,24 @@ public record OutboxTable<C extends Column>(
             TableName name, List<C> columns, Optional<String> cascade, SourceConfig config) {
         if (columns.stream().noneMatch(Column::inKey)) {
             throw new OptionException(
-                    SourceOptions.TABLE, name + " has no primary key, by which its rows could be marked; add one");
+                    SourceOptions.TABLE,
+                    name + " has no primary key, by which its rows could be set as published; add one");
         }
         PendingRows<C> rows = PendingRows.of(columns, config);
-        if (config.deletesAtOnce() && cascade.isPresent() && rows.mark().isEmpty()) {
+        if (config.deletesAtOnce()
+                && cascade.isPresent()
+                && rows.publishedColumn().isEmpty()) {
             throw new OptionException(
                     SourceOptions.RETENTION,
                     "foreign key " + cascade.get() + " would also delete pending rows when a published row is deleted."
-                            + " Remove its ON DELETE CASCADE, or name a column for a mark in "
+                            + " Remove its ON DELETE CASCADE, or name a timestamp or a boolean column in "
                             + SourceOptions.PUBLISHED);
         }
         return new OutboxTable<>(
                 name, columns, find(columns, SourceOptions.ORDER, config.orderColumn()), rows, cascade);
     }
 
-    /** Whether a published row is deleted instead of marked. */
+    /** Whether a published row is deleted instead of updated. */
     public boolean deletesAtOnce(SourceConfig config) {
         return config.deletesAtOnce() && cascade.isEmpty();
     }
@@ -69,9 +74,9 @@ public record OutboxTable<C extends Column>(
     }
 
     /**
-     * The columns by which a row is recognised when it is marked: its key and those that reach its record. Others may
-     * change meanwhile, as a counter of attempts does. Unknown transforms may read any column, except those that the
-     * options name as the relay's own.
+     * The columns by which a row is recognised when it is set as published: its key and those that reach its record.
+     * Others may change meanwhile, as a number of attempts does. Unknown transforms may read any column, except those
+     * that the options name as the relay's own.
      */
     public List<C> compared(Optional<RouterOptions> router) {
         return columns.stream()
@@ -171,6 +176,7 @@ public record OutboxTable<C extends Column>(
                 .findFirst()
                 .map(Column::ageMs)
                 .orElse("nullif(0, 0)");
+        // A row has waited since it was created or since it became due, whichever is later. Either may be null.
         return rows.due()
                 .map(due -> "least(coalesce(%1$s, %2$s), coalesce(%2$s, %1$s))".formatted(created, due.ageMs()))
                 .orElse(created);

@@ -11,14 +11,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which rows are to be published, and how they are marked, in SQL. A row is <i>pending</i> if it has no mark and meets
- * the user's condition, and it <i>waits</i> if it is also due.
+ * Which rows are to be published, and how they are set as published, in SQL. A row is <i>pending</i> if its published
+ * column is unset and it meets the user's condition, and it <i>waits</i> if it is also due.
  *
- * @param mark the column that marks published rows
+ * @param publishedColumn the timestamp or boolean that is set in published rows
  * @param due the column with the time from which a row may be published
  */
 public record PendingRows<C extends Column>(
-        Optional<C> mark, Optional<SqlFragment> condition, Optional<SqlFragment> assignments, Optional<C> due) {
+        Optional<C> publishedColumn,
+        Optional<SqlFragment> condition,
+        Optional<SqlFragment> assignments,
+        Optional<C> due) {
     private static final String FOR_A_STATUS = ". If the table has a status instead, set " + SourceOptions.PUBLISHED
             + " to an empty value, and set " + SourceOptions.CONDITION + " (such as status = 'pending') and "
             + SourceOptions.ASSIGNMENTS + " (such as status = 'sent')";
@@ -32,58 +35,61 @@ public record PendingRows<C extends Column>(
                     "column " + due.get().name() + " is not a timestamp; compare it with the time in "
                             + SourceOptions.CONDITION + " instead");
         }
-        PendingRows<C> rows = new PendingRows<>(mark(columns, config), config.condition(), config.assignments(), due);
+        PendingRows<C> rows =
+                new PendingRows<>(publishedColumn(columns, config), config.condition(), config.assignments(), due);
         if (!config.deletesAtOnce()) {
-            rows.checkMarking(columns, config);
+            rows.checkAssignmentsAndRetention(columns, config);
         }
         return rows;
     }
 
-    private static <C extends Column> Optional<C> mark(List<C> columns, SourceConfig config) {
+    private static <C extends Column> Optional<C> publishedColumn(List<C> columns, SourceConfig config) {
         Optional<String> name = config.publishedColumn();
-        Optional<C> mark = name.flatMap(wanted -> OutboxTable.named(columns, wanted));
-        if (name.isPresent() && mark.isEmpty() && !config.mayLackPublishedColumn()) {
+        Optional<C> publishedColumn = name.flatMap(wanted -> OutboxTable.named(columns, wanted));
+        if (name.isPresent() && publishedColumn.isEmpty() && !config.mayLackPublishedColumn()) {
             throw new OptionException(
                     SourceOptions.PUBLISHED,
                     OutboxTable.noSuchColumn(columns, name.get())
-                            + ". The source marks published rows in that column. If none is meant for this, add a timestamp column that"
+                            + ". The source sets that column in published rows. If none is meant for this, add a timestamp column that"
                             + " allows null; all existing rows then count as unpublished" + FOR_A_STATUS);
         }
-        if (mark.isPresent()
-                && !mark.get().isBoolean()
-                && !(mark.get().isTimestamp() && mark.get().nullable())) {
+        if (publishedColumn.isPresent()
+                && !publishedColumn.get().isBoolean()
+                && !(publishedColumn.get().isTimestamp()
+                        && publishedColumn.get().nullable())) {
             throw new OptionException(
-                    SourceOptions.PUBLISHED, "column " + name.get() + whyNoMark(mark.get()) + FOR_A_STATUS);
+                    SourceOptions.PUBLISHED,
+                    "column " + name.get() + whyUnfitAsPublishedColumn(publishedColumn.get()) + FOR_A_STATUS);
         }
-        return mark;
+        return publishedColumn;
     }
 
-    private static String whyNoMark(Column column) {
+    private static String whyUnfitAsPublishedColumn(Column column) {
         return column.isTimestamp()
                 ? " is NOT NULL, but the source publishes the rows in which it is null. Name another column, or drop the"
                         + " column's NOT NULL and its default, and insert new rows with null"
                 : " must be a boolean or a timestamp that allows null";
     }
 
-    private void checkMarking(List<C> columns, SourceConfig config) {
-        if (mark.isEmpty() && columns.stream().noneMatch(column -> tests(column) && sets(column))) {
+    private void checkAssignmentsAndRetention(List<C> columns, SourceConfig config) {
+        if (publishedColumn.isEmpty() && columns.stream().noneMatch(column -> tests(column) && sets(column))) {
             throw new OptionException(
                     SourceOptions.ASSIGNMENTS,
                     "must set a column that " + SourceOptions.CONDITION
                             + " tests, or each row would be published again and again");
         }
-        if (config.deletesLater() && mark.filter(Column::isTimestamp).isEmpty()) {
+        if (config.deletesLater() && publishedColumn.filter(Column::isTimestamp).isEmpty()) {
             throw new OptionException(
                     SourceOptions.RETENTION,
-                    mark.map(flag -> "the boolean " + flag.name()).orElse("a status")
+                    publishedColumn.map(flag -> "the boolean " + flag.name()).orElse("a status")
                             + " doesn't say when a row was published; name a timestamp in " + SourceOptions.PUBLISHED
                             + ", or set -1 or 0");
         }
     }
 
-    /** Whether the column is the mark, or in the user's condition. */
+    /** Whether the column is the published column, or in the user's condition. */
     public boolean tests(Column column) {
-        return mark.filter(column::equals).isPresent()
+        return publishedColumn.filter(column::equals).isPresent()
                 || condition.filter(text -> text.mentions(column.name())).isPresent();
     }
 
@@ -91,7 +97,7 @@ public record PendingRows<C extends Column>(
         return assignments.filter(text -> text.assigns(column.name())).isPresent();
     }
 
-    /** Whether the column says which rows wait, or is set with the mark. */
+    /** Whether the column says which rows wait, or is assigned when a row is set as published. */
     boolean uses(Column column) {
         return tests(column) || sets(column) || due.filter(column::equals).isPresent();
     }
@@ -115,16 +121,17 @@ public record PendingRows<C extends Column>(
 
     private String all(Stream<SqlFragment> conditions) {
         String all = Stream.concat(
-                        mark.map(Column::isUnmarked).stream(), conditions.map(part -> "(" + part.text() + ")"))
+                        publishedColumn.map(Column::isUnpublished).stream(),
+                        conditions.map(part -> "(" + part.text() + ")"))
                 .collect(joining(" AND "));
         return all.isEmpty() ? "true" : all;
     }
 
-    /** What follows SET in the statement that marks rows. */
-    public String marking() {
+    /** What follows SET in the statement that sets rows as published. */
+    public String publishingAssignments() {
         return Stream.concat(
                         assignments.map(SqlFragment::text).stream(),
-                        mark.filter(column -> !sets(column)).map(Column::marking).stream())
+                        publishedColumn.filter(column -> !sets(column)).map(Column::publishingAssignment).stream())
                 .collect(joining(", "));
     }
 }

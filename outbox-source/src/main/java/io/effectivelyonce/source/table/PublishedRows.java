@@ -11,66 +11,77 @@ import java.util.function.Predicate;
 /**
  * Which rows count as published, in SQL: those that look as the source would leave them. A row that isn't pending may
  * also have failed. To delete a row, {@link Retention} asks for more.
+ *
+ * <p>A <i>published value</i> is one that {@code published.assignments} gives a column to tell the row's state, as in
+ * {@code status = 'sent'}. An <i>unset value</i> is what {@code pending.condition} expects in a column that the source
+ * fills later: null, 0 or an empty text, as in {@code sent_by IS NULL}.
  */
 public final class PublishedRows {
     /** Mappers and MySQL write the year 0, 1 or 1970 for a time that isn't set. */
-    private static final String AFTER_PLACEHOLDERS = " > '1971-01-01'";
+    private static final String AFTER_UNSET_TIMES = " > '1971-01-01'";
 
-    /** A later mark is a placeholder too, such as the year 9999. No time zone is a day ahead. */
+    /** A later time counts as unset too, such as the year 9999. No time zone is a day ahead. */
     static final String BEFORE_TOMORROW = " < current_timestamp + interval '1' day";
 
     private final PendingRows<?> rows;
     private final List<? extends Column> columns;
-    private final Optional<String> status;
+    /**
+     * The condition that a row has the published values, such as {@code "status" = ('sent')}; empty if there are none.
+     */
+    private final Optional<String> hasPublishedValues;
 
     PublishedRows(PendingRows<?> rows, List<? extends Column> columns) {
         this.rows = rows;
         this.columns = columns;
-        this.status = statusIn(rows::tests).or(() -> statusIn(UnconfiguredColumns::looksLikeProgress));
+        this.hasPublishedValues = hasPublishedValuesIn(rows::tests)
+                .or(() -> hasPublishedValuesIn(UnconfiguredColumns::looksLikeRowState));
     }
 
     /**
-     * The condition that these columns have the values that the source assigns; empty if it assigns no status to any of
-     * them.
+     * The condition that these columns have the values that the source assigns; empty if it assigns no published value
+     * to any of them.
      */
-    private Optional<String> statusIn(Predicate<Column> chosen) {
+    private Optional<String> hasPublishedValuesIn(Predicate<Column> chosen) {
         return Optional.of(columns.stream()
                         .filter(chosen)
                         .flatMap(column ->
-                                statusOf(column).map(value -> column.sql() + " = (" + value.text() + ")").stream())
+                                publishedValueOf(column)
+                                        .map(value -> column.sql() + " = (" + value.text() + ")")
+                                        .stream())
                         .collect(joining(" AND ")))
                 .filter(text -> !text.isEmpty());
     }
 
     /**
-     * A time, a null, a default or a counter is no status. Nor is a computed value that only replaces a placeholder.
+     * A time, a null, a default or an increment is no published value. Nor is a computed value that only replaces an
+     * unset value.
      */
-    private Optional<SqlFragment> statusOf(Column column) {
+    private Optional<SqlFragment> publishedValueOf(Column column) {
         return rows.assignments()
                 .flatMap(all -> all.valueOf(column.name()))
                 .filter(value -> !column.isTimestamp() && !value.text().matches("(?i)null|default"))
                 .filter(value -> !value.mentions(column.name()))
-                .filter(value ->
-                        value.dependsOnlyOn(List.of()) || filled(column).isEmpty());
+                .filter(value -> value.dependsOnlyOn(List.of())
+                        || isNoLongerUnset(column).isEmpty());
     }
 
     /**
-     * The condition that the source has replaced the placeholder which pending rows have in the column: null, 0 or an
-     * empty text. Empty if the column has no placeholder.
+     * The condition that the source has replaced the column's unset value, such as {@code "sent_by" IS NOT NULL}. Empty
+     * if the column has no unset value.
      */
-    private Optional<String> filled(Column column) {
+    private Optional<String> isNoLongerUnset(Column column) {
         Optional<SqlFragment> value = rows.assignments().flatMap(all -> all.valueOf(column.name()));
         if (value.isEmpty() || value.get().text().equalsIgnoreCase("null")) {
             return Optional.empty();
         }
-        // In a status, 0 is one value among others, of which some mean a failure.
-        boolean isStatus = UnconfiguredColumns.looksLikeProgress(column);
+        // In a row's state, 0 is one value among others, of which some mean a failure.
+        boolean isRowState = UnconfiguredColumns.looksLikeRowState(column);
         for (SqlFragment part : rows.conjuncts()) {
             if (part.isNullTestOf(column.name())) {
                 return Optional.of(column.sql() + " IS NOT NULL");
-            } else if (!isStatus && part.isTestFor(column.name(), "0")) {
+            } else if (!isRowState && part.isTestFor(column.name(), "0")) {
                 return Optional.of(column.sql() + " > 0");
-            } else if (!isStatus && part.isTestFor(column.name(), "''")) {
+            } else if (!isRowState && part.isTestFor(column.name(), "''")) {
                 return Optional.of(column.sql() + " <> ''");
             }
         }
@@ -78,30 +89,32 @@ public final class PublishedRows {
     }
 
     /**
-     * The condition that a row which isn't pending is published. It has the published status. If the source sets none,
-     * it has the mark and still meets those parts of the user's condition that neither the source nor the passing of
-     * time changes.
+     * The condition that a row which isn't pending is published. It has the published values. If the source sets none,
+     * its published column is set, and it still meets those parts of the user's condition that neither the source nor
+     * the passing of time changes.
      */
     private String evidence() {
-        return status.orElseGet(() -> {
+        return hasPublishedValues.orElseGet(() -> {
             List<String> parts = new ArrayList<>();
-            rows.mark()
-                    .map(mark -> mark.isTimestamp()
-                            ? mark.sql() + AFTER_PLACEHOLDERS + " AND " + mark.sql() + BEFORE_TOMORROW
-                            : "NOT (" + mark.isUnmarked() + ")")
+            rows.publishedColumn()
+                    .map(published -> published.isTimestamp()
+                            ? published.sql() + AFTER_UNSET_TIMES + " AND " + published.sql() + BEFORE_TOMORROW
+                            : "NOT (" + published.isUnpublished() + ")")
                     .ifPresent(parts::add);
-            columns.forEach(column -> filled(column).ifPresent(parts::add));
-            rows.conjuncts().stream().filter(this::outlastsTheMark).forEach(part -> parts.add("(" + part.text() + ")"));
+            columns.forEach(column -> isNoLongerUnset(column).ifPresent(parts::add));
+            rows.conjuncts().stream()
+                    .filter(this::stillHoldsAfterPublishing)
+                    .forEach(part -> parts.add("(" + part.text() + ")"));
             return parts.isEmpty() ? "true" : String.join(" AND ", parts);
         });
     }
 
-    private boolean outlastsTheMark(SqlFragment part) {
+    private boolean stillHoldsAfterPublishing(SqlFragment part) {
         boolean constant = part.dependsOnlyOn(columns.stream().map(Column::name).toList());
         return columns.stream()
                 .filter(column -> part.mentions(column.name()))
                 .noneMatch(column -> rows.sets(column)
-                        || rows.mark().filter(column::equals).isPresent()
+                        || rows.publishedColumn().filter(column::equals).isPresent()
                         || (column.isTimestamp() && !constant));
     }
 
@@ -116,24 +129,24 @@ public final class PublishedRows {
     }
 
     /**
-     * The condition for those of them that have the pending status, so that only their mark keeps them from being
-     * published.
+     * The condition for those of them that meet the user's condition, so that only their published column keeps them
+     * from being published.
      */
     String heldByPublishedColumn() {
         return rows.condition()
-                .filter(condition -> status.isPresent())
+                .filter(condition -> hasPublishedValues.isPresent())
                 .map(condition -> "(" + condition.text() + ")")
                 .orElse("false");
     }
 
-    /** Whether the table has a status or the configuration a condition, by which rows are left alone. */
+    /** Whether the configuration has a published value or a condition, by which rows are left alone. */
     public boolean areChosen() {
-        return status.isPresent() || rows.condition().isPresent();
+        return hasPublishedValues.isPresent() || rows.condition().isPresent();
     }
 
     /** The condition for rows that look as if they were published before this time. */
     String before(String time) {
-        String mark = rows.mark().orElseThrow().sql();
-        return mark + " < " + time + " AND " + mark + AFTER_PLACEHOLDERS + " AND (" + evidence() + ") IS TRUE";
+        String published = rows.publishedColumn().orElseThrow().sql();
+        return published + " < " + time + " AND " + published + AFTER_UNSET_TIMES + " AND (" + evidence() + ") IS TRUE";
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
  * Rows as they were read. A key alone doesn't identify a row: after a failover or a restore, a serial key belongs to
  * another event.
  *
- * @param columns the columns of the digests; none for a batch that an early version stored with only its keys
+ * @param columns the columns of the digests; none for a batch that an early release stored with only its keys
  */
 public record ReadRows(List<String> columns, List<Id> ids) {
     public static final ReadRows NONE = new ReadRows(List.of(), List.of());
@@ -18,9 +18,10 @@ public record ReadRows(List<String> columns, List<Id> ids) {
      *
      * @param key the text of each column of the primary key
      * @param digest a hash of its key and of the values that reach its record
-     * @param version the transaction that wrote it, which spares hashing it again; empty if unknown
+     * @param transactionId the transaction that wrote it ({@code xmin} in PostgreSQL), which spares hashing it again;
+     *     empty if unknown
      */
-    public record Id(List<String> key, String digest, String version) {}
+    public record Id(List<String> key, String digest, String transactionId) {}
 
     public boolean hasDigests() {
         return !columns.isEmpty();
@@ -40,7 +41,7 @@ public record ReadRows(List<String> columns, List<Id> ids) {
                         .toList());
     }
 
-    public ReadRows withoutVersions() {
+    public ReadRows withoutTransactionIds() {
         return new ReadRows(
                 columns,
                 ids.stream().map(id -> new Id(id.key(), id.digest(), "")).toList());

@@ -10,12 +10,13 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Which rows the retention may delete. A row that looks published may be one that another relay gave up, so it also
- * needs one of three proofs: it has the constant status that the source assigns, its mark was written after the source
- * took the table over, or the table has no column in which a relay could have noted a failure. The last two count only
- * if the database doesn't set the mark itself.
+ * needs one of three proofs: it has the constant status that the source assigns, its published column was written after
+ * the source took the table over, or the table has no column in which a relay could have recorded a failure. The last
+ * two count only if the database doesn't set the published column itself.
  */
 public final class Retention {
     /** The usual names of columns that describe an event, and so say nothing of its delivery. */
@@ -32,7 +33,7 @@ public final class Retention {
         this.config = config;
     }
 
-    /** The condition for the rows that may be deleted, among those that were marked before this time. */
+    /** The condition for the rows that may be deleted, among those that were set as published before this time. */
     public String expired(Connection connection, StateTables state, String time) throws SQLException {
         return obstacle().isPresent() ? "false" : table.published().before(time) + " AND " + proof(connection, state);
     }
@@ -44,24 +45,24 @@ public final class Retention {
 
     private String proof(Connection connection, StateTables state) throws SQLException {
         if (!needsTakeover()) {
-            return status().orElse("true");
+            return constantStatusCondition().orElse("true");
         }
-        Column mark = rows.mark().orElseThrow();
-        return state.takeover(connection, mark)
-                .map(time -> mark.sql() + " > " + time)
+        Column published = rows.publishedColumn().orElseThrow();
+        return state.takeoverTime(connection, published)
+                .map(time -> published.sql() + " > " + time)
                 .orElse("false");
     }
 
-    /** Whether only the time of a mark can show that this source has written it. */
+    /** Whether only the time in the published column can show that this source has written it. */
     public boolean needsTakeover() {
-        return status().isEmpty() && !otherColumns().isEmpty();
+        return constantStatusCondition().isEmpty() && !otherColumns().isEmpty();
     }
 
-    /** The columns in which another relay may have noted a failure. */
+    /** The columns in which another relay may have recorded a failure. */
     List<String> otherColumns() {
         return table.columns().stream()
                 .filter(column -> !column.inKey() && !column.isSerial() && !column.equals(table.order()))
-                .filter(column -> !isMark(column) && !rows.due().equals(Optional.of(column)))
+                .filter(column -> !isPublishedColumn(column) && !rows.due().equals(Optional.of(column)))
                 .map(Column::name)
                 .filter(name -> !OF_THE_EVENT.matcher(name).matches())
                 .filter(name ->
@@ -70,11 +71,19 @@ public final class Retention {
     }
 
     /**
-     * The condition that a row has the published status. That is a constant which the source assigns to a column called
-     * status or state, or which by itself ends the row's waiting. Other constants, such as one that releases a lock,
-     * are also found in failed rows.
+     * The condition that a row has the <i>constant status</i>; empty if there is none. That is a constant which the
+     * source assigns
+     *
+     * <ul>
+     *   <li>to a column called status or state, which gives {@code "status" = 'sent'}, or else
+     *   <li>to a column where it alone ends the row's waiting, which gives {@code ("phase" = 2 AND (phase = 0) IS NOT
+     *       TRUE)}.
+     * </ul>
+     *
+     * <p>Other constants, such as one that releases a lock, are also found in failed rows. So this is stricter than the
+     * published values of {@link PublishedRows}.
      */
-    private Optional<String> status() {
+    private Optional<String> constantStatusCondition() {
         List<? extends Column> assigned = table.columns().stream()
                 .filter(column -> !column.isTimestamp() && constantOf(column).isPresent())
                 .toList();
@@ -84,13 +93,19 @@ public final class Retention {
         if (named.isPresent()) {
             return named.map(this::hasConstant);
         }
-        return Optional.of(rows.conjuncts().stream()
-                        .flatMap(part -> assigned.stream()
-                                .filter(column -> testsOnly(part, column))
-                                .map(column -> hasConstant(column) + " AND (" + part.text() + ") IS NOT TRUE"))
-                        .collect(joining(" OR ")))
-                .filter(any -> !any.isEmpty())
-                .map(any -> "(" + any + ")");
+        String alternatives = rows.conjuncts().stream()
+                .flatMap(part -> constantsThatFail(part, assigned))
+                .collect(joining(" OR "));
+        return alternatives.isEmpty() ? Optional.empty() : Optional.of("(" + alternatives + ")");
+    }
+
+    /**
+     * For a part of the user's condition that tests one assigned column: the row has its constant, and fails the part.
+     */
+    private Stream<String> constantsThatFail(SqlFragment part, List<? extends Column> assigned) {
+        return assigned.stream()
+                .filter(column -> testsOnly(part, column))
+                .map(column -> hasConstant(column) + " AND (" + part.text() + ") IS NOT TRUE");
     }
 
     private boolean testsOnly(SqlFragment part, Column column) {
@@ -107,8 +122,8 @@ public final class Retention {
         return column.sql() + " = " + constantOf(column).orElseThrow().text();
     }
 
-    private boolean isMark(Column column) {
-        return rows.mark().equals(Optional.of(column));
+    private boolean isPublishedColumn(Column column) {
+        return rows.publishedColumn().equals(Optional.of(column));
     }
 
     /** Why no row at all is deleted although a retention is set, and the remedy. */
@@ -117,18 +132,21 @@ public final class Retention {
                 .map(key ->
                         "foreign key " + key + " would also delete other rows of the outbox, including pending rows."
                                 + " Remove its ON DELETE CASCADE")
-                .or(() -> config.deletesLater() && status().isEmpty() ? doubtAboutMark() : Optional.empty())
+                .or(() -> config.deletesLater() && constantStatusCondition().isEmpty()
+                        ? whyPublishedColumnProvesNothing()
+                        : Optional.empty())
                 .map(reason -> SourceOptions.RETENTION + " deletes no row of " + table.name() + ", because " + reason);
     }
 
-    private Optional<String> doubtAboutMark() {
+    private Optional<String> whyPublishedColumnProvesNothing() {
         String remedy = ", or set a constant status in " + SourceOptions.ASSIGNMENTS + ", such as status = 'sent'";
-        if (rows.mark().filter(Column::isSetByDatabase).isPresent()) {
+        if (rows.publishedColumn().filter(Column::isSetByDatabase).isPresent()) {
             return Optional.of(
-                    "a default or a trigger may set the mark of a row that was never sent. Remove it" + remedy);
+                    "a default or a trigger may set the published column of a row that was never sent. Remove it"
+                            + remedy);
         }
         return table.columns().stream()
-                .filter(column -> !isMark(column) && rows.tests(column))
+                .filter(column -> !isPublishedColumn(column) && rows.tests(column))
                 .filter(column -> rows.assignments()
                         .filter(all -> all.mentions(column.name()))
                         .isPresent())

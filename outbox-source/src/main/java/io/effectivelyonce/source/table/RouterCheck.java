@@ -12,7 +12,7 @@ import org.apache.kafka.connect.data.Schema;
 
 /**
  * Checks that the connector's transforms and converters bring the events of a table to Kafka. Connect confirms any
- * record that it has sent, so the source would otherwise mark or delete rows whose events nobody can get.
+ * record that it has sent, so the source would otherwise update or delete rows whose events nobody can get.
  */
 public final class RouterCheck {
     /** The fields of the source block in the source's change events. */
@@ -52,7 +52,7 @@ public final class RouterCheck {
     }
 
     /** Why validation refuses the configuration. */
-    public Optional<String> refusal() {
+    public Optional<String> validationFailure() {
         return atLeast(Severity.FAILS_VALIDATION).findFirst();
     }
 
@@ -96,7 +96,8 @@ public final class RouterCheck {
         if (routing.isPredicateUnknown()) {
             report(
                     Severity.WARNING,
-                    "The source can't evaluate " + router.prefix() + "predicate, and also marks the rows for which"
+                    "The source can't evaluate " + router.prefix()
+                            + "predicate, and also sets the rows as published for which"
                             + " Connect skips that transform. Remove that option, unless another transform takes them");
         }
         if (!routing.hasUnknownEarlier()) {
@@ -151,7 +152,7 @@ public final class RouterCheck {
         }
     }
 
-    /** The usual converters make bytes unreadable, and that shows only when the rows are marked already. */
+    /** The usual converters make bytes unreadable, and that shows only when the rows are set as published already. */
     private void checkBinaryIds(RouterOptions router) {
         String mode = "binary.id.handling.mode";
         for (String column : List.of(router.column(RouterOptions.ID), router.column(RouterOptions.KEY))) {

@@ -25,14 +25,25 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The source's two tables in the schema of the outbox. One names the connector that owns each outbox, and in a row of
- * its own the time of the {@link #takeover}. The other has the keys of each batch from before it is sent until it is
- * marked, so that the offset in Kafka tells the next task which rows to mark. Each batch has its own row, so a task
- * that was replaced can't disturb its successor. Further rows there are the task's {@link Note}s.
+ * The source's two tables in the schema of the outbox. They have four kinds of rows:
+ *
+ * <pre>
+ * outbox_source_owners   outbox             connector
+ *   the owner            orders             order-outbox
+ *   the takeover time    (takeover) orders  published_at=2026-01-31 12:00:00
+ *
+ * outbox_source_batches  id                 outbox  keys (lines of texts)
+ *   a batch              its id             orders  [17, digest], [18, digest], ["", "id,payload"]
+ *   a status row         a hash of its kind orders  [its texts]
+ * </pre>
+ *
+ * <p>The owner is the only connector that may publish the outbox. A batch is stored from before it is sent until its
+ * rows are set as published, so that the offset in Kafka tells the next task which rows are left. Each batch has a
+ * separate row, so a task that was replaced can't disturb its successor.
  */
 public abstract class StateTables extends PluginTable {
-    /** What a task tells those who can't ask it. */
-    public enum Note {
+    /** What a task tells those who can't ask it. The stored ids are made of these names. */
+    public enum StatusRow {
         /** For the command: why it gets nowhere. */
         STALL,
         /** For its connector: that it needs a new producer. */
@@ -120,28 +131,28 @@ public abstract class StateTables extends PluginTable {
      * Becomes the owner of an outbox that has none, and returns whether it had none. Throws {@link OptionException} if
      * it has another.
      */
-    public boolean own(Connection connection) throws SQLException {
-        boolean first = insertOwner(connection, outbox, connector) > 0;
+    public boolean takeOwnership(Connection connection) throws SQLException {
+        boolean hadNoOwner = insertOwner(connection, outbox, connector) > 0;
         Optional<String> other = otherOwner(connection);
         if (other.isPresent()) {
             throw new OptionException(SourceOptions.TABLE, other.get());
         }
-        if (first) {
-            // Another relay may have marked rows while the outbox had no owner.
+        if (hadNoOwner) {
+            // Another relay may have set rows as published while the outbox had no owner.
             forgetTakeover(connection);
         }
-        return first;
+        return hadNoOwner;
     }
 
     /**
-     * The time after which the marks in this column are the source's own, as a constant in SQL; empty before the first
+     * The time after which the values in this column are the source's own, as a constant in SQL; empty before the first
      * task has run.
      */
-    public Optional<String> takeover(Connection connection, Column mark) throws SQLException {
+    public Optional<String> takeoverTime(Connection connection, Column publishedColumn) throws SQLException {
         if (!isOwner(connection)) {
             return Optional.empty();
         }
-        String prefix = mark.name() + "=";
+        String prefix = publishedColumn.name() + "=";
         Optional<String> time = Sql.text(
                         connection, "SELECT connector FROM " + owners.sql() + " WHERE outbox = ?", takeoverKey())
                 .filter(stored -> stored.startsWith(prefix))
@@ -152,20 +163,21 @@ public abstract class StateTables extends PluginTable {
     /**
      * Stores the present time as that of the takeover, unless one is stored.
      *
-     * @param localTimes whether to look for marks that another relay has written in a time zone ahead of UTC, and to
+     * @param localTimes whether to look for times that another relay has written in a time zone ahead of UTC, and to
      *     take the last of them
      */
-    public void noteTakeover(Connection connection, Column mark, boolean localTimes) throws SQLException {
-        if (takeover(connection, mark).isPresent()) {
+    public void storeTakeoverTime(Connection connection, Column publishedColumn, boolean localTimes)
+            throws SQLException {
+        if (takeoverTime(connection, publishedColumn).isPresent()) {
             return;
         }
         String time = localTimes
                 ? "coalesce((SELECT max(%1$s) FROM %2$s WHERE %1$s > current_timestamp(6) AND %1$s%3$s), current_timestamp(6))"
-                        .formatted(mark.sql(), outboxTable.sql(), PublishedRows.BEFORE_TOMORROW)
+                        .formatted(publishedColumn.sql(), outboxTable.sql(), PublishedRows.BEFORE_TOMORROW)
                 : "current_timestamp(6)";
         String text = Sql.text(connection, "SELECT concat(" + time + ")").orElseThrow();
         forgetTakeover(connection);
-        insertOwner(connection, takeoverKey(), mark.name() + "=" + text);
+        insertOwner(connection, takeoverKey(), publishedColumn.name() + "=" + text);
     }
 
     private void forgetTakeover(Connection connection) throws SQLException {
@@ -233,7 +245,7 @@ public abstract class StateTables extends PluginTable {
         return Stream.concat(key.stream(), Stream.of(last)).toList();
     }
 
-    /** Inserts nothing unless this connector still owns the outbox. */
+    /** Inserts nothing unless this connector is still the owner of the outbox. */
     private boolean insert(Connection connection, String id, List<List<String>> lines) throws SQLException {
         String insert = "INSERT INTO " + batches.sql() + " (id, outbox, " + keysColumn() + ") SELECT ?, outbox, ? FROM "
                 + owners.sql() + " WHERE outbox = ? AND connector = ?";
@@ -246,16 +258,16 @@ public abstract class StateTables extends PluginTable {
                 > 0;
     }
 
-    /** The rows of a batch; none if it is marked already, or if the table has got another primary key. */
+    /** The rows of a batch; none if they are set as published already, or if the table has got another primary key. */
     public ReadRows rows(Connection connection, String batch) throws SQLException {
         List<List<String>> lines = lines(connection, batch, "true");
         List<String> last = lines.isEmpty() ? List.of() : lines.get(lines.size() - 1);
-        if (last.size() == keyColumns) {
+        if (isKeysOnlyFormat(last)) {
             return new ReadRows(
                     List.of(),
                     lines.stream().map(key -> new ReadRows.Id(key, "", "")).toList());
         }
-        if (last.size() != keyColumns + 1 || !last.get(0).isEmpty()) {
+        if (!isColumnsLine(last)) {
             return ReadRows.NONE;
         }
         return new ReadRows(
@@ -267,6 +279,16 @@ public abstract class StateTables extends PluginTable {
                         .toList());
     }
 
+    /** Early releases stored only the keys of a batch, without digests and without a line for their columns. */
+    private boolean isKeysOnlyFormat(List<String> lastLine) {
+        return lastLine.size() == keyColumns;
+    }
+
+    /** The line with the columns of the digests has an empty text for each column of the present primary key. */
+    private boolean isColumnsLine(List<String> lastLine) {
+        return lastLine.size() == keyColumns + 1 && lastLine.get(0).isEmpty();
+    }
+
     private List<List<String>> lines(Connection connection, String id, String condition) throws SQLException {
         String query =
                 "SELECT " + keysColumn() + " FROM " + batches.sql() + " WHERE id = ? AND outbox = ? AND " + condition;
@@ -275,26 +297,28 @@ public abstract class StateTables extends PluginTable {
                 .toList();
     }
 
-    /** Replaces a note, or removes it if there are no texts. */
-    public void write(Connection connection, Note note, List<String> texts) throws SQLException {
-        remove(connection, id(note));
+    /** Replaces a status row, or removes it if there are no texts. */
+    public void write(Connection connection, StatusRow statusRow, List<String> texts) throws SQLException {
+        remove(connection, id(statusRow));
         if (!texts.isEmpty()) {
-            insert(connection, id(note), List.of(texts));
+            insert(connection, id(statusRow), List.of(texts));
         }
     }
 
-    /** The texts of a note that was written within this time; none if there is no such note. */
-    public List<String> read(Connection connection, Note note, Duration within) throws SQLException {
+    /** The texts of a status row that was written within this time; none if there is no such row. */
+    public List<String> read(Connection connection, StatusRow statusRow, Duration within) throws SQLException {
         if (!database.exists(connection, batches)) {
             return List.of();
         }
-        return lines(connection, id(note), "read_at > now() - interval '" + within.toSeconds() + "' second").stream()
+        return lines(connection, id(statusRow), "read_at > now() - interval '" + within.toSeconds() + "' second")
+                .stream()
                 .findFirst()
                 .orElse(List.of());
     }
 
-    private String id(Note note) {
-        return UUID.nameUUIDFromBytes((note + " " + outbox).getBytes(UTF_8)).toString();
+    private String id(StatusRow statusRow) {
+        return UUID.nameUUIDFromBytes((statusRow + " " + outbox).getBytes(UTF_8))
+                .toString();
     }
 
     private String keysColumn() {

@@ -14,7 +14,7 @@ final class UnconfiguredColumns {
     private static final String DUE = "due|available|scheduled?|next|run|visible|after|before|until|delayed";
     private static final String GIVEN_UP =
             "failed|cancell?ed|discarded|abandoned|dead|blocked|skipped|attempts?|retry|retries|tries";
-    private static final String MARK =
+    private static final String PUBLISHED =
             "published|processed|sent|dispatched|delivered|completed|completion|done|relayed";
 
     private UnconfiguredColumns() {}
@@ -36,7 +36,7 @@ final class UnconfiguredColumns {
         String condition = ". Say in " + SourceOptions.CONDITION + " which rows are pending";
         if (!column.isTimestamp() && hasWord(column, STATUS)) {
             return Optional.of("looks like a status, but rows are " + fate + " whatever it says" + condition
-                    + ", and in " + SourceOptions.ASSIGNMENTS + " how they are marked");
+                    + ", and in " + SourceOptions.ASSIGNMENTS + " how they are set as published");
         }
         if (hasWord(column, LISTENER)) {
             return Optional.of("looks like a listener, but the rows of all listeners are " + fate + condition);
@@ -46,8 +46,8 @@ final class UnconfiguredColumns {
                             + SourceOptions.DUE + "=" + column.name())
                     .filter(text -> rows.due().isEmpty());
         }
-        if (rows.condition().isEmpty() && rows.mark().isEmpty() && hasWord(column, MARK)) {
-            return Optional.of("looks like the mark of sent rows, but those are " + fate + " too" + condition);
+        if (rows.condition().isEmpty() && rows.publishedColumn().isEmpty() && hasWord(column, PUBLISHED)) {
+            return Optional.of("looks like a published column, but sent rows are " + fate + " too" + condition);
         }
         if (rows.condition().isEmpty() && hasWord(column, GIVEN_UP)) {
             return Optional.of(
@@ -57,8 +57,8 @@ final class UnconfiguredColumns {
     }
 
     /** Whether its name suggests that the column tells sent rows from others. */
-    static boolean looksLikeProgress(Column column) {
-        return hasWord(column, STATUS) || (column.isBoolean() && hasWord(column, MARK));
+    static boolean looksLikeRowState(Column column) {
+        return hasWord(column, STATUS) || (column.isBoolean() && hasWord(column, PUBLISHED));
     }
 
     private static boolean hasWord(Column column, String words) {

@@ -56,7 +56,7 @@ class SqlFragmentTest {
     @Test
     void assignmentsNameTheirColumns() {
         assertThat(SqlFragment.parse("a = coalesce(b, 'c, d'), \"E\" = array[f, g]")
-                        .targets())
+                        .assignedColumns())
                 .containsExactly("a", "\"E\"");
     }
 }

@@ -159,7 +159,7 @@ from generate_series(1, 6) n""");
 
     @ParameterizedTest
     @CsvSource(delimiter = '#', textBlock = """
-source               # DEBUG # Poll marked no rows and read batch .*6 rows, .* in \\d+ ms
+source               # DEBUG # Poll set no rows as published and read batch .*6 rows, .* in \\d+ ms
 source               # DEBUG # Connect confirmed batch .*: 6 published, 0 dropped
 source               # TRACE # Row .*: published as logged-\\d@0
 source               # DEBUG # Routing events of table .*outbox to topic logged

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.ReadRows;
-import io.effectivelyonce.source.table.RowMarker;
+import io.effectivelyonce.source.table.RowUpdater;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -13,33 +13,46 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds rows by their primary keys. CASE and coalesce hide other conditions from the planner, which would scan the
- * index of the backlog.
+ * Sets rows as published in PostgreSQL, and finds them by their primary keys. The statement is, for example:
  *
- * <p>An unchanged {@code xmin} saves computing a row's digest again. The rows have their {@code xmin} only if the
- * server still has the stored batch, because transaction ids repeat after a failover.
+ * <pre>
+ * UPDATE outbox SET published_at = now()
+ * WHERE (id) = ANY (?::text[]::uuid[])                                        -- the keys
+ *   AND CASE WHEN true AND xmin::text IN (SELECT unnest(?::text[])) THEN true -- the transaction ids
+ *       ELSE NOT is_published AND row_digest IN (SELECT unnest(?::text[])) END -- the digests
+ * </pre>
+ *
+ * <p>CASE and coalesce hide other conditions from the planner, which would scan the index of the backlog.
+ *
+ * <p>An unchanged {@code xmin} is a shortcut that saves computing a row's digest again. The rows have their
+ * {@code xmin} only if the server still has the stored batch, because transaction ids repeat after a failover.
  */
-final class PostgresMarker implements RowMarker {
+final class PostgresRowUpdater implements RowUpdater {
+    /** The condition that a row is as it was read; {@link #isAsRead} names its three parts. */
     private static final String AS_READ =
             "CASE WHEN %s AND xmin::text IN (SELECT unnest(?::text[])) THEN true ELSE %s AND %s IN (SELECT unnest(?::text[])) END";
 
     private final OutboxTable<PostgresColumn> table;
     private final boolean inherited;
+    /** The UPDATE or DELETE without its WHERE clause. */
     private final String change;
+
     private final String selectKeys;
+    /** The beginning of a WHERE clause, which ends with AND. */
     private final String hasKey;
 
     /**
-     * If other tables inherit from the outbox, one transaction can write a key twice, so a row must have its digest and
-     * still wait.
+     * @param inherited whether other tables inherit from the outbox. One transaction can then write a key twice, so the
+     *     shortcut by {@code xmin} is off: a row must have its digest and still wait.
+     * @param deletes whether a published row is deleted instead of updated
      */
-    PostgresMarker(OutboxTable<PostgresColumn> table, boolean inherited, boolean deletes) {
+    PostgresRowUpdater(OutboxTable<PostgresColumn> table, boolean inherited, boolean deletes) {
         String name = table.name().sql();
         this.table = table;
         this.inherited = inherited;
         this.change = deletes
                 ? "DELETE FROM " + name
-                : "UPDATE " + name + " SET " + table.rows().marking();
+                : "UPDATE " + name + " SET " + table.rows().publishingAssignments();
         this.selectKeys = "SELECT " + table.keySelected() + " FROM " + name;
         this.hasKey = " WHERE (" + table.keySql() + ") " + amongKeys(table.key()) + " AND ";
     }
@@ -69,7 +82,7 @@ final class PostgresMarker implements RowMarker {
     }
 
     @Override
-    public int mark(Connection connection, ReadRows rows) throws SQLException {
+    public int setAsPublished(Connection connection, ReadRows rows) throws SQLException {
         return Sql.execute(connection, change + hasKey + isAsRead(rows), arguments(rows));
     }
 
@@ -95,25 +108,27 @@ final class PostgresMarker implements RowMarker {
         if (!rows.hasDigests()) {
             return isPending();
         }
-        return AS_READ.formatted(
-                !inherited,
-                inherited
-                        ? "coalesce(" + table.rows().waiting() + ", false)"
-                        : "NOT " + table.published().condition(),
-                table.columns(rows.columns())
-                        .map(columns -> digest(
-                                columns.stream().map(PostgresColumn::selected).toList()))
-                        .orElse("NULL::text"));
+        boolean mayUseXmin = !inherited;
+        String isUnpublished = inherited
+                ? "coalesce(" + table.rows().waiting() + ", false)"
+                : "NOT " + table.published().condition();
+        // If a column of the digests is gone, no digest matches.
+        String digest = table.columns(rows.columns())
+                .map(columns ->
+                        digest(columns.stream().map(PostgresColumn::selected).toList()))
+                .orElse("NULL::text");
+        return AS_READ.formatted(mayUseXmin, isUnpublished, digest);
     }
 
     private Object[] arguments(ReadRows rows) {
-        Stream<String[]> identities = Stream.of(
-                rows.ids().stream().map(ReadRows.Id::version).distinct().toArray(String[]::new),
+        Stream<String[]> transactionIdsAndDigests = Stream.of(
+                rows.ids().stream().map(ReadRows.Id::transactionId).distinct().toArray(String[]::new),
                 rows.ids().stream().map(ReadRows.Id::digest).toArray(String[]::new));
-        return Stream.concat(arrays(rows.keys()), rows.hasDigests() ? identities : Stream.empty())
+        return Stream.concat(arrays(rows.keys()), rows.hasDigests() ? transactionIdsAndDigests : Stream.empty())
                 .toArray();
     }
 
+    /** One array for each column of the primary key. */
     private Stream<String[]> arrays(List<List<String>> keys) {
         return IntStream.range(0, table.key().size())
                 .mapToObj(column -> keys.stream()

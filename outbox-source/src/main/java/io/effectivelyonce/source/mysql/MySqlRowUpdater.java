@@ -8,26 +8,35 @@ import io.effectivelyonce.source.config.OptionException;
 import io.effectivelyonce.source.config.SourceOptions;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.ReadRows;
-import io.effectivelyonce.source.table.RowMarker;
+import io.effectivelyonce.source.table.RowUpdater;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds rows by their primary keys, a portion at a time. */
-final class MySqlMarker implements RowMarker {
+/**
+ * Sets rows as published in MySQL, and finds them by their primary keys, a portion at a time. The statement is, for
+ * example:
+ *
+ * <pre>
+ * UPDATE outbox FORCE INDEX (PRIMARY) SET published_at = now(6)
+ * WHERE id IN (?, ?) AND NOT is_published AND cast(row_digest AS binary) IN (?, ?)
+ * </pre>
+ */
+final class MySqlRowUpdater implements RowUpdater {
     private static final String SUBQUERY_ON_CHANGED_TABLE = "1093";
 
     private final OutboxTable<MySqlColumn> table;
     private final PrimaryKey key;
+    /** The UPDATE or DELETE without its WHERE clause. */
     private final String change;
 
-    MySqlMarker(OutboxTable<MySqlColumn> table, boolean deletes) {
+    MySqlRowUpdater(OutboxTable<MySqlColumn> table, boolean deletes) {
         this.table = table;
         this.key = new PrimaryKey(table);
         this.change = deletes
                 ? key.delete()
-                : "UPDATE " + key.from() + " SET " + table.rows().marking();
+                : "UPDATE " + key.from() + " SET " + table.rows().publishingAssignments();
     }
 
     /**
@@ -41,7 +50,7 @@ final class MySqlMarker implements RowMarker {
     }
 
     @Override
-    public int mark(Connection connection, ReadRows rows) throws SQLException {
+    public int setAsPublished(Connection connection, ReadRows rows) throws SQLException {
         // The statement for no rows is a trial, so it must contain the user's condition as the others do.
         String where = rows.ids().isEmpty() ? " WHERE " + table.rows().pending() + " AND " : " WHERE ";
         try {
@@ -53,7 +62,7 @@ final class MySqlMarker implements RowMarker {
             boolean inCondition = table.rows().conjuncts().stream().anyMatch(part -> part.mentions("select"));
             throw new OptionException(
                     inCondition ? SourceOptions.CONDITION : SourceOptions.ASSIGNMENTS,
-                    "the server can't mark or delete rows by a statement whose subquery reads the outbox (error 1093). In the"
+                    "the server can't update or delete rows by a statement whose subquery reads the outbox (error 1093). In the"
                             + " subquery, replace the table with a derived table that has the columns you need:"
                             + " (select distinct COLUMNS from " + table.name().sql() + ")");
         }
@@ -75,11 +84,13 @@ final class MySqlMarker implements RowMarker {
                 .toList();
     }
 
+    /** The conditions for the rows that are unpublished and still have the digests with which they were read. */
     private List<PrimaryKey.Condition> asRead(ReadRows rows) {
         if (!rows.hasDigests()) {
             return pending(rows.keys());
         }
-        String digest = table.columns(rows.columns()).map(MySqlMarker::digest).orElse("NULL");
+        String digest =
+                table.columns(rows.columns()).map(MySqlRowUpdater::digest).orElse("NULL");
         return PrimaryKey.portions(rows.ids()).stream()
                 .map(ids -> key.condition(ids.stream().map(ReadRows.Id::key).toList())
                         .and(

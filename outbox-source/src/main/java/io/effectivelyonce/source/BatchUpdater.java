@@ -8,7 +8,7 @@ import io.effectivelyonce.source.config.SourceOptions;
 import io.effectivelyonce.source.table.Dialect;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.ReadRows;
-import io.effectivelyonce.source.table.RowMarker;
+import io.effectivelyonce.source.table.RowUpdater;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.InstantSource;
@@ -17,43 +17,48 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Marks published rows, and makes sure that the mark has worked: otherwise they would be published without end. */
-final class Marking {
-    private static final Logger LOG = LoggerFactory.getLogger(Marking.class);
+/**
+ * Sets the rows of a batch as published, by an UPDATE or a DELETE, and checks that they are no longer pending.
+ * Otherwise they would be published without end.
+ */
+final class BatchUpdater {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchUpdater.class);
 
     /**
      * Of a large batch whose rows were all changed, only so many are read again. A later row that still waits leads the
      * next batch.
      */
-    private static final int CHECKED = 128;
+    private static final int MAX_ROWS_CHECKED = 128;
 
-    private final RepeatedWarning changed = new RepeatedWarning(InstantSource.system());
+    private final RepeatedWarning changedRowsWarning = new RepeatedWarning(InstantSource.system());
     private final Connection connection;
     private final Dialect dialect;
     private final SourceConfig config;
 
-    Marking(Connection connection, Dialect dialect, SourceConfig config) {
+    BatchUpdater(Connection connection, Dialect dialect, SourceConfig config) {
         this.connection = connection;
         this.dialect = dialect;
         this.config = config;
     }
 
     /**
-     * Marks rows of a batch. It must be the first change of its transaction, which it may begin again.
+     * Sets those rows of a batch as published that are still as they were read. This must be the first change of its
+     * transaction, because it may roll the transaction back and begin it again.
      *
-     * @param last whether the stored batch is no longer needed
+     * @param removeStoredBatch whether to delete the batch's row from {@code outbox_source_batches}
      */
-    void mark(Outbox outbox, String batch, ReadRows read, boolean last) throws SQLException {
+    void setAsPublished(Outbox outbox, String batch, ReadRows read, boolean removeStoredBatch) throws SQLException {
         // A server that lacks the batch has lost commits, and gives out the ids of their transactions again.
-        boolean known = last && outbox.state().remove(connection, batch);
-        ReadRows rows = known ? read : read.withoutVersions();
-        RowMarker marker = outbox.marker();
-        int marked = marker.mark(connection, rows);
-        ReadRows checked = marked == rows.ids().size() ? rows.only(i -> i < CHECKED) : rows;
-        if (!marker.pending(connection, checked.keys()).isEmpty()) {
-            // Either others have changed these rows, or the mark doesn't work. Only the state before the mark tells
-            // which.
-            LOG.debug("Repeating the mark of batch {}: some of its rows are still pending", batch);
+        boolean serverHasBatch = removeStoredBatch && outbox.state().remove(connection, batch);
+        // So a row's transaction id (xmin in PostgreSQL) shows that it is unchanged only if the server has the batch.
+        ReadRows rows = serverHasBatch ? read : read.withoutTransactionIds();
+        RowUpdater updater = outbox.updater();
+        int updated = updater.setAsPublished(connection, rows);
+        ReadRows checked = updated == rows.ids().size() ? rows.only(i -> i < MAX_ROWS_CHECKED) : rows;
+        if (!updater.pending(connection, checked.keys()).isEmpty()) {
+            // Either others have changed these rows, or the update doesn't work. To tell which, find the rows that
+            // were unchanged before the update, and repeat it: none of those rows may be pending afterwards.
+            LOG.debug("Repeating the update of batch {}: some of its rows are still pending", batch);
             connection.rollback();
             dialect.begin(connection);
             if (!dialect.describe(connection, config)
@@ -63,26 +68,26 @@ final class Marking {
                 // The old key may no longer be unique. The retry reads the definition again.
                 throw new SQLException("the table's primary key has changed", "40001");
             }
-            List<List<String>> unchanged = marker.unchanged(connection, rows);
-            marked = marker.mark(connection, rows);
-            refuse(outbox, marker.pending(connection, unchanged));
-            if (last) {
+            List<List<String>> unchanged = updater.unchanged(connection, rows);
+            updated = updater.setAsPublished(connection, rows);
+            failIfStillPending(outbox, updater.pending(connection, unchanged));
+            if (removeStoredBatch) {
                 outbox.state().remove(connection, batch);
             }
         }
-        if (marked < rows.ids().size()) {
-            warnOfChanged(outbox, rows.ids().size() - marked);
+        if (updated < rows.ids().size()) {
+            warnOfChanged(outbox, rows.ids().size() - updated);
         }
     }
 
     /**
-     * The rows as they can be looked for in a table whose primary key may have changed since they were read. Only their
-     * digests identify them then. If their keys don't fit the present key at all, there are none. This may begin the
-     * transaction again.
+     * Prepares rows for {@link #setAsPublished} if the table's primary key may have changed since they were read.
+     * Returns them without their transaction ids, so that only their digests identify them, or returns no rows if their
+     * keys find none. This may roll the transaction back and begin it again.
      */
-    ReadRows findable(Outbox outbox, ReadRows rows) throws SQLException {
-        if (rows.ids().isEmpty() || findsAny(outbox, rows.withoutVersions())) {
-            return rows.withoutVersions();
+    ReadRows identifiedByDigest(Outbox outbox, ReadRows rows) throws SQLException {
+        if (rows.ids().isEmpty() || findsAny(outbox, rows.withoutTransactionIds())) {
+            return rows.withoutTransactionIds();
         }
         warnOfChanged(outbox, rows.ids().size());
         return ReadRows.NONE;
@@ -93,7 +98,7 @@ final class Marking {
             return false;
         }
         try {
-            return !outbox.marker().unchanged(connection, rows).isEmpty();
+            return !outbox.updater().unchanged(connection, rows).isEmpty();
         } catch (IllegalArgumentException noNumberOrBytes) {
             return false;
         } catch (SQLException e) {
@@ -107,10 +112,10 @@ final class Marking {
     }
 
     private void warnOfChanged(Outbox outbox, int rows) {
-        if (changed.isDue("")) {
+        if (changedRowsWarning.isDue("")) {
             LOG.warn(
-                    "{} published rows of {} were changed, marked or deleted before the task could mark"
-                            + " them. The rows that are still pending are published again. That is expected after a"
+                    "{} published rows of {} were changed or deleted before the task could set them as"
+                            + " published. The rows that are still pending are published again. That is expected after a"
                             + " failover or a change of the primary key. If this happens repeatedly, stop the other"
                             + " relay that reads the table, or the application that changes pending rows.",
                     rows,
@@ -118,16 +123,16 @@ final class Marking {
         }
     }
 
-    private void refuse(Outbox outbox, List<List<String>> stillPending) {
+    private void failIfStillPending(Outbox outbox, List<List<String>> stillPending) {
         if (!stillPending.isEmpty()) {
             throw new ConnectException("Published rows of " + outbox.table().name() + " are still pending after "
                     + (outbox.table().deletesAtOnce(config)
                             ? "their DELETE"
-                            : "SET " + outbox.table().rows().marking())
+                            : "SET " + outbox.table().rows().publishingAssignments())
                     + ", and would be published again and again; the first has key " + stillPending.get(0)
                     + ". Remove the trigger or rule that prevents the change"
                     + (config.condition().isPresent()
-                            ? ", or make " + SourceOptions.CONDITION + " false for a marked row"
+                            ? ", or make " + SourceOptions.CONDITION + " false for a published row"
                             : "")
                     + "; then restart the task");
         }

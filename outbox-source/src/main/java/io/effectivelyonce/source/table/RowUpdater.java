@@ -8,12 +8,12 @@ import java.util.List;
  * Finds rows again that were read earlier. It names each by its key: a range would include rows that were committed
  * late and never read.
  */
-public interface RowMarker {
+public interface RowUpdater {
     /**
-     * Marks or deletes the rows that are not yet published and whose compared columns are as they were read, and
+     * Updates or deletes the rows that are not yet published and whose compared columns are as they were read, and
      * returns their number. It fails without the grant, also for no rows.
      */
-    int mark(Connection connection, ReadRows rows) throws SQLException;
+    int setAsPublished(Connection connection, ReadRows rows) throws SQLException;
 
     /** The keys of the rows that are still as they were read. */
     List<List<String>> unchanged(Connection connection, ReadRows rows) throws SQLException;
