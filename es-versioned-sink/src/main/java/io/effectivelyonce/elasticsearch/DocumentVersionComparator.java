@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -73,35 +72,49 @@ final class DocumentVersionComparator {
         this.softDeleteField = config.softDeleteField();
     }
 
+    /**
+     * Returns the evidence for each write, in the same order. Contents are fetched only where the versions are equal.
+     */
     List<Evidence> compare(List<Write> writes) {
-        List<Map<?, ?>> versions = documents(writes, false);
+        List<Map<?, ?>> versions = documents(writes, /* withSource= */ false);
         List<Evidence> found = new ArrayList<>();
         IntStream.range(0, writes.size()).forEach(i -> found.add(evidence(writes.get(i), versions.get(i))));
         List<Integer> current = IntStream.range(0, writes.size())
                 .filter(i -> found.get(i).finding() == Finding.APPLIED)
                 .boxed()
                 .toList();
-        Consumer<List<Integer>> compareContents = page -> {
-            Iterator<Map<?, ?>> stored =
-                    documents(page.stream().map(writes::get).toList(), true).iterator();
-            for (int i : page) {
-                Map<?, ?> document = stored.next();
-                // a task may have written a newer version between the two requests
-                if (Objects.equals(document.get("_version"), versions.get(i).get("_version"))
-                        && hasOtherContents(writes.get(i), document.get("_source"))) {
-                    found.set(
-                            i,
-                            ofEqualVersion(found.get(i).reason()
-                                    + " with other contents: the document was edited, or two events have this"
-                                    + " version, or a transform has changed"));
-                }
-            }
-        };
+
         for (int from = 0; from < current.size(); from += WHOLE_DOCUMENTS) {
             List<Integer> page = current.subList(from, Math.min(current.size(), from + WHOLE_DOCUMENTS));
-            SearchCluster.lookUpInParts(page, i -> writes.get(i).index(), compareContents);
+            SearchCluster.lookUpInParts(
+                    page, i -> writes.get(i).index(), part -> compareContents(part, writes, versions, found));
         }
         return found;
+    }
+
+    /**
+     * Fetches the documents at these positions of the three lists, and replaces the evidence in {@code found} for those
+     * whose contents differ.
+     *
+     * @param versions the documents without contents, as the first request has returned them
+     */
+    private void compareContents(
+            List<Integer> positions, List<Write> writes, List<Map<?, ?>> versions, List<Evidence> found) {
+        Iterator<Map<?, ?>> stored = documents(
+                        positions.stream().map(writes::get).toList(), /* withSource= */ true)
+                .iterator();
+        for (int i : positions) {
+            Map<?, ?> document = stored.next();
+            // A task may have written a newer version between the two requests.
+            if (Objects.equals(document.get("_version"), versions.get(i).get("_version"))
+                    && hasOtherContents(writes.get(i), document.get("_source"))) {
+                found.set(
+                        i,
+                        ofEqualVersion(found.get(i).reason()
+                                + " with other contents: the document was edited, or two events have this"
+                                + " version, or a transform has changed"));
+            }
+        }
     }
 
     /** Returns the evidence for a record whose version the index has from something else. */
@@ -110,8 +123,8 @@ final class DocumentVersionComparator {
     }
 
     /**
-     * A field that only one side has counts if it marks a soft delete, or if the record would replace the document. In
-     * both cases a change could otherwise be taken for done and never be written.
+     * A field that only one side has counts if it is the field of a soft delete, or if the record would replace the
+     * document. In both cases a change could otherwise be taken for done and never be written.
      */
     private boolean hasOtherContents(Write write, Object source) {
         Optional<IndexDefinition> index = storingAsSent.apply(write.index());

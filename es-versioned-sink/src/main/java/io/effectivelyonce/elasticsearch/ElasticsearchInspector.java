@@ -105,11 +105,11 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     @Override
     protected List<Effect> effects(ConvertedRecord<BulkOperation> read) {
         DocumentKey key = read.event().key();
-        String note = "";
+        String remark = "";
         try {
             indices.readOnly(key.index(), this::ask);
         } catch (ConnectException e) {
-            note = "The document is not adapted to the index's mapping: " + e.getMessage();
+            remark = "The document is not adapted to the index's mapping: " + e.getMessage();
         }
         BulkOperation operation =
                 new DocumentAdapter(config, indices).newRequest().adapt(read.event(), read.record());
@@ -123,7 +123,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
                 "",
                 values,
                 operation.document().strip(),
-                note));
+                remark));
     }
 
     /**
@@ -132,7 +132,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     @Override
     protected void refuseIfUnfitForTarget(ConvertedRecord<BulkOperation> read) {
         if (read.event().needsTextField() || (indices.writesOnce() && read.record() instanceof RestampedRecord)) {
-            storingAsSent.computeIfAbsent(read.event().key().index(), this::readMapping);
+            storingAsSent.computeIfAbsent(read.event().key().index(), this::loadIndexIfItStoresAsSent);
             new DocumentAdapter(config, indices).newRequest().adapt(read.event(), read.record());
         }
     }
@@ -146,12 +146,19 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
                         () -> request.adapt(read.event(), read.record()).document()))
                 .toList();
         return new DocumentVersionComparator(
-                        this::ask, config, metadata(), index -> storingAsSent.computeIfAbsent(index, this::readMapping))
+                        this::ask,
+                        config,
+                        metadata(),
+                        index -> storingAsSent.computeIfAbsent(index, this::loadIndexIfItStoresAsSent))
                 .compare(writes);
     }
 
-    /** Returns empty if an ingest pipeline or an unreadable mapping makes it unknown what the index would store. */
-    private Optional<IndexDefinition> readMapping(String index) {
+    /**
+     * Loads the index's mapping into the registry, and returns the index's definition if it stores documents as they
+     * are sent. Returns empty if an ingest pipeline or an unreadable mapping makes it unknown what the index would
+     * store.
+     */
+    private Optional<IndexDefinition> loadIndexIfItStoresAsSent(String index) {
         try {
             indices.readOnly(index, this::ask);
             if (config.pipeline().isPresent()) {
@@ -187,9 +194,9 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     @Override
     protected DetachedTask newTask(Map<String, String> props, TaskPurpose purpose) {
         // An index can't be made to take a version that it refuses, so this sink lacks the choice "apply".
-        Map<String, String> own = new LinkedHashMap<>(props);
-        own.replace(TooOldBehavior.OPTION, "apply", "reject");
-        return new DetachedTask(new VersionedElasticsearchSinkTask(), own, purpose);
+        Map<String, String> taskProps = new LinkedHashMap<>(props);
+        taskProps.replace(TooOldBehavior.OPTION, "apply", "reject");
+        return new DetachedTask(new VersionedElasticsearchSinkTask(), taskProps, purpose);
     }
 
     @Override

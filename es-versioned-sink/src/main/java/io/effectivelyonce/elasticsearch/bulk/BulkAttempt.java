@@ -27,7 +27,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * One attempt to send a batch: as one request, or in parts if the whole fails. Afterwards each operation is completed,
- * rejected, refused by its index, or left to retry.
+ * rejected, left for an unavailable index, or left to retry.
  *
  * <p>Records must not go to the dead letter queue because a server or proxy rejects every request. So when a whole
  * request fails, a {@link NoOpBulkRequest} is sent to the node where it failed, and the request is split only if the
@@ -39,39 +39,42 @@ final class BulkAttempt {
     private final BulkClient client;
     private final BulkResultHandler resultHandler;
     private final OperationQueue queue;
-    private final LastProgress progress;
+    private final LastSuccess lastSuccess;
     private final Outage outage;
     private final InFlightLimit limit;
     private final PoisonPillDetector poisonPills;
     private final ShardSync sync;
+    /** Whether to search for the record that causes a server error; otherwise the error counts as an outage. */
     private final boolean searchesServerErrors;
+
     private final BooleanSupplier staleCredentials;
 
     /** The parts that are still to be sent, in this order. */
     private final Deque<List<QueuedOperation>> parts = new ArrayDeque<>();
 
     private final List<QueuedOperation> toRetry = new ArrayList<>();
-    private final IndexRefusals refusals = new IndexRefusals();
+    private final UnavailableIndexOperations forUnavailableIndices = new UnavailableIndexOperations();
 
     /** Keeps the mappings that the latest request was written for. */
     private DocumentAdapter.Request adapter;
 
     private String retryReason = "";
+    /** Whether the attempt sends no further parts, because the server is unavailable or too busy. */
     private boolean stopped;
-    private boolean progressed;
+
+    private boolean anyOutcome;
     private boolean serverError;
+    /** The last index that wasn't ready because the configuration seems to be wrong. */
     private Optional<NotReady> misconfiguredIndex = Optional.empty();
+    /** The error that stops the task. It is thrown only after the results of this attempt have been reported. */
     private Optional<ConnectException> failure = Optional.empty();
 
-    /**
-     * @param searchesServerErrors whether to search for the record that causes a server error; otherwise the error
-     *     counts as an outage
-     */
+    /** @param limit decides how many operations a request may have */
     BulkAttempt(
             BulkClient client,
             BulkResultHandler resultHandler,
             OperationQueue queue,
-            LastProgress progress,
+            LastSuccess lastSuccess,
             Outage outage,
             InFlightLimit limit,
             ShardSync sync,
@@ -79,7 +82,7 @@ final class BulkAttempt {
         this.client = client;
         this.resultHandler = resultHandler;
         this.queue = queue;
-        this.progress = progress;
+        this.lastSuccess = lastSuccess;
         this.outage = outage;
         this.limit = limit;
         this.poisonPills = new PoisonPillDetector(client, resultHandler);
@@ -92,15 +95,15 @@ final class BulkAttempt {
      * Says what the attempt has left to do. The task has already been told of the completed and rejected operations.
      *
      * @param retryReason why operations have to be retried; the last reason if there are several
-     * @param refusals the operations refused by indices that take no writes at the moment
-     * @param hasProgressed whether any operation was completed or rejected
+     * @param forUnavailableIndices the operations for indices that take no writes at the moment
+     * @param hasAnyOutcome whether any operation was completed or rejected
      * @param hasServerError whether a whole request failed with a server error
      */
     record Result(
             List<QueuedOperation> toRetry,
             String retryReason,
-            List<IndexRefusals.Refusal> refusals,
-            boolean hasProgressed,
+            List<UnavailableIndexOperations.OfIndex> forUnavailableIndices,
+            boolean hasAnyOutcome,
             boolean hasServerError) {}
 
     /**
@@ -113,7 +116,7 @@ final class BulkAttempt {
         while (!parts.isEmpty() && !stopped && !queue.isClosed()) {
             List<QueuedOperation> part = withReadyIndex(nextPart());
             if (!part.isEmpty()) {
-                send(part, false);
+                send(part, /* repeated= */ false);
             }
         }
         parts.forEach(toRetry::addAll);
@@ -123,7 +126,7 @@ final class BulkAttempt {
         if (failure.isPresent()) {
             throw failure.get();
         }
-        return new Result(toRetry, retryReason, refusals.all(), progressed, serverError);
+        return new Result(toRetry, retryReason, forUnavailableIndices.all(), anyOutcome, serverError);
     }
 
     private List<QueuedOperation> nextPart() {
@@ -167,7 +170,7 @@ final class BulkAttempt {
         }
         client.withOutdatedDocument(faults.keySet(), adapter).forEach(faults::remove);
         faults.forEach(resultHandler::rejected);
-        progressed |= !faults.isEmpty();
+        anyOutcome |= !faults.isEmpty();
         parts.addFirst(
                 part.stream().filter(queued -> !faults.containsKey(queued)).toList());
         return true;
@@ -193,7 +196,7 @@ final class BulkAttempt {
             if (reason == null) {
                 ready.add(queued);
             } else {
-                refusals.add(queued, reason);
+                forUnavailableIndices.add(queued, reason);
             }
         }
         return ready;
@@ -215,7 +218,7 @@ final class BulkAttempt {
         if (reply instanceof BulkReply.Accepted accepted) {
             handleItems(part, accepted);
         } else if (reply instanceof BulkReply.Failed failed) {
-            part.forEach(QueuedOperation::markUnacknowledged);
+            part.forEach(QueuedOperation::setUnacknowledged);
             findCause(part, failed, repeated);
         } else if (reply instanceof BulkReply.NotSent notSent) {
             stop(part, notSent.reason());
@@ -223,7 +226,7 @@ final class BulkAttempt {
             failIfNeverSucceeded(wrong.message(), wrong.failsAfter());
             stop(part, wrong.message());
         } else if (reply instanceof BulkReply.Unavailable unavailable) {
-            part.forEach(QueuedOperation::markUnacknowledged);
+            part.forEach(QueuedOperation::setUnacknowledged);
             stop(part, unavailable.reason());
         }
     }
@@ -233,15 +236,15 @@ final class BulkAttempt {
         resolveConflicts(items);
         repeatOutdated(items);
         if (!items.completed().isEmpty() || !items.invalid().isEmpty()) {
-            progress.update();
-            progressed = true;
+            lastSuccess.update();
+            anyOutcome = true;
         }
-        stopped |= accepted.isOverloaded();
+        stopped |= accepted.isTooBusyForAny();
         resultHandler.completed(items);
         items.misconfiguration().ifPresent(message -> failIfNeverSucceeded(message, Duration.ZERO));
         toRetry.addAll(items.toRetry());
-        items.refusals().all().forEach(refusal -> client.recheck(refusal.index()));
-        refusals.addAll(items.refusals());
+        items.forUnavailableIndices().all().forEach(waiting -> client.recheck(waiting.index()));
+        forUnavailableIndices.addAll(items.forUnavailableIndices());
         retryReason = items.retryReason().orElse(retryReason);
         toRetry.addAll(poisonPills.checkItems(items.serverErrors(), accepted.node()));
     }
@@ -287,15 +290,15 @@ final class BulkAttempt {
         }
         if (part.size() == 1 && !tooLarge && !repeated) {
             BulkLog.repeating(part, failed.reason());
-            send(part, true);
+            send(part, /* repeated= */ true);
             return;
         }
         BulkReply probe =
                 client.probe(failed.node(), part.get(0).operation().key().index());
         if (!(probe instanceof BulkReply.Accepted)) {
-            if (probe instanceof BulkReply.Failed refused && refused.cause() == Cause.REFUSED) {
+            if (probe instanceof BulkReply.Failed failedProbe && failedProbe.cause() == Cause.BAD_REQUEST) {
                 failIfNeverSucceeded(
-                        refused.reason() + ": the server refuses all bulk requests; check " + ConnectionOptions.URL,
+                        failedProbe.reason() + ": the server refuses all bulk requests; check " + ConnectionOptions.URL,
                         Duration.ZERO);
             }
             stop(part, failed.reason());
@@ -332,9 +335,9 @@ final class BulkAttempt {
      * retried instead.
      */
     private void failIfNeverSucceeded(String message, Duration failsAfter) {
-        if (!progress.hasEverSucceeded()
+        if (!lastSuccess.hasEverSucceeded()
                 && !staleCredentials.getAsBoolean()
-                && progress.sinceStart().compareTo(failsAfter) >= 0) {
+                && lastSuccess.sinceStart().compareTo(failsAfter) >= 0) {
             failure = failure.or(() -> Optional.of(new ConnectException(message)));
         }
     }

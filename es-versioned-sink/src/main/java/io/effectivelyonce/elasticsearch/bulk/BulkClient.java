@@ -154,9 +154,9 @@ final class BulkClient {
             metrics.retried(Map.of(status, operations));
         }
         if (isTimeout(response) && !indices.writesOnce()) {
-            sent.forEach(QueuedOperation::markTimedOut);
+            sent.forEach(QueuedOperation::setTimedOut);
         }
-        end(work, response, reply);
+        reportLoad(work, response, reply);
         return reply;
     }
 
@@ -166,10 +166,13 @@ final class BulkClient {
                 : ((NodeResponse.NoResponse) response).failure() == Failure.TOO_LATE;
     }
 
-    /** A lost connection or the answer of a proxy may be that proxy's time-out. */
-    private static void end(InFlightLimit.Work work, NodeResponse response, BulkReply reply) {
+    /**
+     * Tells the in-flight limit how the request has ended. A lost connection or the answer of a proxy may be that
+     * proxy's time-out.
+     */
+    private static void reportLoad(InFlightLimit.Work work, NodeResponse response, BulkReply reply) {
         if (reply instanceof BulkReply.Accepted accepted) {
-            if (accepted.isRefused()) {
+            if (accepted.isTooBusyForAll()) {
                 work.tooBusy();
             } else {
                 work.succeeded();
@@ -215,16 +218,16 @@ final class BulkClient {
             return accepted(response, operations);
         }
         String reason = response.node() + ": " + response;
-        Optional<String> refusal = response.gatewayRefusal();
-        if (refusal.isPresent()) {
-            return new BulkReply.Misconfigured(reason + ": " + refusal.get());
+        Optional<String> denial = response.whyGatewayDenies();
+        if (denial.isPresent()) {
+            return new BulkReply.Misconfigured(reason + ": " + denial.get());
         }
         if (status == 403 && response.isOutage()) {
             return new BulkReply.Unavailable(reason + ": " + ClusterErrors.BLOCKED);
         }
         return switch (status) {
             case 408, 429, 502, 503, 504 -> new BulkReply.Unavailable(reason);
-            case 400 -> new BulkReply.Failed(Cause.REFUSED, response.node(), reason);
+            case 400 -> new BulkReply.Failed(Cause.BAD_REQUEST, response.node(), reason);
             case 413 -> new BulkReply.Failed(Cause.TOO_LARGE, response.node(), reason);
             case 401 ->
                 new BulkReply.Misconfigured(

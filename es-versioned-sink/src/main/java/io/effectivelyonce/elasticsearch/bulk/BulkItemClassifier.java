@@ -56,7 +56,7 @@ final class BulkItemClassifier {
             return new ItemResult.Unavailable(error, ClusterErrors.isBlock(item.errorType()));
         }
         return switch (status) {
-            case 400 -> refused(operation, item, error);
+            case 400 -> badRequest(operation, item, error);
             case 401, 403 -> forbidden(item, error);
             case 404 ->
                 new ItemResult.Misconfigured(error
@@ -100,7 +100,7 @@ final class BulkItemClassifier {
                         + " create it, unless it exists)");
     }
 
-    private static ItemResult refused(BulkOperation operation, Item item, String error) {
+    private static ItemResult badRequest(BulkOperation operation, Item item, String error) {
         if (item.errorType().equals("index_closed_exception")) {
             return new ItemResult.Unavailable(error + ": the index is closed; open it", true);
         }

@@ -84,7 +84,7 @@ public final class BulkMetrics {
         }
     }
 
-    /** The metrics of the task, for parts that publish their own. */
+    /** The metrics of the task, for parts that publish further metrics. */
     TaskMetrics ofTask() {
         return metrics;
     }

@@ -17,12 +17,12 @@ sealed interface BulkReply {
      */
     record Accepted(List<Item> items, URI node) implements BulkReply {
         /** Whether the server was too busy for any of the operations. */
-        boolean isOverloaded() {
+        boolean isTooBusyForAny() {
             return items.stream().anyMatch(Accepted::isTooBusy);
         }
 
         /** Whether the server was too busy for all of the operations. */
-        boolean isRefused() {
+        boolean isTooBusyForAll() {
             return items.stream().allMatch(Accepted::isTooBusy);
         }
 
@@ -59,8 +59,8 @@ sealed interface BulkReply {
     enum Cause {
         /** The server, or a proxy, says that the body is too large. */
         TOO_LARGE,
-        /** The server refused the request as malformed, which a single bad operation can cause. */
-        REFUSED,
+        /** The server has answered with status 400, which a single bad operation can cause. */
+        BAD_REQUEST,
         /** The server failed while processing the request. */
         SERVER_ERROR,
         /** The connection was lost while a large body was sent: some servers refuse large bodies in this way. */

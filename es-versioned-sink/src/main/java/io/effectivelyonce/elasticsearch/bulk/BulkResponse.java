@@ -19,7 +19,10 @@ final class BulkResponse {
                     .build())
             .build();
 
-    private static final String[] NO_ERROR = {"", "", "", ""};
+    /** The error of an item; {@link Item} describes its parts. */
+    private record ItemError(String type, String reason, String shard, String index) {
+        static final ItemError NONE = new ItemError("", "", "", "");
+    }
 
     /**
      * The result of one operation.
@@ -90,7 +93,7 @@ final class BulkResponse {
     private static Item item(JsonParser json) throws IOException {
         int status = 0;
         boolean isInFailureStore = false;
-        String[] error = NO_ERROR;
+        ItemError error = ItemError.NONE;
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String field = json.currentName();
             JsonToken value = json.nextToken();
@@ -109,11 +112,11 @@ final class BulkResponse {
         if (status / 100 == 2) {
             return isInFailureStore ? Item.IN_FAILURE_STORE : Item.SUCCESS;
         }
-        return new Item(status, error[0], error[1], error[2], error[3]);
+        return new Item(status, error.type(), error.reason(), error.shard(), error.index());
     }
 
-    /** Type, reason, shard and index of the error object that the parser has just entered. */
-    private static String[] error(JsonParser json) throws IOException {
+    /** Reads the error object that the parser has just entered. */
+    private static ItemError error(JsonParser json) throws IOException {
         String type = "no error type";
         String reason = "";
         String shard = "";
@@ -133,7 +136,7 @@ final class BulkResponse {
                 json.skipChildren();
             }
         }
-        return new String[] {type, reason, shard, index};
+        return new ItemError(type, reason, shard, index);
     }
 
     private static void require(boolean asExpected) throws IOException {

@@ -38,7 +38,8 @@ final class BulkResultHandler {
 
     /** Applies the results of one request. This also completes older operations on the same documents. */
     void completed(ItemResults items) {
-        // A conflict is no success if its record is from another log, so this can take it out of the completed ones.
+        // A conflict is no success if its record is from another topic of the same name, so this can take it out of the
+        // completed ones.
         items.withdrawConflicts(recreatedTopics);
         List<CompletedOperation> completed = items.completed();
         completed.forEach(each ->
@@ -49,10 +50,10 @@ final class BulkResultHandler {
         BulkLog.completed(all);
         results.put(all);
         items.invalid().forEach(this::rejected);
-        // These records get no outcome yet. The task compares the mark with the topic, and then reads them again.
-        items.marksToCheck().forEach((queued, mark) -> {
+        // These records get no outcome yet. The task compares the checkpoint with the topic, and then reads them again.
+        items.checkpointsToCheck().forEach((queued, checkpoint) -> {
             queue.removeAndStop(queued);
-            queued.record().assignment().requestRewind(Rewind.toCheck(mark));
+            queued.record().assignment().requestRewind(Rewind.toCheck(checkpoint));
         });
     }
 

@@ -24,7 +24,7 @@ final class BulkWorker {
     private final ShardSync sync;
     private final BulkResultHandler resultHandler;
     private final OperationQueue queue;
-    private final LastProgress progress;
+    private final LastSuccess lastSuccess;
     private final Outage outage;
     private final UnavailableIndices unavailableIndices;
     private final InFlightLimit limit;
@@ -37,7 +37,7 @@ final class BulkWorker {
             BulkResultHandler resultHandler,
             OperationQueue queue,
             BulkMetrics metrics,
-            LastProgress progress,
+            LastSuccess lastSuccess,
             Outage outage,
             UnavailableIndices unavailableIndices,
             InFlightLimit limit) {
@@ -46,7 +46,7 @@ final class BulkWorker {
         this.sync = sync;
         this.resultHandler = resultHandler;
         this.queue = queue;
-        this.progress = progress;
+        this.lastSuccess = lastSuccess;
         this.outage = outage;
         this.unavailableIndices = unavailableIndices;
         metrics.ofTask().waiting().add(() -> hasBatch ? outage.since() : 0, metrics::waitCause);
@@ -78,7 +78,7 @@ final class BulkWorker {
      */
     private void sendUntilComplete(List<QueuedOperation> batch) throws InterruptedException {
         // An outage outlasts a batch whose operations were superseded, unless another worker has succeeded since.
-        if (progress.sinceLast().compareTo(outage.duration()) < 0) {
+        if (lastSuccess.sinceLast().compareTo(outage.duration()) < 0) {
             outage.endAndLogRecovery();
         }
         hasBatch = true;
@@ -89,15 +89,16 @@ final class BulkWorker {
                     client,
                     resultHandler,
                     queue,
-                    progress,
+                    lastSuccess,
                     outage,
                     limit,
                     sync,
                     serverErrors >= SERVER_ERRORS_BEFORE_SEARCH);
             BulkAttempt.Result result = attempt.run(toSend);
             serverErrors = result.hasServerError() ? serverErrors + 1 : 0;
-            result.refusals().forEach(refusal -> unavailableIndices.refused(refusal, result.hasProgressed()));
-            if (result.hasProgressed()) {
+            result.forUnavailableIndices()
+                    .forEach(waiting -> unavailableIndices.postponeOrReject(waiting, result.hasAnyOutcome()));
+            if (result.hasAnyOutcome()) {
                 outage.endAndLogRecovery();
             }
             if (!result.toRetry().isEmpty() && !pauseAfter(result)) {
@@ -120,7 +121,7 @@ final class BulkWorker {
         Duration pause = outage.failed(
                 result.retryReason(),
                 result.toRetry().size() + " operations are waiting to be retried: " + result.retryReason());
-        if (result.hasProgressed()) {
+        if (result.hasAnyOutcome()) {
             outage.reset(); // a server that takes a part of each request is only busy
         }
         return queue.pause(pause);

@@ -8,8 +8,8 @@ import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.document.DocumentAdapter;
+import io.effectivelyonce.elasticsearch.index.IndexCheckpoints;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
-import io.effectivelyonce.elasticsearch.index.ProgressMarks;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.elasticsearch.queue.VersionPrecedence;
 import io.effectivelyonce.sink.ErrorTolerance;
@@ -40,7 +40,8 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
     private final OperationQueue queue;
     private final InFlightRequests inFlight = new InFlightRequests();
     private final List<TaskThread> threads = new ArrayList<>();
-    private final Optional<ProgressMarks> marks;
+    /** Present if ids or versions consist of offsets, so that a recreated topic has to be noticed. */
+    private final Optional<IndexCheckpoints> checkpoints;
 
     /** Starts the workers. The server isn't contacted before there is a record. */
     public ElasticsearchSinkWriter(
@@ -69,10 +70,10 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
         RecreatedTopics recreatedTopics =
                 new RecreatedTopics(indices, metrics.ofTask(), config.onTooOld(), config.hasOffsetsAsVersions());
         BulkResultHandler resultHandler = new BulkResultHandler(results, queue, tolerance, metrics, recreatedTopics);
-        LastProgress progress = new LastProgress();
+        LastSuccess lastSuccess = new LastSuccess();
         RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
         UnavailableIndices unavailableIndices = new UnavailableIndices(
-                queue, resultHandler, config.retry(), warning, progress, config.unavailableIndexTimeout());
+                queue, resultHandler, config.retry(), warning, lastSuccess, config.unavailableIndexTimeout());
         InFlightLimit limit = new InFlightLimit(
                 config.bulksInFlight(), config.batching().operations(), metrics.ofTask(), System::nanoTime);
         IntStream.range(0, config.bulksInFlight())
@@ -84,15 +85,15 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                                 resultHandler,
                                 queue,
                                 metrics,
-                                progress,
+                                lastSuccess,
                                 new Outage("Writing to the cluster", config.retry(), warning, InstantSource.system()),
                                 unavailableIndices,
                                 limit)::run,
                         this::fail))
                 .forEach(threads::add);
-        this.marks = config.dependsOnOffsets() ? Optional.of(indices.progress()) : Optional.empty();
-        marks.ifPresent(read -> threads.add(
-                new TaskThread(config.name() + "-marks", () -> read.storeUntilClosed(indices), this::fail)));
+        this.checkpoints = config.dependsOnOffsets() ? Optional.of(indices.checkpoints()) : Optional.empty();
+        checkpoints.ifPresent(known -> threads.add(
+                new TaskThread(config.name() + "-checkpoints", () -> known.storeUntilClosed(indices), this::fail)));
         threads.forEach(TaskThread::start);
     }
 
@@ -104,8 +105,8 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
 
     @Override
     public void write(List<PendingRecord<BulkOperation>> records) {
-        marks.ifPresent(read ->
-                records.forEach(record -> read.writes(record.event().key().index(), record)));
+        checkpoints.ifPresent(known ->
+                records.forEach(record -> known.writes(record.event().key().index(), record)));
         List<WriteResult<BulkOperation>> superseded = queue.add(records);
         if (!superseded.isEmpty()) {
             metrics.superseded(superseded.size());
@@ -134,7 +135,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
 
     @Override
     public void close(Duration atMost) {
-        marks.ifPresent(ProgressMarks::close);
+        checkpoints.ifPresent(IndexCheckpoints::close);
         queue.close();
         long until = System.nanoTime() + atMost.toNanos();
         threads.forEach(thread -> thread.join(Duration.ofNanos(until - System.nanoTime())));

@@ -20,10 +20,10 @@ final class ItemResults {
     private final Map<QueuedOperation, String> existingVersions = new HashMap<>();
     private final Map<QueuedOperation, Unsynced> unsynced = new LinkedHashMap<>();
     private final Map<QueuedOperation, RecordException> invalid = new LinkedHashMap<>();
-    private final Map<QueuedOperation, ReadPosition> marksToCheck = new LinkedHashMap<>();
+    private final Map<QueuedOperation, ReadPosition> checkpointsToCheck = new LinkedHashMap<>();
     private final Map<QueuedOperation, String> serverErrors = new LinkedHashMap<>();
     private final Map<String, Integer> retriesByStatus = new HashMap<>();
-    private final IndexRefusals refusals = new IndexRefusals();
+    private final UnavailableIndexOperations forUnavailableIndices = new UnavailableIndexOperations();
     private final List<QueuedOperation> toRetry = new ArrayList<>();
     private Optional<String> retryReason = Optional.empty();
     private Optional<String> misconfiguration = Optional.empty();
@@ -73,13 +73,13 @@ final class ItemResults {
             retryReason = Optional.of(failed.reason());
         } else if (result instanceof ItemResult.Unavailable unavailable) {
             if (unavailable.wholeIndex()) {
-                refusals.add(queued, unavailable.reason());
+                forUnavailableIndices.add(queued, unavailable.reason());
             } else {
                 toRetry.add(queued);
                 retryReason = Optional.of(unavailable.reason());
             }
         } else if (result instanceof ItemResult.Misconfigured wrong) {
-            refusals.add(queued, wrong.message());
+            forUnavailableIndices.add(queued, wrong.message());
             misconfiguration = Optional.of(wrong.message());
         }
     }
@@ -100,16 +100,16 @@ final class ItemResults {
         retryReason = Optional.of(reason);
     }
 
-    /** Takes the duplicate and stale operations of another log out of the completed ones. */
+    /** Takes the duplicate and stale operations of another topic of the same name out of the completed ones. */
     void withdrawConflicts(RecreatedTopics topics) {
         for (CompletedOperation each : completed) {
             if (each.outcome() != Outcome.APPLIED) {
                 topics.check(each.operation(), each.outcome(), this);
             }
         }
-        if (!invalid.isEmpty() || !marksToCheck.isEmpty()) {
+        if (!invalid.isEmpty() || !checkpointsToCheck.isEmpty()) {
             completed.removeIf(
-                    each -> invalid.containsKey(each.operation()) || marksToCheck.containsKey(each.operation()));
+                    each -> invalid.containsKey(each.operation()) || checkpointsToCheck.containsKey(each.operation()));
         }
     }
 
@@ -117,13 +117,16 @@ final class ItemResults {
         invalid.put(conflict, error);
     }
 
-    void awaitMarkCheck(QueuedOperation conflict, ReadPosition mark) {
-        marksToCheck.put(conflict, mark);
+    void awaitCheckOf(QueuedOperation conflict, ReadPosition checkpoint) {
+        checkpointsToCheck.put(conflict, checkpoint);
     }
 
-    /** Operations that get no result before the task has checked a mark, each with that mark. */
-    Map<QueuedOperation, ReadPosition> marksToCheck() {
-        return marksToCheck;
+    /**
+     * Operations that get no result before the task has compared a checkpoint with the topic, each with that
+     * checkpoint.
+     */
+    Map<QueuedOperation, ReadPosition> checkpointsToCheck() {
+        return checkpointsToCheck;
     }
 
     List<CompletedOperation> completed() {
@@ -146,8 +149,8 @@ final class ItemResults {
     }
 
     /** Operations for indices that take no writes at the moment. */
-    IndexRefusals refusals() {
-        return refusals;
+    UnavailableIndexOperations forUnavailableIndices() {
+        return forUnavailableIndices;
     }
 
     /** Other operations to retry. */

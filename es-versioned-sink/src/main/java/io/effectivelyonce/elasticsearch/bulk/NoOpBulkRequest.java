@@ -26,7 +26,7 @@ final class NoOpBulkRequest {
     private NoOpBulkRequest() {}
 
     /**
-     * @param pipeline the connector's pipeline, without which a cluster that has no ingest node would pass the probe
+     * @param pipeline the connector's pipeline, without which a cluster that has no ingest node would accept the probe
      */
     static byte[] body(String index, Optional<String> pipeline) {
         String pipelineField = pipeline.isPresent() ? ",\"pipeline\":" + JsonObjects.text(pipeline.get()) : "";

@@ -4,8 +4,8 @@ import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.index.FirstRange;
 import io.effectivelyonce.elasticsearch.index.FirstRanges;
+import io.effectivelyonce.elasticsearch.index.IndexCheckpoints;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
-import io.effectivelyonce.elasticsearch.index.ProgressMarks;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
@@ -23,11 +23,11 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Passes version conflicts and the marks of their indices to the {@link ReusedOffsetDetector}. */
+/** Hands version conflicts and the checkpoints of their indices to the {@link ReusedOffsetDetector}. */
 final class RecreatedTopics {
 
     private final FirstRanges firstRanges;
-    private final ProgressMarks progress;
+    private final IndexCheckpoints checkpoints;
     private final ReusedOffsetDetector reused;
     private final TooOldBehavior behavior;
     private final boolean offsetsAreVersions;
@@ -35,14 +35,17 @@ final class RecreatedTopics {
 
     RecreatedTopics(IndexRegistry indices, TaskMetrics metrics, TooOldBehavior behavior, boolean offsetsAreVersions) {
         this.offsetsAreVersions = offsetsAreVersions;
-        this.firstRanges = indices.offsets();
-        this.progress = indices.progress();
+        this.firstRanges = indices.firstRanges();
+        this.checkpoints = indices.checkpoints();
         this.reused = new ReusedOffsetDetector(metrics, InstantSource.system());
         this.behavior = behavior;
         metrics.register(TooOldRecordHandler.METRIC, tooOld::sum);
     }
 
-    /** Withdraws the outcome of a duplicate or stale operation if its record is, or may be, from another log. */
+    /**
+     * Withdraws the outcome of a duplicate or stale operation if its record is, or may be, from another topic of the
+     * same name.
+     */
     void check(QueuedOperation conflict, Outcome outcome, ItemResults results) {
         SinkRecord record = conflict.record().record();
         String index = conflict.operation().key().index();
@@ -56,14 +59,14 @@ final class RecreatedTopics {
         } else if (verdict instanceof TopicVerdict.NeedsCheck check) {
             // A check sends the applied records of a bulk again, which a task that doesn't stop would then report.
             if (behavior == TooOldBehavior.FAIL && !first.get().recreated()) {
-                results.awaitMarkCheck(conflict, check.checkpoint());
+                results.awaitCheckOf(conflict, check.checkpoint());
             } else {
                 treatAsTooOld(conflict, check.evidence(), results);
             }
         } else if (first.get().recreated()) {
             treatAsTooOld(conflict, "index " + index + " was written from older records at the same offsets", results);
-        } else if (verdict instanceof TopicVerdict.Suspected doubt) {
-            reused.warnOfDropped(record, doubt.evidence());
+        } else if (verdict instanceof TopicVerdict.Suspected suspected) {
+            reused.warnOfDropped(record, suspected.evidence());
         } else if (offsetsAreVersions && outcome == Outcome.STALE && firstRanges.hasOtherTopic(index, record)) {
             reused.checkStale(record, firstRanges.isNewPartition(index, record));
         } else if (offsetsAreVersions && outcome == Outcome.STALE) {
@@ -73,11 +76,12 @@ final class RecreatedTopics {
 
     private TopicVerdict judge(PendingRecord<BulkOperation> record, String index, FirstRange first) {
         List<OffsetCheckpoint> covering = Stream.concat(
-                        progress.of(index, record.assignment().partition()).stream(), Stream.of(first.mark()))
-                .filter(mark -> record.offset() <= mark.to())
+                        checkpoints.of(index, record.assignment().partition()).stream(),
+                        Stream.of(first.asCheckpoint()))
+                .filter(checkpoint -> record.offset() <= checkpoint.to())
                 .toList();
         TopicVerdict verdict = reused.judge(record, covering);
-        // The first mark has the newest timestamp, and so causes the fewest needless warnings.
+        // The first checkpoint has the newest timestamp, and so causes the fewest needless warnings.
         return verdict instanceof TopicVerdict.Suspected ? reused.judge(record, covering.subList(0, 1)) : verdict;
     }
 

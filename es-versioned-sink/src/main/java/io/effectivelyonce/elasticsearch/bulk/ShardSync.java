@@ -108,7 +108,7 @@ final class ShardSync {
             Map<Shard, Long> sequenceNumbers = new LinkedHashMap<>();
             syncUndecided().forEach((shard, synced) -> {
                 // An index that syncs its translog later doesn't promise that a successful write is on disk either.
-                if (synced.copies() == 1 || indices.syncsLogLater(shard.index())) {
+                if (synced.copies() == 1 || indices.syncsTranslogLater(shard.index())) {
                     durable.addAll(undecided.remove(shard));
                 } else {
                     sequenceNumbers.put(shard, synced.sequenceNumber());

@@ -3,7 +3,7 @@ package io.effectivelyonce.elasticsearch.bulk;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.RetryConfig;
-import io.effectivelyonce.elasticsearch.bulk.IndexRefusals.Refusal;
+import io.effectivelyonce.elasticsearch.bulk.UnavailableIndexOperations.OfIndex;
 import io.effectivelyonce.elasticsearch.config.BatchOptions;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.sink.RecordException;
@@ -24,7 +24,7 @@ final class UnavailableIndices {
     private final BulkResultHandler resultHandler;
     private final RetryConfig retry;
     private final RepeatedWarning warning;
-    private final LastProgress progress;
+    private final LastSuccess lastSuccess;
     private final Optional<Duration> indexTimeout;
     private final Map<String, Outage> indices = new HashMap<>();
 
@@ -34,13 +34,13 @@ final class UnavailableIndices {
             BulkResultHandler resultHandler,
             RetryConfig retry,
             RepeatedWarning warning,
-            LastProgress progress,
+            LastSuccess lastSuccess,
             Optional<Duration> indexTimeout) {
         this.queue = queue;
         this.resultHandler = resultHandler;
         this.retry = retry;
         this.warning = warning;
-        this.progress = progress;
+        this.lastSuccess = lastSuccess;
         this.indexTimeout = indexTimeout;
     }
 
@@ -50,31 +50,31 @@ final class UnavailableIndices {
      *
      * @param othersSucceeded whether others of the same batch succeeded
      */
-    synchronized void refused(Refusal refusal, boolean othersSucceeded) {
-        String name = refusal.index();
+    synchronized void postponeOrReject(OfIndex waiting, boolean othersSucceeded) {
+        String name = waiting.index();
         if (othersSucceeded || !queue.isPaused(name)) {
-            indices.remove(name); // it has taken writes since the last refusal
+            indices.remove(name); // it has taken writes since it was last unavailable
         }
         Outage outage = indices.computeIfAbsent(
                 name, absent -> new Outage("Writing to index " + name, retry, warning, InstantSource.system()));
         if (indexTimeout.isPresent() && outage.duration().compareTo(indexTimeout.get()) >= 0) {
-            reject(refusal, outage.duration());
+            reject(waiting, outage.duration());
             queue.pauseIndex(name, List.of(), Duration.ZERO);
             return;
         }
-        outage.restartTimeout(progress.sinceLast());
-        BulkLog.repeating(refusal.operations(), refusal.reason());
+        outage.restartTimeout(lastSuccess.sinceLast());
+        BulkLog.repeating(waiting.operations(), waiting.reason());
         Duration pause = outage.failed(
-                refusal.reason(),
-                refusal.operations().size() + " operations are waiting to be retried: " + refusal.reason());
-        queue.pauseIndex(name, refusal.operations(), pause);
+                waiting.reason(),
+                waiting.operations().size() + " operations are waiting to be retried: " + waiting.reason());
+        queue.pauseIndex(name, waiting.operations(), pause);
     }
 
-    private void reject(Refusal refusal, Duration duration) {
-        String message = "index " + refusal.index() + " has accepted no writes for " + duration.toMillis()
+    private void reject(OfIndex waiting, Duration duration) {
+        String message = "index " + waiting.index() + " has accepted no writes for " + duration.toMillis()
                 + " ms, which is more than " + BatchOptions.UNAVAILABLE_INDEX_TIMEOUT + "; the last reason: "
-                + refusal.reason() + ". Make it writable and send the record again";
-        refusal.operations()
+                + waiting.reason() + ". Make it writable and send the record again";
+        waiting.operations()
                 .forEach(queued ->
                         resultHandler.rejected(queued, new RecordException(message).withReason("index-unavailable")));
     }

@@ -35,11 +35,11 @@ final class AwsCredentialsSource {
     AwsCredentialsSource(OptionValues values) {
         AwsCredentialsProvider chosen = switch (values.text(AwsOptions.PROVIDER).toLowerCase(Locale.ROOT)) {
             case AwsOptions.WEB_IDENTITY ->
-                owned(StsWebIdentityTokenFileCredentialsProvider.builder()
+                closedLater(StsWebIdentityTokenFileCredentialsProvider.builder()
                         .stsClient(sts(values, AnonymousCredentialsProvider.create()))
                         .build());
             case AwsOptions.CONTAINER ->
-                owned(ContainerCredentialsProvider.builder().build());
+                closedLater(ContainerCredentialsProvider.builder().build());
             default -> AwsKeys.of(values);
         };
         provider = values.text(AwsOptions.ROLE).isEmpty() ? chosen : assumedRole(values, chosen);
@@ -47,7 +47,7 @@ final class AwsCredentialsSource {
 
     private AwsCredentialsProvider assumedRole(OptionValues values, AwsCredentialsProvider caller) {
         String externalId = values.text(AwsOptions.EXTERNAL_ID);
-        return owned(StsAssumeRoleCredentialsProvider.builder()
+        return closedLater(StsAssumeRoleCredentialsProvider.builder()
                 .stsClient(sts(values, caller))
                 .refreshRequest(request -> request.roleArn(values.text(AwsOptions.ROLE))
                         .roleSessionName(values.text(AwsOptions.SESSION_NAME))
@@ -67,10 +67,10 @@ final class AwsCredentialsSource {
                         .socketTimeout(STS_TIMEOUT)
                         .proxyConfiguration(proxy -> proxy.useEnvironmentVariablesValues(false)));
         String endpoint = values.text(AwsOptions.STS_ENDPOINT);
-        return owned((endpoint.isEmpty() ? sts : sts.endpointOverride(URI.create(endpoint))).build());
+        return closedLater((endpoint.isEmpty() ? sts : sts.endpointOverride(URI.create(endpoint))).build());
     }
 
-    private <T extends SdkAutoCloseable> T owned(T resource) {
+    private <T extends SdkAutoCloseable> T closedLater(T resource) {
         resources.add(resource);
         return resource;
     }
@@ -79,7 +79,7 @@ final class AwsCredentialsSource {
     AwsCredentials now() throws IOException {
         try {
             return provider.resolveCredentials();
-        } catch (RuntimeException e) { // the SDK has no common type for missing settings, unreadable files and refusals
+        } catch (RuntimeException e) { // the SDK has no common type for missing settings, unreadable files and denials
             throw new IOException(
                     "there are no AWS credentials to sign with (" + e.getMessage() + "); check " + AwsOptions.PROVIDER
                             + " and " + AwsOptions.ROLE,

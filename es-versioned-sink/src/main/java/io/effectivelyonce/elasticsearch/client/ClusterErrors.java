@@ -20,7 +20,7 @@ public final class ClusterErrors {
 
     /**
      * Returns whether the cluster has reached its limit of shards. The error loses its own type when the elected master
-     * passes it to another node.
+     * hands it on to another node.
      */
     public static boolean isShardLimit(String type, String reason) {
         return type.equals("validation_exception") || reason.startsWith("Validation Failed: 1: this action would add");

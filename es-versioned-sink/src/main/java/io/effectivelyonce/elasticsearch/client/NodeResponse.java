@@ -79,7 +79,7 @@ public sealed interface NodeResponse {
         }
 
         /** The reason and the remedy if a proxy or a gateway hasn't let the client through to the node. */
-        public Optional<String> gatewayRefusal() {
+        public Optional<String> whyGatewayDenies() {
             if (status == 407) {
                 return Optional.of("the proxy refuses its login; check proxy.username and proxy.password");
             }

@@ -26,13 +26,14 @@ public final class IndexNames {
         format = IndexNameFormat.parse(
                 WriteOnceOptions.dataStreamName(values).orElse(values.text(DocumentOptions.INDEX)));
         // The default, ${topic}, is not a mistake, whatever fields the documents have.
-        String own = values.is(DocumentOptions.INDEX, "${topic}") ? "" : values.text(DocumentOptions.INDEX);
-        configured = RecordTemplate.parse(own)
+        String configuredFormat =
+                values.is(DocumentOptions.INDEX, "${topic}") ? "" : values.text(DocumentOptions.INDEX);
+        configured = RecordTemplate.parse(configuredFormat)
                 .placeholders()
                 .filter(each -> each.selector().root() != SelectorRoot.VALUE
                         && each.timeFormat().isEmpty())
                 .toList();
-        shadowed = new ShadowedFieldWarning("${%s} in " + DocumentOptions.INDEX, own);
+        shadowed = new ShadowedFieldWarning("${%s} in " + DocumentOptions.INDEX, configuredFormat);
     }
 
     static Map<String, String> parse(String pairs) {

@@ -11,7 +11,7 @@ import org.apache.kafka.connect.data.Struct;
  * its version is high enough.
  */
 public final class BulkOperation {
-    /** These characters can't occur inside a string in the first line, because quotation marks are escaped there. */
+    /** Replacing this text in the action line can't hit an id or a routing value, whose quotation marks are escaped. */
     private static final String EXTERNAL = ",\"version_type\":\"external\"";
 
     private static final String EXTERNAL_GTE = ",\"version_type\":\"external_gte\"";
@@ -19,7 +19,9 @@ public final class BulkOperation {
     private final DocumentKey key;
     private final long version;
     private final boolean removes;
+    /** The action line and, unless the operation removes the document, the document's line, in UTF-8. */
     private final byte[] lines;
+
     private final Optional<Struct> struct;
     private final boolean needsTextField;
 
@@ -113,9 +115,9 @@ public final class BulkOperation {
         return lines.length;
     }
 
-    /** Copies the lines to this position of {@code target}. Returns the position after them. */
-    public int copyTo(byte[] target, int at) {
-        System.arraycopy(lines, 0, target, at, lines.length);
+    /** Copies the lines to this position of {@code buffer}. Returns the position after them. */
+    public int copyTo(byte[] buffer, int at) {
+        System.arraycopy(lines, 0, buffer, at, lines.length);
         return at + lines.length;
     }
 }

@@ -27,8 +27,8 @@ final class BulkOperationSerializer {
     private final ValueFormat format;
     private final Optional<byte[]> softDeleted;
     private final JsonLineBuffer lines = new JsonLineBuffer();
-    private final ActionPrefix index;
-    private final ActionPrefix delete = new ActionPrefix("delete");
+    private final ActionPrefix writePrefix;
+    private final ActionPrefix deletePrefix = new ActionPrefix("delete");
 
     /**
      * @param pipeline the ingest pipeline for documents; soft deletes don't go through it
@@ -39,7 +39,7 @@ final class BulkOperationSerializer {
             VersionType versionType, Optional<String> pipeline, ValueFormat format, Optional<String> softDeleteField) {
         this.versionType = new SerializedString(",\"version_type\":\"" + ChoiceValidator.word(versionType) + "\"");
         this.creates = versionType == VersionType.INTERNAL;
-        this.index = new ActionPrefix(creates ? "create" : "index");
+        this.writePrefix = new ActionPrefix(creates ? "create" : "index");
         this.pipeline = pipeline;
         this.format = format;
         this.softDeleted = softDeleteField.map(this::softDeletedDocument);
@@ -73,7 +73,7 @@ final class BulkOperationSerializer {
     }
 
     BulkOperation index(DocumentKey key, long version, Schema schema, Object value) {
-        writeAction(index, key, version, pipeline);
+        writeAction(writePrefix, key, version, pipeline);
         if (value instanceof Struct struct) {
             boolean needsTextField = DocumentSerializer.writeDraft(schema, struct, format, lines);
             lines.endLine();
@@ -86,10 +86,10 @@ final class BulkOperationSerializer {
 
     BulkOperation delete(DocumentKey key, long version) {
         if (softDeleted.isEmpty()) {
-            writeAction(delete, key, version, Optional.empty());
+            writeAction(deletePrefix, key, version, Optional.empty());
             return BulkOperation.delete(key, version, lines.end());
         }
-        writeAction(index, key, version, Optional.empty());
+        writeAction(writePrefix, key, version, Optional.empty());
         lines.append(softDeleted.get());
         return BulkOperation.index(key, version, lines.end());
     }

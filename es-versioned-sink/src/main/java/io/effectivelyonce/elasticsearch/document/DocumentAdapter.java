@@ -40,11 +40,16 @@ public final class DocumentAdapter {
         return new Request();
     }
 
-    private record Target(String index, Schema schema) {}
+    private record SchemaInIndex(String index, Schema schema) {}
 
     /** The documents of one request, for which each schema is compared with its index only once. */
     public final class Request {
-        private final Map<Target, Optional<UnaryOperator<Object>>> byTarget = new HashMap<>();
+        /**
+         * The rule that fits a struct to its index; empty if all its values fit as they are. A rule returns a
+         * {@link SchemaAndValue} to write instead, or the struct itself if that stays.
+         */
+        private final Map<SchemaInIndex, Optional<UnaryOperator<Object>>> rulesOfRequest = new HashMap<>();
+
         private JsonLineBuffer line;
 
         private Request() {}
@@ -94,8 +99,8 @@ public final class DocumentAdapter {
                 return operation;
             }
             Struct struct = operation.struct().get();
-            Optional<UnaryOperator<Object>> rule =
-                    byTarget.computeIfAbsent(new Target(operation.key().index(), struct.schema()), this::rule);
+            Optional<UnaryOperator<Object>> rule = rulesOfRequest.computeIfAbsent(
+                    new SchemaInIndex(operation.key().index(), struct.schema()), this::rule);
             Object fitted = rule.isEmpty() ? struct : rule.get().apply(struct);
             if (!(fitted instanceof SchemaAndValue) && !operation.needsTextField()) {
                 return operation;
@@ -107,9 +112,9 @@ public final class DocumentAdapter {
             return operation.withDocument(line.end());
         }
 
-        private Optional<UnaryOperator<Object>> rule(Target target) {
-            return rules.computeIfAbsent(target.index(), index -> new FieldRules(index, format.numericDates()))
-                    .of(target.schema(), indices.mapping(target.index()));
+        private Optional<UnaryOperator<Object>> rule(SchemaInIndex key) {
+            return rules.computeIfAbsent(key.index(), index -> new FieldRules(index, format.numericDates()))
+                    .of(key.schema(), indices.mapping(key.index()));
         }
     }
 }

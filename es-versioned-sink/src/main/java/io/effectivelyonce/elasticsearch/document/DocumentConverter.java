@@ -70,7 +70,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         this.source = comparesOffsets && config.topics().size() != 1
                 ? Optional.of(new OffsetSource(config))
                 : Optional.empty();
-        this.firstRanges = config.dependsOnOffsets() ? Optional.of(indices.offsets()) : Optional.empty();
+        this.firstRanges = config.dependsOnOffsets() ? Optional.of(indices.firstRanges()) : Optional.empty();
     }
 
     @Override

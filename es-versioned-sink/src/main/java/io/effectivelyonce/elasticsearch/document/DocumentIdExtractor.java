@@ -36,13 +36,13 @@ final class DocumentIdExtractor {
 
     private final List<Selector> from;
     private final boolean ofPosition;
-    private final Optional<CoordinateIdValidator> ofCoordinates;
+    private final Optional<CoordinateIdValidator> coordinateValidator;
 
     private DocumentIdExtractor(
             List<Selector> from, boolean ofPosition, Optional<CoordinateIdValidator> ofCoordinates) {
         this.from = List.copyOf(from);
         this.ofPosition = ofPosition;
-        this.ofCoordinates = ofCoordinates;
+        this.coordinateValidator = ofCoordinates;
     }
 
     static DocumentIdExtractor from(List<Selector> selectors) {
@@ -60,7 +60,7 @@ final class DocumentIdExtractor {
     }
 
     String of(SinkRecord record) {
-        ofCoordinates.ifPresent(ids -> ids.validate(record));
+        coordinateValidator.ifPresent(ids -> ids.validate(record));
         return ofPosition
                 ? record.topic() + "+" + record.originalKafkaPartition() + "+" + record.originalKafkaOffset()
                 : checked(text(record));

@@ -31,7 +31,9 @@ final class FieldRules {
 
     private final String index;
     private final boolean numericDates;
+    /** The warning about coerced values, by the path of the field. */
     private final Map<String, RepeatedWarning> coerced = new ConcurrentHashMap<>();
+    /** The logical type of the last time that was written as a number, by the path of the field. */
     private final Map<String, String> timeTypes = new ConcurrentHashMap<>();
 
     FieldRules(String index, boolean numericDates) {
@@ -56,16 +58,24 @@ final class FieldRules {
             warnOfUnit(schema, field, path);
             return numericDates ? Optional.empty() : LegacyFieldEncodings.of(schema, field);
         }
-        return LegacyFieldEncodings.of(schema, field)
-                .or(() -> TextFieldEncodings.of(schema, field))
-                .or(() -> schema.type() == Schema.Type.STRUCT && field.isObject()
-                        ? ofStruct(schema, field, path + ".")
-                        : Coercion.of(schema, field).map(changes -> warnIf(changes, field, path)));
+        Optional<UnaryOperator<Object>> legacy = LegacyFieldEncodings.of(schema, field);
+        if (legacy.isPresent()) {
+            return legacy;
+        }
+        Optional<UnaryOperator<Object>> asText = TextFieldEncodings.of(schema, field);
+        if (asText.isPresent()) {
+            return asText;
+        }
+        if (schema.type() == Schema.Type.STRUCT && field.isObject()) {
+            return ofStruct(schema, field, path + ".");
+        }
+        return Coercion.of(schema, field).map(changes -> warnIf(changes, field, path));
     }
 
     /**
-     * A {@code oneOf} keeps the converter's struct in an index that has the fields of that struct, and where an object
-     * field would refuse the value of its branch.
+     * Fits a {@code oneOf}, which a converter delivers as a struct with one member for each branch. Normally only the
+     * value of the branch that is set is written. The whole struct is written if the index has the fields of that
+     * struct, or if an object field would refuse the value of the branch.
      */
     private Object fitOneOf(Struct union, MappedField field, String path) {
         Optional<SelectedValue> branch = UnionStructs.branch(union);
@@ -74,15 +84,12 @@ final class FieldRules {
         }
         Schema schema = branch.get().schema();
         if (hasMemberForObject(field, union.schema()) || (field.isObject() && isScalar(schema))) {
-            Object fitted = ofStruct(union.schema(), field, path + ".")
-                    .map(rule -> rule.apply(union))
-                    .orElse(union);
-            return fitted instanceof SchemaAndValue ? fitted : LegacyFieldEncodings.members(union);
+            Object fitted = applyIfPresent(ofStruct(union.schema(), field, path + "."), union);
+            return isRewritten(fitted) ? fitted : LegacyFieldEncodings.members(union);
         }
-        return ofField(schema, field, path)
-                .map(rule -> rule.apply(branch.get().value()))
-                .filter(SchemaAndValue.class::isInstance)
-                .orElse(union);
+        Object fitted =
+                applyIfPresent(ofField(schema, field, path), branch.get().value());
+        return isRewritten(fitted) ? fitted : union;
     }
 
     /**
@@ -117,7 +124,7 @@ final class FieldRules {
         for (Field field : struct.schema().fields()) {
             Object value = apply(
                     rules.getOrDefault(field.name(), UnaryOperator.identity()), struct.getWithoutDefault(field.name()));
-            changed |= value instanceof SchemaAndValue;
+            changed |= isRewritten(value);
             members.put(field.name(), withSchema(field.schema(), value));
         }
         return changed ? new SchemaAndValue(null, members) : struct;
@@ -129,7 +136,7 @@ final class FieldRules {
         for (Object element : list) {
             elements.add(apply(rule, element));
         }
-        return elements.stream().anyMatch(SchemaAndValue.class::isInstance)
+        return elements.stream().anyMatch(FieldRules::isRewritten)
                 ? new SchemaAndValue(
                         null,
                         elements.stream()
@@ -140,6 +147,15 @@ final class FieldRules {
 
     private static Object apply(UnaryOperator<Object> rule, Object value) {
         return value == null ? null : rule.apply(value);
+    }
+
+    private static Object applyIfPresent(Optional<UnaryOperator<Object>> rule, Object value) {
+        return rule.isPresent() ? rule.get().apply(value) : value;
+    }
+
+    /** Whether a rule has returned something to write instead of its argument. */
+    private static boolean isRewritten(Object resultOfRule) {
+        return resultOfRule instanceof SchemaAndValue;
     }
 
     static SchemaAndValue withSchema(Schema schema, Object value) {

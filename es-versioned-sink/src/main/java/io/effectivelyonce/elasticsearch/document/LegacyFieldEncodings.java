@@ -26,8 +26,8 @@ final class LegacyFieldEncodings {
     private LegacyFieldEncodings() {}
 
     /**
-     * Returns the conversion that this field needs for values of the schema, if it needs one. A conversion returns its
-     * argument to keep the normal encoding.
+     * Returns the conversion that this field needs for values of the schema, if it needs one. A conversion returns a
+     * {@link SchemaAndValue} to write instead, or its argument to keep the normal encoding.
      */
     static Optional<UnaryOperator<Object>> of(Schema schema, MappedField field) {
         UnaryOperator<Object> plain = value -> new SchemaAndValue(null, value);

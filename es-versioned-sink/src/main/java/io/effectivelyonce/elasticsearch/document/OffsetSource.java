@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class OffsetSource {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetSource.class);
 
-    /** They take about two megabytes. */
+    /** This many documents take about two megabytes. */
     private static final int REMEMBERED_DOCUMENTS = 10_000;
 
     private static final String REMEDY = "Give each topic its own index in " + DocumentOptions.INDEX + ", add topic to "

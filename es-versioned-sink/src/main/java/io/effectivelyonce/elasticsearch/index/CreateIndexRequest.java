@@ -10,7 +10,7 @@ import java.util.Optional;
 record CreateIndexRequest(Map<String, Object> settings, Map<String, Object> mapping) {
 
     /**
-     * The body of the request, including what writes with versions require: the marker of their source, and
+     * The body of the request, including what writes with versions require: the version source, and
      * {@code index.gc_deletes}.
      */
     String body(String versionSource, Optional<Duration> gcDeletes) {
@@ -19,7 +19,7 @@ record CreateIndexRequest(Map<String, Object> settings, Map<String, Object> mapp
             allSettings.put("index.gc_deletes", gcDeletes.get().toMillis() + "ms");
         }
         Map<String, Object> fullMapping = new LinkedHashMap<>(mapping);
-        fullMapping.put("_meta", VersionSourceMarker.put(IndexState.metaOf(mapping), versionSource));
+        fullMapping.put("_meta", IndexMeta.put(IndexState.metaOf(mapping), versionSource));
         return JsonObjects.text(Map.of("settings", allSettings, "mappings", fullMapping));
     }
 

@@ -13,15 +13,15 @@ import java.util.Optional;
  */
 public record FirstRange(long from, long to, long newest, boolean recreated) {
     static Optional<FirstRange> parse(Object json) {
-        return json instanceof Map<?, ?> mark
-                        && mark.get("from") instanceof Number first
-                        && mark.get("to") instanceof Number last
-                        && mark.get("newest") instanceof Number time
+        return json instanceof Map<?, ?> range
+                        && range.get("from") instanceof Number first
+                        && range.get("to") instanceof Number last
+                        && range.get("newest") instanceof Number time
                 ? Optional.of(new FirstRange(
                         first.longValue(),
                         last.longValue(),
                         time.longValue(),
-                        Boolean.TRUE.equals(mark.get("recreated"))))
+                        Boolean.TRUE.equals(range.get("recreated"))))
                 : Optional.empty();
     }
 
@@ -39,12 +39,12 @@ public record FirstRange(long from, long to, long newest, boolean recreated) {
 
     /** Returns the range after it was compared with a record of its partition. */
     FirstRange comparedWith(long offset, long timestamp) {
-        return offset >= from && mark().isContradictedBy(offset, timestamp)
+        return offset >= from && asCheckpoint().isContradictedBy(offset, timestamp)
                 ? new FirstRange(from, to, newest, true)
                 : this;
     }
 
-    public OffsetCheckpoint mark() {
+    public OffsetCheckpoint asCheckpoint() {
         return OffsetCheckpoint.ofRange(from, to, newest);
     }
 }

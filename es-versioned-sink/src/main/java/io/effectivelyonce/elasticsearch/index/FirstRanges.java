@@ -19,6 +19,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class FirstRanges {
     private static final String ENTRY = "offsets";
 
+    /** What this task has read of each partition, from which a missing range is made. */
     private final Map<TopicPartition, Run> runs = new HashMap<>();
 
     /**
@@ -34,14 +35,21 @@ public final class FirstRanges {
     private final Map<String, Set<TopicPartition>> newPartitions = new HashMap<>();
 
     /** The indices that get a warning once they have ranges of several topics. */
-    private final Set<String> toWarnOf = new HashSet<>();
+    private final Set<String> toWarnOfSeveralTopics = new HashSet<>();
 
     /**
      * What the task has read of a partition since its offset last went back. The range ends at the first gap, which may
      * hide a record that a filter has dropped.
+     *
+     * @param from the first offset read
+     * @param firstTimestamp the timestamp of the record at {@code from}
+     * @param to the last offset of the part without a gap
+     * @param newest the highest timestamp in that part
+     * @param last the last offset read, which may lie beyond a gap
      */
     private record Run(long from, long firstTimestamp, long to, long newest, long last) {
 
+        /** Adds the run of the next record, or begins again with it if its offset has gone back. */
         Run then(Run next) {
             if (next.from <= last) {
                 return next;
@@ -68,7 +76,7 @@ public final class FirstRanges {
      */
     public synchronized void writes(String index, SinkRecord record, boolean comparesOffsets) {
         if (comparesOffsets && !ranges.containsKey(index)) {
-            toWarnOf.add(index);
+            toWarnOfSeveralTopics.add(index);
         }
         if (record.timestamp() != null) {
             ranges.computeIfAbsent(index, absent -> new HashMap<>()).putIfAbsent(partition(record), Optional.empty());
@@ -91,33 +99,47 @@ public final class FirstRanges {
     }
 
     /**
-     * Compares the stored ranges with what the task has read. Returns the change of the mapping that stores the result,
-     * if one is needed.
+     * Updates the task's ranges for an index from the stored ranges and from what the task has read. Returns the change
+     * of the mapping that stores the result, if one is needed.
      */
-    synchronized Optional<Map<String, Object>> compare(String index, Map<String, Object> meta) {
-        Map<?, ?> stored = VersionSourceMarker.entries(meta).get(ENTRY) instanceof Map<?, ?> all ? all : Map.of();
-        Map<Object, Object> wanted = new LinkedHashMap<>(stored);
-        for (Map.Entry<TopicPartition, Optional<FirstRange>> own :
-                ranges.getOrDefault(index, Map.of()).entrySet()) {
-            String name = own.getKey().toString();
-            if (own.getValue().isEmpty() && !stored.containsKey(name)) {
-                newPartitions.computeIfAbsent(index, absent -> new HashSet<>()).add(own.getKey());
-            }
-            Run run = runs.get(own.getKey());
-            FirstRange range = FirstRange.parse(stored.get(name))
-                    .or(own::getValue)
-                    .orElseGet(() -> new FirstRange(run.from(), run.to(), run.newest(), false))
-                    .comparedWith(run.from(), run.firstTimestamp());
-            own.setValue(Optional.of(range));
-            wanted.put(name, range.json());
-        }
-        topics.put(index, wanted.keySet().stream().map(FirstRanges::topic).collect(Collectors.toSet()));
-        if (topics.get(index).size() > 1 && toWarnOf.remove(index)) {
-            ReusedOffsetDetector.warnOfSeveralTopics("index " + index, topics.get(index));
-        }
+    synchronized Optional<Map<String, Object>> updateAndGetMappingChange(String index, Map<String, Object> meta) {
+        Map<?, ?> stored = IndexMeta.entries(meta).get(ENTRY) instanceof Map<?, ?> all ? all : Map.of();
+        Map<Object, Object> wanted = updateRanges(index, stored);
+        updateTopics(index, wanted.keySet());
         return wanted.equals(stored)
                 ? Optional.empty()
-                : Optional.of(Map.of("_meta", VersionSourceMarker.put(meta, ENTRY, wanted)));
+                : Optional.of(Map.of("_meta", IndexMeta.put(meta, ENTRY, wanted)));
+    }
+
+    /**
+     * Gives each partition that this task writes to the index its range: the stored one, or else the one in memory, or
+     * else a new one. Returns all ranges that the index should have, as JSON by the partition's name.
+     */
+    private Map<Object, Object> updateRanges(String index, Map<?, ?> stored) {
+        Map<Object, Object> wanted = new LinkedHashMap<>(stored);
+        for (Map.Entry<TopicPartition, Optional<FirstRange>> entry :
+                ranges.getOrDefault(index, Map.of()).entrySet()) {
+            String name = entry.getKey().toString();
+            if (entry.getValue().isEmpty() && !stored.containsKey(name)) {
+                newPartitions.computeIfAbsent(index, absent -> new HashSet<>()).add(entry.getKey());
+            }
+            Run run = runs.get(entry.getKey());
+            FirstRange range = FirstRange.parse(stored.get(name))
+                    .or(entry::getValue)
+                    .orElseGet(() -> new FirstRange(run.from(), run.to(), run.newest(), false))
+                    .comparedWith(run.from(), run.firstTimestamp());
+            entry.setValue(Optional.of(range));
+            wanted.put(name, range.json());
+        }
+        return wanted;
+    }
+
+    /** Remembers the topics that the index has ranges of, and warns once if there are several. */
+    private void updateTopics(String index, Set<Object> rangeNames) {
+        topics.put(index, rangeNames.stream().map(FirstRanges::topic).collect(Collectors.toSet()));
+        if (topics.get(index).size() > 1 && toWarnOfSeveralTopics.remove(index)) {
+            ReusedOffsetDetector.warnOfSeveralTopics("index " + index, topics.get(index));
+        }
     }
 
     private static String topic(Object rangeName) {

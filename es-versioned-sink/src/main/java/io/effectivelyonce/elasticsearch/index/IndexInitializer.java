@@ -20,18 +20,21 @@ final class IndexInitializer {
     private static final Logger LOG = LoggerFactory.getLogger(IndexInitializer.class);
     private static final Duration DEFAULT_GC_DELETES = Duration.ofSeconds(60);
 
-    /** Creating the index and its marker takes three attempts; the others are for concurrent changes by others. */
+    /**
+     * Creating the index and recording its version source takes three attempts; the others are for concurrent changes
+     * by others.
+     */
     private static final int ATTEMPTS = 5;
 
     private final ClusterClient server;
     private final IndexRequirements rules;
     private final String credentialsKey;
 
-    /** Indices that have had a marker while this task was running. */
-    private final Set<String> markedBefore = ConcurrentHashMap.newKeySet();
+    /** Indices that have had a version source while this task was running. */
+    private final Set<String> hadVersionSource = ConcurrentHashMap.newKeySet();
 
-    /** Indices whose marker can't be written. A task logs that once. */
-    private final Set<String> unmarkable = ConcurrentHashMap.newKeySet();
+    /** Indices whose version source can't be written. A task logs that once. */
+    private final Set<String> withUnwritableMapping = ConcurrentHashMap.newKeySet();
 
     /** Indices that keep the versions of deleted documents for too short a time. A task logs that once. */
     private final Set<String> shortGcDeletes = ConcurrentHashMap.newKeySet();
@@ -52,20 +55,21 @@ final class IndexInitializer {
     /**
      * The index is ready for writes.
      *
-     * @param marked whether the marker was written just now
+     * @param recordedVersionSource whether the version source was written just now
      */
-    record Ready(IndexState state, boolean marked) implements Result {}
+    record Ready(IndexState state, boolean recordedVersionSource) implements Result {}
 
     /** There is no index; the server creates it with the first write. */
     record LeftToServer() implements Result {}
 
     /**
-     * Prepares an index.
+     * Prepares an index. Each attempt reads the index and makes at most one change: it creates the index, or records
+     * the version source.
      *
      * @throws ConnectException if it can't be written to until the index or the configuration is changed
      */
     Result prepare(String index) throws InterruptedException {
-        boolean marked = false;
+        boolean recordedVersionSource = false;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             NodeResponse reply = server.ask("GET", IndexState.path(index), "");
             if (reply instanceof NoResponse none) {
@@ -91,29 +95,30 @@ final class IndexInitializer {
             rules.problems(state).values().stream().findFirst().ifPresent(why -> {
                 throw new ConnectException(why);
             });
-            Optional<IndexState.Concrete> unmarked = state.indices().stream()
-                    .filter(concrete -> !VersionSourceMarker.in(concrete.meta()).equals(rules.versionSource()))
-                    .filter(concrete -> !unmarkable.contains(concrete.name()))
+            Optional<IndexState.Concrete> withoutVersionSource = state.indices().stream()
+                    .filter(concrete ->
+                            !IndexMeta.versionSource(concrete.meta()).equals(rules.versionSource()))
+                    .filter(concrete -> !withUnwritableMapping.contains(concrete.name()))
                     .findFirst();
-            if (unmarked.isEmpty() || rules.target().writesOnce()) {
-                state.indices().forEach(one -> markedBefore.add(one.name()));
+            if (withoutVersionSource.isEmpty() || rules.target().writesOnce()) {
+                state.indices().forEach(one -> hadVersionSource.add(one.name()));
                 warnIfShortGcDeletes(state);
                 warnIfPipelineGetsDeletes(state);
-                return new Ready(state, marked);
+                return new Ready(state, recordedVersionSource);
             }
-            NodeResponse marking = mark(unmarked.get());
-            if (marking instanceof NoResponse none) {
+            NodeResponse recording = recordVersionSource(withoutVersionSource.get());
+            if (recording instanceof NoResponse none) {
                 return NotReady.of(none);
             }
-            if (((Response) marking).isOutage()) {
-                return NotReady.outage("the mapping of index " + index + " can't be written: " + marking);
+            if (((Response) recording).isOutage()) {
+                return NotReady.outage("the mapping of index " + index + " can't be written: " + recording);
             }
-            marked = ((Response) marking).status() == 200;
-            if (!marked) {
-                unmarkable.add(unmarked.get().name());
+            recordedVersionSource = ((Response) recording).status() == 200;
+            if (!recordedVersionSource) {
+                withUnwritableMapping.add(withoutVersionSource.get().name());
                 warnUnlessDone(
-                        (Response) marking,
-                        unmarked.get().name(),
+                        (Response) recording,
+                        withoutVersionSource.get().name(),
                         "the version source is not recorded there, so a change of it would not be noticed");
             }
         }
@@ -131,9 +136,9 @@ final class IndexInitializer {
                             + "): the credentials are refused, or lack the privilege view_index_metadata on it; check "
                             + credentialsKey);
         }
-        Optional<String> refusal = response.gatewayRefusal();
-        if (refusal.isPresent()) {
-            return NotReady.misconfigured("index " + index + " can't be read (" + response + "): " + refusal.get());
+        Optional<String> denial = response.whyGatewayDenies();
+        if (denial.isPresent()) {
+            return NotReady.misconfigured("index " + index + " can't be read (" + response + "): " + denial.get());
         }
         return NotReady.misconfigured("index " + index + " can't be read: " + response + " from "
                 + response.node() + ", which is not a response of Elasticsearch or OpenSearch; check"
@@ -173,6 +178,7 @@ final class IndexInitializer {
         return unlessCreated(name, server.ask("PUT", "/_data_stream/" + IndexState.encoded(name), ""));
     }
 
+    /** Returns empty if the index exists after this reply to its creation, and otherwise why it doesn't. */
     private Optional<NotReady> unlessCreated(String index, NodeResponse reply) {
         if (reply instanceof NoResponse none) {
             return Optional.of(NotReady.of(none));
@@ -207,8 +213,8 @@ final class IndexInitializer {
                 || response.reason().contains("already exists as alias");
     }
 
-    private NodeResponse mark(IndexState.Concrete index) throws InterruptedException {
-        if (VersionSourceMarker.in(index.meta()).isEmpty() && markedBefore.contains(index.name())) {
+    private NodeResponse recordVersionSource(IndexState.Concrete index) throws InterruptedException {
+        if (IndexMeta.versionSource(index.meta()).isEmpty() && hadVersionSource.contains(index.name())) {
             LOG.warn(
                     "The mapping of index {} no longer says where its versions come from. Probably the index was"
                             + " deleted while the task was running, and the next write made the server create it again, with"
@@ -225,7 +231,7 @@ final class IndexInitializer {
         return server.ask(
                 "PUT",
                 "/" + IndexState.encoded(index.name()) + "/_mapping",
-                JsonObjects.text(Map.of("_meta", VersionSourceMarker.put(index.meta(), rules.versionSource()))));
+                JsonObjects.text(Map.of("_meta", IndexMeta.put(index.meta(), rules.versionSource()))));
     }
 
     private void warnIfShortGcDeletes(IndexState state) {

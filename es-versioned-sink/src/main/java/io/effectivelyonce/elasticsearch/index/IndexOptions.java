@@ -13,13 +13,13 @@ import org.apache.kafka.common.config.ConfigDef.Range;
 
 /** The options for the indices themselves. */
 public final class IndexOptions {
-    /** Defined with the options for documents, because it is used for each document. */
+    /** Defined in {@code DocumentOptions}, because it is used for each document. */
     public static final String INDEX = "index.name.format";
 
-    /** Defined there as well. */
+    /** Defined in {@code DocumentOptions}. */
     public static final String PIPELINE = "pipeline";
 
-    /** Defined there as well. */
+    /** Defined in {@code DocumentOptions}. */
     public static final String DELETE_MODE = "delete.mode";
 
     /** The end of a message that refuses a data stream or an alias that rolls over. */
@@ -94,6 +94,8 @@ public final class IndexOptions {
      * The requirements that these options set.
      *
      * @param versionSource the selector of the versions
+     * @param versionKey the option that has this selector
+     * @param deletes whether the connector removes documents
      * @param likeSchema whether documents are written as {@link SchemaMapping} expects them
      */
     public static IndexRequirements rules(

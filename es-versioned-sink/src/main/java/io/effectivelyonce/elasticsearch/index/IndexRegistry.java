@@ -20,18 +20,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prepares each index before its first write: creates it if it is missing, refuses one where a version would not
- * protect documents, and records the version source in its mapping. Checks again from time to time, because an index
- * may be deleted, rolled over or changed while the task runs.
+ * Prepares each index before its first write, and knows its state. The registry
+ *
+ * <ol>
+ *   <li>has {@link IndexInitializer} create a missing index, refuse one where a version would not protect documents,
+ *       and record the version source in its mapping. It repeats that from time to time, because an index may be
+ *       deleted, rolled over or changed while the task runs;
+ *   <li>adds the fields of the records' schemas to the mapping;
+ *   <li>stores two things in {@code _meta} by which a recreated topic is noticed: the first range of offsets of each
+ *       partition before its first write ({@link FirstRanges}), and later a checkpoint of how far it was read
+ *       ({@link IndexCheckpoints});
+ *   <li>answers questions about the mapping and the settings that it has read.
+ * </ol>
  *
  * <p>If the process dies between two requests, the next task makes the remaining ones. Two tasks at the same time make
- * the same changes. If two connectors with different version sources mark an index at the same moment, the one whose
- * marker was overwritten notices at its next check, soon after.
+ * the same changes. If two connectors record different version sources at the same moment, the one whose version source
+ * was overwritten notices at its next check, soon after.
  */
 public final class IndexRegistry {
     private static final Logger LOG = LoggerFactory.getLogger(IndexRegistry.class);
     private static final Duration RECHECK_AFTER = Duration.ofMinutes(5);
-    private static final Duration RECHECK_AFTER_MARKING = Duration.ofSeconds(10);
+    private static final Duration RECHECK_AFTER_NEW_VERSION_SOURCE = Duration.ofSeconds(10);
 
     /** How long the mapping behind an alias or a data stream is used for records with a schema. */
     private static final Duration MAPPING_AGE = Duration.ofSeconds(1);
@@ -45,14 +54,14 @@ public final class IndexRegistry {
      */
     private static final Duration CONCURRENT_WRITE = Duration.ofMillis(200);
 
-    private static final int MARKING_ATTEMPTS = 3;
+    private static final int FIRST_RANGE_ATTEMPTS = 3;
 
     private final ClusterClient server;
     private final IndexRequirements rules;
     private final IndexInitializer initializer;
     private final boolean compactMaps;
-    private final FirstRanges offsets = new FirstRanges();
-    private final ProgressMarks progress = new ProgressMarks();
+    private final FirstRanges firstRanges = new FirstRanges();
+    private final IndexCheckpoints checkpoints = new IndexCheckpoints();
 
     private final Map<String, Checked> checked = new ConcurrentHashMap<>();
 
@@ -106,11 +115,11 @@ public final class IndexRegistry {
         synchronized (locks.computeIfAbsent(index, absent -> new Object())) {
             Checked last = checked.get(index);
             boolean known = last != null && last.isCurrent() && (schemas.isEmpty() || isMappingCurrent(last));
-            Optional<NotReady> problem = known ? Optional.empty() : check(index);
+            Optional<NotReady> problem = known ? Optional.empty() : prepareAndRemember(index);
             for (Iterator<Schema> each = schemas.iterator(); problem.isEmpty() && each.hasNext(); ) {
                 problem = addFields(index, each.next());
             }
-            return problem.isPresent() ? problem : markOffsets(index);
+            return problem.isPresent() ? problem : storeFirstRanges(index);
         }
     }
 
@@ -124,7 +133,7 @@ public final class IndexRegistry {
     /** Reads the fields of a ready index again, because the server or a user may have added one. */
     public void readMappingAgain(String index) throws InterruptedException {
         synchronized (locks.computeIfAbsent(index, absent -> new Object())) {
-            check(index);
+            prepareAndRemember(index);
         }
     }
 
@@ -153,35 +162,38 @@ public final class IndexRegistry {
      * Whether this index acknowledges writes before its translog is on disk. Known once it is ready; the setting may
      * change.
      */
-    public boolean syncsLogLater(String index) {
-        return writeIndex(index).filter(IndexState.Concrete::syncsLogLater).isPresent();
+    public boolean syncsTranslogLater(String index) {
+        return writeIndex(index).filter(IndexState.Concrete::syncsTranslogLater).isPresent();
     }
 
-    public FirstRanges offsets() {
-        return offsets;
+    public FirstRanges firstRanges() {
+        return firstRanges;
     }
 
-    public ProgressMarks progress() {
-        return progress;
+    public IndexCheckpoints checkpoints() {
+        return checkpoints;
     }
 
-    /** Writes the {@link ProgressMarks} of an index. This never creates the index, and no failure affects the task. */
-    void storeProgress(String index) throws InterruptedException {
+    /**
+     * Writes the {@link IndexCheckpoints} of an index. This never creates the index, and no failure affects the task.
+     */
+    void storeCheckpoints(String index) throws InterruptedException {
         NodeResponse reply = server.ask("GET", IndexState.path(index), "");
         if (reply instanceof Response found && found.status() == 200) {
-            Optional<IndexState.Concrete> target =
+            Optional<IndexState.Concrete> writeIndex =
                     IndexState.of(index, found.json()).writeIndex();
-            Optional<Map<String, Object>> meta = target.flatMap(concrete -> progress.addTo(index, concrete.meta()));
+            Optional<Map<String, Object>> meta =
+                    writeIndex.flatMap(concrete -> checkpoints.addTo(index, concrete.meta()));
             if (meta.isPresent()) {
                 reply = server.ask(
                         "PUT",
-                        "/" + IndexState.encoded(target.get().name()) + "/_mapping",
+                        "/" + IndexState.encoded(writeIndex.get().name()) + "/_mapping",
                         JsonObjects.text(Map.of("_meta", meta.get())));
             }
         }
         // The task has already warned of a missing privilege, when it tried to store its first range.
-        if (reply instanceof Response refusal && refusal.status() != 200 && !refusal.isOutage()) {
-            progress.giveUp(index);
+        if (reply instanceof Response response && response.status() != 200 && !response.isOutage()) {
+            checkpoints.giveUp(index);
         }
     }
 
@@ -206,15 +218,16 @@ public final class IndexRegistry {
                 .flatMap(last -> last.state().writeIndex());
     }
 
-    private Optional<NotReady> check(String index) throws InterruptedException {
+    private Optional<NotReady> prepareAndRemember(String index) throws InterruptedException {
         IndexInitializer.Result result = initializer.prepare(index);
         if (result instanceof NotReady notReady) {
             recheck(index);
             return Optional.of(notReady);
         }
         if (result instanceof IndexInitializer.Ready ready) {
-            ready.state().writeIndex().ifPresent(concrete -> progress.read(index, concrete.meta()));
-            long until = System.nanoTime() + (ready.marked() ? RECHECK_AFTER_MARKING : RECHECK_AFTER).toNanos();
+            ready.state().writeIndex().ifPresent(concrete -> checkpoints.read(index, concrete.meta()));
+            long until = System.nanoTime()
+                    + (ready.recordedVersionSource() ? RECHECK_AFTER_NEW_VERSION_SOURCE : RECHECK_AFTER).toNanos();
             checked.merge(index, new Checked(ready.state(), System.nanoTime(), until, new HashSet<>()), Checked::then);
         } else {
             checked.remove(index);
@@ -244,16 +257,16 @@ public final class IndexRegistry {
         return changeMapping(index, missing, "its new fields are left to dynamic mapping", Duration.ZERO);
     }
 
-    /** A mark that another task has overwritten in all attempts is written again with a later request. */
-    private Optional<NotReady> markOffsets(String index) throws InterruptedException {
+    /** A first range that another task has overwritten in all attempts is written again with a later request. */
+    private Optional<NotReady> storeFirstRanges(String index) throws InterruptedException {
         Optional<NotReady> problem = Optional.empty();
         for (int attempt = 0;
-                attempt < MARKING_ATTEMPTS
+                attempt < FIRST_RANGE_ATTEMPTS
                         && problem.isEmpty()
-                        && missingMarks(index).isPresent();
+                        && changeForFirstRanges(index).isPresent();
                 attempt++) {
-            problem = check(index); // for the marks that other tasks have written since the last check
-            Optional<Map<String, Object>> change = missingMarks(index);
+            problem = prepareAndRemember(index); // for the ranges that other tasks have written since the last check
+            Optional<Map<String, Object>> change = changeForFirstRanges(index);
             if (problem.isEmpty() && change.isPresent()) {
                 problem = changeMapping(
                         index,
@@ -265,9 +278,12 @@ public final class IndexRegistry {
         return problem;
     }
 
-    private Optional<Map<String, Object>> missingMarks(String index) {
+    /**
+     * The change of the mapping that stores the first ranges; empty if none is needed, or if it was requested already.
+     */
+    private Optional<Map<String, Object>> changeForFirstRanges(String index) {
         return writeIndex(index)
-                .flatMap(concrete -> offsets.compare(index, concrete.meta()))
+                .flatMap(concrete -> firstRanges.updateAndGetMappingChange(index, concrete.meta()))
                 .filter(change -> !checked.get(index).requested().contains(change));
     }
 
@@ -290,6 +306,6 @@ public final class IndexRegistry {
         IndexInitializer.warnUnlessDone(response, name, ifRefused);
         requested.add(change);
         Thread.sleep(pause.toMillis());
-        return check(index);
+        return prepareAndRemember(index);
     }
 }

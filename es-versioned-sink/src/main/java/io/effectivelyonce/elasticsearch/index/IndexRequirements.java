@@ -32,7 +32,10 @@ public record IndexRequirements(
         NONE,
         /** Documents are removed, so it matters how long the server keeps their versions. */
         HARD,
-        /** Documents are replaced with a mark, which goes through the index's own pipelines. */
+        /**
+         * Documents are replaced with one that has only the soft-delete field, which goes through the index's own
+         * pipelines.
+         */
         SOFT
     }
 
@@ -55,7 +58,7 @@ public record IndexRequirements(
         state.unsafeReason(target).ifPresent(why -> problems.put(IndexOptions.INDEX, why));
         if (problems.isEmpty() && !acceptsOtherSource && !target.writesOnce()) {
             state.indices().stream()
-                    .map(index -> VersionSourceMarker.in(index.meta()))
+                    .map(index -> IndexMeta.versionSource(index.meta()))
                     .filter(source -> !source.isEmpty() && !source.equals(versionSource))
                     .findFirst()
                     .ifPresent(source -> problems.put(

@@ -29,7 +29,7 @@ record IndexState(String name, List<Concrete> indices) {
      * @param ofTimeSeries whether it generates the ids of its documents itself
      * @param rollsOver whether a lifecycle policy rolls the alias over to new indices
      * @param spreadsRouting whether documents with the same routing value may be in several shards
-     * @param syncsLogLater whether it acknowledges writes before its translog is on disk
+     * @param syncsTranslogLater whether it acknowledges writes before its translog is on disk
      * @param hasPipeline whether its settings name an ingest pipeline
      * @param gcDeletes how long it keeps the versions of deleted documents, as written in its settings; empty for the
      *     server's default
@@ -43,7 +43,7 @@ record IndexState(String name, List<Concrete> indices) {
             boolean ofTimeSeries,
             boolean rollsOver,
             boolean spreadsRouting,
-            boolean syncsLogLater,
+            boolean syncsTranslogLater,
             boolean hasPipeline,
             Optional<String> gcDeletes,
             Map<String, Object> meta,

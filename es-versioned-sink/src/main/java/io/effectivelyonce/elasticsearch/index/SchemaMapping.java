@@ -32,9 +32,10 @@ final class SchemaMapping {
     private final boolean compactMaps;
     private final boolean hasFields;
 
-    /** The structs that are being mapped, and those that have been mapped and contain themselves. */
+    /** The first fields of the structs that are being mapped, and of those that were mapped and contain themselves. */
     private final Set<Field> entered = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    /** The first fields of the structs that contain themselves. */
     private final Set<Field> recursive = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private int depth;

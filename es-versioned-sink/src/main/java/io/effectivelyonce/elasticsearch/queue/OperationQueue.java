@@ -24,8 +24,11 @@ public final class OperationQueue {
     private final BatchConfig batching;
     private final PendingDocuments documents;
     private final PausedIndices paused;
-    private boolean lastWasPaused;
+    /** If both kinds of batches are due, they take turns. */
+    private boolean lastBatchWasForPausedIndex;
+    /** When the linger time of the ready operations began, on the clock of {@link System#nanoTime()}. */
     private long readySince;
+
     private int busyWorkers;
     private boolean closed;
 
@@ -85,7 +88,7 @@ public final class OperationQueue {
             long wait = documents.ready() == 0 ? FOREVER : millisUntil(batchDue());
             Optional<PausedIndex> index = paused.next();
             long waitForPaused = index.map(next -> millisUntil(next.until())).orElse(FOREVER);
-            if (waitForPaused == 0 && (wait > 0 || !lastWasPaused)) {
+            if (waitForPaused == 0 && (wait > 0 || !lastBatchWasForPausedIndex)) {
                 return takeFrom(index.orElseThrow());
             }
             if (wait == 0) {
@@ -98,13 +101,13 @@ public final class OperationQueue {
 
     private List<QueuedOperation> takeFrom(PausedIndex index) {
         busyWorkers++;
-        lastWasPaused = true;
+        lastBatchWasForPausedIndex = true;
         return paused.take(index, batching);
     }
 
     private List<QueuedOperation> takeReady() {
         busyWorkers++;
-        lastWasPaused = false;
+        lastBatchWasForPausedIndex = false;
         readySince = System.nanoTime(); // the linger time starts again for the remaining operations
         return documents.take(batching.operations(), batching.bytes());
     }

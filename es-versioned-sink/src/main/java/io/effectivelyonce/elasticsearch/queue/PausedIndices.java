@@ -97,7 +97,10 @@ final class PausedIndices {
         }
     }
 
-    /** When the first of those was paused for which operations wait, in milliseconds since 1970; 0 if there is none. */
+    /**
+     * Returns the earliest start of a pause among the indices with unfinished operations, in milliseconds since 1970; 0
+     * if there is none.
+     */
     long since() {
         return byName.values().stream()
                 .filter(index -> index.batch != null || documents.ready(index.name) > 0)

@@ -103,7 +103,7 @@ final class PendingDocument {
         return ifThereIsNone;
     }
 
-    void markInFlight(QueuedOperation operation) {
+    void setInFlight(QueuedOperation operation) {
         waiting.remove(positionOf(operation));
         inFlight = operation;
     }

@@ -26,11 +26,12 @@ import java.util.OptionalLong;
  * because the server remembers the version of a deleted document only for a while. Not thread-safe.
  */
 final class PendingDocuments {
-    /** They take about two megabytes. */
+    /** This many deletes take about two megabytes. */
     private static final int REMEMBERED_DELETES = 10_000;
 
     private final VersionPrecedence precedence;
     private final Map<DocumentKey, PendingDocument> documents = new HashMap<>();
+    /** The documents that have an operation to send and none in flight, apart from those of paused indices. */
     private final ReadyDocuments ready = new ReadyDocuments();
 
     /** The ready documents of paused indices, by index. */
@@ -127,7 +128,7 @@ final class PendingDocuments {
             if (!taken.isEmpty() && bytes > atMostBytes) {
                 break;
             }
-            document.markInFlight(next);
+            document.setInFlight(next);
             update(document);
             taken.add(next);
         }
@@ -228,10 +229,11 @@ final class PendingDocuments {
         return documents.get(inFlight.operation().key());
     }
 
+    /** Has to be called after each change of a document: it updates what is ready, and forgets an empty document. */
     private void update(PendingDocument document) {
-        ReadyDocuments own =
+        ReadyDocuments queue =
                 paused.isEmpty() ? ready : paused.getOrDefault(document.key().index(), ready);
-        own.update(document);
+        queue.update(document);
         if (document.isEmpty()) {
             documents.remove(document.key());
         }

@@ -32,8 +32,8 @@ public final class QueuedOperation {
         return record.assignment().isActive();
     }
 
-    /** Marks that it was sent without getting a response, so the server may still apply it at any time. */
-    public void markUnacknowledged() {
+    /** Records that it was sent without getting a response, so the server may still apply it at any time. */
+    public void setUnacknowledged() {
         unacknowledged = true;
     }
 
@@ -42,10 +42,10 @@ public final class QueuedOperation {
     }
 
     /**
-     * Marks that its request has timed out. The server has probably applied it, so from now on it overwrites an equal
+     * Records that its request has timed out. The server has probably applied it, so from now on it overwrites an equal
      * version. Otherwise the slow server would get it a second time for the conflict, and a third time to resolve that.
      */
-    public void markTimedOut() {
+    public void setTimedOut() {
         timedOut = true;
     }
 

@@ -346,8 +346,8 @@ class IndexRegistryTest {
             return FakeClusterClient.response(200, index(meta.get()));
         });
         SinkRecord record = SinkRecords.timestamped(1L, SinkRecords.topic("a").value("x"));
-        registry.offsets().read(record);
-        registry.offsets().writes("products", record, false);
+        registry.firstRanges().read(record);
+        registry.firstRanges().writes("products", record, false);
         assertThat(registry.ensureReady("products", List.of())).isEmpty();
 
         meta.set(ofOtherTask);

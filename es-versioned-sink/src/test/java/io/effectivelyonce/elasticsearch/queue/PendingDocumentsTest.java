@@ -107,7 +107,7 @@ class PendingDocumentsTest {
     @Test
     void aDeleteWaitsForAnOlderWriteWithoutAResponse() {
         QueuedOperation write = partitions.send(TestOperations.write("a", 1)).get(0);
-        write.markUnacknowledged();
+        write.setUnacknowledged();
         partitions.send(TestOperations.delete("a", 2));
         assertThat(documents.staysInFlight(write)).isTrue();
         partitions.acknowledge(write, Outcome.APPLIED);
@@ -119,7 +119,7 @@ class PendingDocumentsTest {
     @Test
     void holdsDeleteBehindUnansweredWrite() {
         QueuedOperation write = partitions.send(TestOperations.write("a", 1)).get(0);
-        write.markUnacknowledged();
+        write.setUnacknowledged();
         partitions.send(TestOperations.write("a", 2));
         assertThat(documents.staysInFlight(write)).isFalse();
         assertThat(partitions.send(TestOperations.delete("a", 3)))
@@ -163,7 +163,7 @@ class PendingDocumentsTest {
     @Test
     void aWriteDoesNotWaitForAnOlderOneWithoutAResponse() {
         QueuedOperation write = partitions.send(TestOperations.write("a", 1)).get(0);
-        write.markUnacknowledged();
+        write.setUnacknowledged();
         partitions.send(TestOperations.write("a", 2));
         assertThat(documents.staysInFlight(write)).isFalse();
     }

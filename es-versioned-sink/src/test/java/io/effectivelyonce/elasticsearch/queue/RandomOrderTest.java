@@ -198,7 +198,7 @@ class RandomOrderTest {
 
         void lose(List<QueuedOperation> bulk) {
             for (QueuedOperation open : bulk) {
-                open.markUnacknowledged();
+                open.setUnacknowledged();
                 if (!bad.contains(open.operation()) && random.nextInt(4) > 0) {
                     server.leave(open.operation());
                 }

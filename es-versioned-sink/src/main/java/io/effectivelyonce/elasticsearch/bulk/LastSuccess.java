@@ -3,7 +3,7 @@ package io.effectivelyonce.elasticsearch.bulk;
 import java.time.Duration;
 
 /** When a write of any worker last succeeded. */
-final class LastProgress {
+final class LastSuccess {
     private final long start = System.nanoTime();
     private volatile long last = start;
     private volatile boolean everSucceeded;

@@ -7,12 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class ProgressMarksTest {
+class IndexCheckpointsTest {
 
     @Test
     void storesAboutEveryFifteenMinutes() {
         long start = System.currentTimeMillis();
-        ProgressMarks marks = new ProgressMarks();
+        IndexCheckpoints marks = new IndexCheckpoints();
         // The index is never read with its marks, so it stays changed, as it does under steady traffic.
         marks.addTo("orders", Map.of());
 

@@ -4,21 +4,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Records in the mapping's {@code _meta} where the versions of an index come from. Versions from different sources
- * can't be compared: after a change to lower versions, every write would be a version conflict, which counts as
- * success, and no document would ever change again.
+ * Reads and changes the sink's entries in the {@code _meta} of a mapping. One of them is the version source, which says
+ * where the versions of the index come from. Versions from different sources can't be compared: after a change to lower
+ * versions, every write would be a version conflict, which counts as success, and no document would ever change again.
  *
  * <p>Other programs may have entries in {@code _meta} as well, and each write replaces all of it, so their entries are
  * written back unchanged.
  */
-final class VersionSourceMarker {
+final class IndexMeta {
     private static final String OURS = "effectively-once";
     private static final String SOURCE = "version.from";
 
-    private VersionSourceMarker() {}
+    private IndexMeta() {}
 
     /** The recorded version source; empty if there is none. */
-    static String in(Map<String, Object> meta) {
+    static String versionSource(Map<String, Object> meta) {
         return entries(meta).get(SOURCE) instanceof String source ? source : "";
     }
 
