@@ -43,7 +43,7 @@ final class OffsetCommitFilter implements InvocationHandler {
         if (source == null) {
             throw new ReflectiveOperationException("Debezium has not created its streaming source");
         }
-        // The lookup fails if the method has changed, so that no offset passes the filter unnoticed.
+        // The lookup fails if the method has changed, so that no offset gets past the filter unnoticed.
         Class<?> type = StreamingChangeEventSource.class
                 .getMethod("commitOffset", Map.class, Map.class)
                 .getDeclaringClass();

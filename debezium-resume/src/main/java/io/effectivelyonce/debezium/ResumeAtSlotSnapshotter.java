@@ -22,7 +22,7 @@ import java.util.Map;
 public final class ResumeAtSlotSnapshotter implements Snapshotter, BeanRegistryAware {
     private BeanRegistry beans;
 
-    /** It stays null if the task begins with a snapshot. */
+    /** The offset at which streaming will begin. It stays null if the task begins with a snapshot. */
     private StartOffset start;
 
     /** The offset that the task has read at its start. It stays empty if the task begins with a snapshot. */

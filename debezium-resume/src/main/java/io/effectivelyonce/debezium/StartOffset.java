@@ -20,6 +20,11 @@ import org.slf4j.LoggerFactory;
 /**
  * The offset at which a task will begin to stream. It changes only in memory, so a task that dies before its first
  * commit leaves the next task the same decision.
+ *
+ * <p>After a failover, the stored offset may belong to a part of the write-ahead log that was lost. So the task
+ * <i>searches</i> the replication slot for the offset's transaction, by its id and commit time. If the search finds it,
+ * the offset stays; otherwise it moves to the slot's position. A search can take long, and {@link SearchLimit} keeps it
+ * from being repeated for ever.
  */
 final class StartOffset {
     private static final Logger LOG = LoggerFactory.getLogger(StartOffset.class);
@@ -68,7 +73,7 @@ final class StartOffset {
         return offset.getOffset();
     }
 
-    /** If the slot has already passed the offset's transaction, continuing at the slot repeats nothing. */
+    /** If the slot is already past the offset's transaction, continuing at the slot repeats nothing. */
     void moveToSlotUnlessInLog() throws SQLException {
         try (PostgresConnection database = new PostgresConnection(config.getJdbcConfig(), "Debezium resume_at_slot")) {
             ReplicationSlot slot =
@@ -122,7 +127,7 @@ final class StartOffset {
                         + " found after it. Events that were already published from there on are published again.",
                 position.asString(),
                 config.slotName());
-        // Debezium 3.6.0 has neither this counter nor the method.
+        // Debezium 3.6.0 has neither this count nor the method.
         if (values().containsKey(PostgresOffsetContext.LSN_EVENTS_PROCESSED_KEY)) {
             offset.resetLsnEventsProcessed();
         }

@@ -9,7 +9,7 @@ import io.effectivelyonce.outbox.row.ChangeEvent;
 import io.effectivelyonce.outbox.row.InvalidRowException;
 import io.effectivelyonce.outbox.row.OutboxColumns;
 import io.effectivelyonce.outbox.row.OutboxRow;
-import io.effectivelyonce.outbox.row.RowIdentity;
+import io.effectivelyonce.outbox.row.RowReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,12 +44,12 @@ record OperationFilter(OnUpdate update, OnSnapshot snapshot, OnDelete delete, On
     private static void stopIf(boolean stop, ChangeEvent change, OutboxColumns names, String option, String found) {
         if (stop) {
             throw new InvalidRowException(
-                    OutboxRow.identity(change, names), "op", "an operation that " + option + " allows", found);
+                    OutboxRow.reference(change, names), "op", "an operation that " + option + " allows", found);
         }
     }
 
     private void logDroppedUpdate(ChangeEvent change, OutboxColumns names) {
-        RowIdentity row = OutboxRow.identity(change, names);
+        RowReference row = OutboxRow.reference(change, names);
         String message =
                 "Dropped an update of the outbox row with event id {} in table {}; outbox rows are written once";
         if (update == OnUpdate.ERROR) {

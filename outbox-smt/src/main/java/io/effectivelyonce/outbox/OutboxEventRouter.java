@@ -10,7 +10,7 @@ import io.effectivelyonce.outbox.row.ChangeEvent;
 import io.effectivelyonce.outbox.row.InvalidRowException;
 import io.effectivelyonce.outbox.row.OutboxColumns;
 import io.effectivelyonce.outbox.row.OutboxRow;
-import io.effectivelyonce.outbox.row.RowIdentity;
+import io.effectivelyonce.outbox.row.RowReference;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.components.Versioned;
@@ -27,15 +27,17 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Has the options of Debezium's EventRouter and produces the same events; the documentation lists the differences. A
  * row that can't become an event causes an {@link InvalidRowException}, which is handled according to
- * {@code behavior.on.invalid.row}. Records that are not a change of a row pass unchanged. Records and their headers are
- * never modified in place.
+ * {@code behavior.on.invalid.row}. Records that are not a change of a row are handed on unchanged. Records and their
+ * headers are never modified in place.
  *
  * @param <R> the kind of record
  */
 public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Transformation<R>, Versioned {
     private static final Logger LOGGER = LoggerFactory.getLogger(OutboxEventRouter.class);
 
-    private final BoundedCache<String, Boolean> warned = BoundedCache.withStringKeys();
+    /** This cache and the next serve as sets of limited size, so that each table or topic is logged once. */
+    private final BoundedCache<String, Boolean> checkedOtherTables = BoundedCache.withStringKeys();
+
     private final BoundedCache<String, Boolean> loggedTopics = BoundedCache.withStringKeys();
     private OutboxColumns.Names names;
     private TableFilter tables;
@@ -101,7 +103,7 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
 
     /**
      * Handles a record that is not a change event. A flattened row can't become an event, because an insert can't be
-     * distinguished from an update. Other records, such as heartbeats, pass unchanged.
+     * distinguished from an update. Other records, such as heartbeats, are handed on unchanged.
      */
     private R withoutChangeEvent(R record) {
         String table = CapturedTable.ofFlattenedRow(record);
@@ -139,7 +141,7 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
         if (tables.includes(change)) {
             return outboxChange(record, change);
         }
-        warned.get(
+        checkedOtherTables.get(
                 change.table(),
                 table -> warnIfOutbox(table, record.valueSchema().field("after")));
         return otherTable(record, change.table());
@@ -175,13 +177,13 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
     private R event(R record, OutboxRow row) {
         R event = events.event(record, row);
         if (LOGGER.isDebugEnabled() && event != null) {
-            RowIdentity identity = row.identity();
+            RowReference reference = row.reference();
             loggedTopics.get(event.topic(), topic -> {
-                LOGGER.debug("Routing events of table {} to topic {}", identity.table(), topic);
+                LOGGER.debug("Routing events of table {} to topic {}", reference.table(), topic);
                 return true;
             });
             LOGGER.trace(
-                    "Event {} of table {}: routed to topic {}", identity.eventId(), identity.table(), event.topic());
+                    "Event {} of table {}: routed to topic {}", reference.eventId(), reference.table(), event.topic());
         }
         return event;
     }
@@ -192,7 +194,7 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
             case DROP -> null;
             case FAIL ->
                 throw new InvalidRowException(
-                        new RowIdentity(table, RowIdentity.UNKNOWN_ID),
+                        new RowReference(table, RowReference.UNKNOWN_ID),
                         "source.table",
                         "a table that " + OutboxOptions.TABLES + " names",
                         "another one");

@@ -6,7 +6,7 @@ import io.effectivelyonce.outbox.json.OversizedExpansionException;
 import io.effectivelyonce.outbox.json.UnusableJsonException;
 import io.effectivelyonce.outbox.row.BinaryColumnWarning;
 import io.effectivelyonce.outbox.row.OutboxRow;
-import io.effectivelyonce.outbox.row.RowIdentity;
+import io.effectivelyonce.outbox.row.RowReference;
 import io.effectivelyonce.outbox.row.TypeDescription;
 import io.effectivelyonce.outbox.row.ValueValidator;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -62,8 +62,8 @@ final class PayloadConverter {
                 "A number in the payload of the outbox row with event id {} in table {} was rounded to FLOAT64, and"
                         + " further rows are not logged. To keep all digits, write such numbers as strings, or set"
                         + " {}=schemaless, which leaves such a payload as text",
-                row.identity().eventId(),
-                row.identity().table(),
+                row.reference().eventId(),
+                row.reference().table(),
                 OutboxOptions.EXPANSION_FORM);
     }
 
@@ -74,7 +74,7 @@ final class PayloadConverter {
                 "Column {} of table {} is a number. If it is an oid, events contain only the number of a large object:"
                         + " remove @Lob from the field, and make the column text or jsonb",
                 row.names().payload(),
-                row.identity().table());
+                row.reference().table());
     }
 
     /**
@@ -82,12 +82,12 @@ final class PayloadConverter {
      * fill the log.
      */
     private void warnOnce(OutboxRow row, String why) {
-        RowIdentity identity = row.identity();
+        RowReference reference = row.reference();
         String message = "Payload of the outbox row with event id {} in table {} was not expanded: {}";
         if (warned) {
-            LOGGER.debug(message, identity.eventId(), identity.table(), why);
+            LOGGER.debug(message, reference.eventId(), reference.table(), why);
         } else {
-            LOGGER.warn(message + " (further rows are logged at DEBUG)", identity.eventId(), identity.table(), why);
+            LOGGER.warn(message + " (further rows are logged at DEBUG)", reference.eventId(), reference.table(), why);
             warned = true;
         }
     }

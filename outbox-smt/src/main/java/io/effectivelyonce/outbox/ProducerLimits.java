@@ -3,7 +3,7 @@ package io.effectivelyonce.outbox;
 import io.effectivelyonce.outbox.cache.BoundedCache;
 import io.effectivelyonce.outbox.config.OutboxOptions;
 import io.effectivelyonce.outbox.row.OutboxRow;
-import io.effectivelyonce.outbox.row.RowIdentity;
+import io.effectivelyonce.outbox.row.RowReference;
 import io.effectivelyonce.outbox.row.ValueSize;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.connect.connector.ConnectRecord;
@@ -70,9 +70,7 @@ final class ProducerLimits {
 
     private void checkSize(OutboxRow row, ConnectRecord<?> event) {
         long allowed = maxBytes == OutboxOptions.UNLIMITED ? LARGE : maxBytes;
-        // An expanded payload can outgrow its row, because each object in an array gets the fields of all the others.
-        if (isShortText(event.value())
-                || (row.sizeAtMost() <= allowed && ValueSize.ofFieldNames(event.value()) <= allowed)) {
+        if (isCertainlySmall(row, event.value(), allowed)) {
             return;
         }
         long size = ValueSize.of(event.key()) + ValueSize.of(event.value());
@@ -88,8 +86,16 @@ final class ProducerLimits {
                     "small enough for an event of " + maxBytes + " bytes (" + OutboxOptions.MAX_BYTES + ")",
                     "an event of " + size + " bytes");
         }
-        RowIdentity identity = row.identity();
-        log.warn(LARGE_EVENT, identity.eventId(), identity.table(), size);
+        RowReference reference = row.reference();
+        log.warn(LARGE_EVENT, reference.eventId(), reference.table(), size);
+    }
+
+    /**
+     * Whether the event needn't be measured. A small row alone doesn't show that: an expanded payload can outgrow its
+     * row, because each object in an array gets the field names of all the others.
+     */
+    private boolean isCertainlySmall(OutboxRow row, Object value, long allowed) {
+        return isShortText(value) || (row.sizeAtMost() <= allowed && ValueSize.ofFieldNames(value) <= allowed);
     }
 
     /**
@@ -108,8 +114,8 @@ final class ProducerLimits {
         AtomicInteger highest = highestPartitions.get(event.topic(), topic -> new AtomicInteger(-1));
         if (partition > highest.get()) {
             highest.set(partition);
-            RowIdentity identity = row.identity();
-            log.info(HIGHER_PARTITION, partition, event.topic(), identity.eventId(), identity.table());
+            RowReference reference = row.reference();
+            log.info(HIGHER_PARTITION, partition, event.topic(), reference.eventId(), reference.table());
         }
     }
 }

@@ -56,25 +56,28 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
         for (Header header : headers) {
             size += sizeOf(header.key(), header.value());
         }
+        // The bytes that may still be added. If this becomes negative, the reason is shortened by that much.
         long room = limits.roomBeside(size);
-        long reason = ValueSize.of(error.getMessage());
+        long reasonSize = ValueSize.of(error.getMessage());
+        long savedByShortestReason = reasonSize - SHORTEST_REASON.length();
 
         OutboxColumns names = rows.names().standard();
+        // A binary key becomes text as in an event, but only if that text fits.
         SchemaAndValue eventKey = binaryKeys.of(names.key(), key);
-        long keyText = eventKey.equals(key) ? 0 : ValueSize.of(eventKey.value());
-        if (keyText <= room + reason - SHORTEST_REASON.length()) {
+        long keyTextSize = eventKey.equals(key) ? 0 : ValueSize.of(eventKey.value());
+        if (keyTextSize <= room + savedByShortestReason) {
             key = eventKey;
-            room -= keyText;
+            room -= keyTextSize;
         }
         Map<String, String> columns = new LinkedHashMap<>(rows.columns(record));
         if (sizeOf(columns) > room) {
-            // The record has these two already.
+            // The record has the event id and the key already, so their columns are the first to go.
             columns.remove(names.id(), error.eventId());
             columns.remove(names.key(), key.value() instanceof Number number ? number.toString() : key.value());
         }
-        room -= addColumns(columns, headers, room + reason - SHORTEST_REASON.length(), error);
+        room -= addColumns(columns, headers, room + savedByShortestReason, error);
         if (room < 0) {
-            HeaderWriter.set(headers, REASON, shortReason(error, reason + room), Schema.STRING_SCHEMA);
+            HeaderWriter.set(headers, REASON, shortReason(error, reasonSize + room), Schema.STRING_SCHEMA);
         }
         return record.newRecord(
                 topic, null, key.schema(), key.value(), value.schema(), value.value(), record.timestamp(), headers);

@@ -21,7 +21,7 @@ import org.apache.kafka.common.config.ConfigException;
 public final class Conflicts {
     private Conflicts() {}
 
-    /** Returns the broken rules by option. Some of the parsed values may be invalid on their own. */
+    /** Returns the broken rules by option. Some of the parsed values may be invalid by themselves. */
     public static ValidationResult in(Map<String, ?> parsed) {
         // A recommender doesn't get the configuration as it was written, so an option with a value counts as set.
         Map<String, String> set = new HashMap<>();

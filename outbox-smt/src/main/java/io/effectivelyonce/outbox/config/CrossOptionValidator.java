@@ -15,7 +15,7 @@ final class CrossOptionValidator implements ConfigDef.Validator, ConfigDef.Recom
     private final String description;
     private final ConfigDef.Validator form;
 
-    /** @param form checks a value that isn't null on its own */
+    /** @param form checks a value that isn't null, without the other options */
     CrossOptionValidator(String description, ConfigDef.Validator form) {
         this.description = description;
         this.form = form;
@@ -41,7 +41,7 @@ final class CrossOptionValidator implements ConfigDef.Validator, ConfigDef.Recom
         return List.of();
     }
 
-    /** Whether the value on its own is valid. If it isn't, that has already been reported. */
+    /** Whether the value alone is valid. If it isn't, that has already been reported. */
     private boolean isValid(String key, Object value) {
         try {
             ensureValid(key, value);

@@ -31,7 +31,10 @@ public final class HeaderNameValidator {
 
     private HeaderNameValidator() {}
 
-    /** Returns a validator for an option that adds headers, whose value the given validator checks on its own. */
+    /**
+     * Returns a validator for an option that adds headers, whose value the given validator checks without the other
+     * options.
+     */
     static ConfigDef.Validator of(ConfigDef.Validator form) {
         return new CrossOptionValidator("names that no other header of the event has", form);
     }

@@ -32,7 +32,7 @@ public final class IgnoredKeys {
                 Importance.LOW,
                 "EventRouter uses it for its OpenTelemetry spans. Accepted and ignored, because this transform writes"
                         + " no spans; "
-                        + OutboxOptions.TRACE_CONTEXT + " passes the trace on."));
+                        + OutboxOptions.TRACE_CONTEXT + " hands the trace on."));
     }
 
     /** Refuses a misspelt option, and logs the other keys without effect. */

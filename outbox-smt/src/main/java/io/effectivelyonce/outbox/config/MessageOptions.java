@@ -19,7 +19,7 @@ final class MessageOptions {
                         "Prefixes of logical messages (pg_logical_emit_message) that contain outbox rows, as regular"
                                 + " expressions that match the whole prefix. The content is a JSON object with the"
                                 + " columns of the outbox table; the payload in it is a string or a nested document,"
-                                + " and its text is kept. Other logical messages pass unchanged, and so do all of them"
+                                + " and its text is kept. Other logical messages are handed on unchanged, and so are all of them"
                                 + " if this is unset.")
                 .choice(
                         OutboxOptions.BEHAVIOR_ON_NONTRANSACTIONAL,

@@ -11,7 +11,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.Headers;
 
 /**
- * Passes the trace in which the row was written on to the consumer of the event. The column contains a W3C
+ * Hands the trace in which the row was written on to the consumer of the event. The column contains a W3C
  * {@code traceparent}, a JSON object, or the properties that the Quarkus extension of Debezium writes, with
  * {@code traceparent} and {@code tracestate} among them. As the W3C specification requires, a malformed context is
  * ignored, so it doesn't make the row invalid.
@@ -29,6 +29,8 @@ public record TraceContextHeaders(String column) implements HeaderWriter {
     public static final List<String> NAMES = List.of(PARENT, STATE);
 
     private static final String SHAPE = "xx-xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx-xxxxxxxxxxxxxxxx-xx";
+    private static final int TRACE_ID_START = 3;
+    private static final int SPAN_ID_START = 36;
     private static final String NO_TRACE = "0".repeat(32);
     private static final String NO_SPAN = "0".repeat(16);
 
@@ -71,8 +73,12 @@ public record TraceContextHeaders(String column) implements HeaderWriter {
                 return false;
             }
         }
+        // Version 00 has no further parts, version ff is forbidden, and so is an id of zeros.
         boolean knownLength = text.length() == SHAPE.length() || !text.startsWith("00");
-        return knownLength && !text.startsWith("ff") && !text.startsWith(NO_TRACE, 3) && !text.startsWith(NO_SPAN, 36);
+        return knownLength
+                && !text.startsWith("ff")
+                && !text.startsWith(NO_TRACE, TRACE_ID_START)
+                && !text.startsWith(NO_SPAN, SPAN_ID_START);
     }
 
     private static Properties members(String json) {

@@ -48,15 +48,15 @@ final class ExpansionLimits {
         }
     }
 
-    private static long pathCharacters(JsonShape shape, long ownPath) {
+    private static long pathCharacters(JsonShape shape, long pathLength) {
         if (shape instanceof JsonShape.Array array) {
-            return pathCharacters(array.element(), ownPath);
+            return pathCharacters(array.element(), pathLength);
         }
-        long characters = ownPath;
+        long characters = pathLength;
         if (shape instanceof JsonShape.Fields fields) {
             for (JsonShape.Member member : fields.members()) {
-                characters +=
-                        pathCharacters(member.shape(), ownPath + member.name().length());
+                characters += pathCharacters(
+                        member.shape(), pathLength + member.name().length());
             }
         }
         return characters;

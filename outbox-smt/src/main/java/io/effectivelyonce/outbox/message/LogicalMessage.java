@@ -2,7 +2,7 @@ package io.effectivelyonce.outbox.message;
 
 import io.effectivelyonce.outbox.row.ChangeEvent;
 import io.effectivelyonce.outbox.row.InvalidRowException;
-import io.effectivelyonce.outbox.row.RowIdentity;
+import io.effectivelyonce.outbox.row.RowReference;
 import io.effectivelyonce.outbox.row.TypeDescription;
 import java.util.Optional;
 import org.apache.kafka.connect.connector.ConnectRecord;
@@ -56,7 +56,7 @@ record LogicalMessage(String prefix, Struct message) {
     String document() {
         return LogicalMessageDecoder.document(content())
                 .orElseThrow(() -> new InvalidRowException(
-                        new RowIdentity(origin(), RowIdentity.UNKNOWN_ID),
+                        new RowReference(origin(), RowReference.UNKNOWN_ID),
                         "content",
                         "a JSON object in UTF-8, as bytes or as base64 or hexadecimal text",
                         content() == null ? TypeDescription.NULL : "something else"));

@@ -8,7 +8,7 @@ import io.effectivelyonce.outbox.row.ChangeEvent;
 import io.effectivelyonce.outbox.row.InvalidRowException;
 import io.effectivelyonce.outbox.row.OutboxColumns;
 import io.effectivelyonce.outbox.row.OutboxRow;
-import io.effectivelyonce.outbox.row.RowIdentity;
+import io.effectivelyonce.outbox.row.RowReference;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -72,7 +72,7 @@ public final class LogicalMessageOutbox {
             return false;
         }
         throw new InvalidRowException(
-                row(record).identity(),
+                row(record).reference(),
                 "source.txId",
                 "the id of the transaction that wrote the message (" + refusingOption + ")",
                 "a non-transactional message, which remains if the transaction is rolled back");
@@ -84,8 +84,8 @@ public final class LogicalMessageOutbox {
         ChangeEvent event = ChangeEvent.of(record, message.origin());
         Map<String, Member> members = members(message);
         Member id = members.get(names.id());
-        RowIdentity identity = event.identity(id == null || id.text() == null ? RowIdentity.UNKNOWN_ID : id.text());
-        return OutboxRow.of(event, rows.of(record.topic(), identity, members), names);
+        RowReference reference = event.reference(id == null || id.text() == null ? RowReference.UNKNOWN_ID : id.text());
+        return OutboxRow.of(event, rows.of(record.topic(), reference, members), names);
     }
 
     /** The content of a message that contains no valid row. */
@@ -103,7 +103,7 @@ public final class LogicalMessageOutbox {
             return JsonObjectReader.of(message.document());
         } catch (UnusableJsonException e) {
             throw new InvalidRowException(
-                    new RowIdentity(message.origin(), RowIdentity.UNKNOWN_ID),
+                    new RowReference(message.origin(), RowReference.UNKNOWN_ID),
                     "content",
                     "a JSON object with the columns of an outbox row",
                     e.getMessage());

@@ -5,7 +5,7 @@ import io.effectivelyonce.outbox.json.JsonExpansion;
 import io.effectivelyonce.outbox.json.JsonObjectReader.Kind;
 import io.effectivelyonce.outbox.json.JsonObjectReader.Member;
 import io.effectivelyonce.outbox.row.InvalidRowException;
-import io.effectivelyonce.outbox.row.RowIdentity;
+import io.effectivelyonce.outbox.row.RowReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,16 +33,16 @@ final class MessageRowBuilder {
     }
 
     /** The row of a message. It is invalid if a number fits no type, or if a member has an empty name. */
-    Struct of(String topic, RowIdentity identity, Map<String, Member> members) {
+    Struct of(String topic, RowReference reference, Map<String, Member> members) {
         if (members.containsKey("")) {
             throw new InvalidRowException(
-                    identity, "content", "a JSON object whose members all have a name", "a member without one");
+                    reference, "content", "a JSON object whose members all have a name", "a member without one");
         }
         List<Column> columns = new ArrayList<>(members.size());
         members.forEach((name, member) -> columns.add(new Column(name, type(name, member))));
         Schema schema = schemas.get(new Layout(topic, columns), MessageRowBuilder::schema);
         Struct row = new Struct(schema);
-        columns.forEach(column -> row.put(column.name(), value(identity, column, members.get(column.name()))));
+        columns.forEach(column -> row.put(column.name(), value(reference, column, members.get(column.name()))));
         return row;
     }
 
@@ -67,31 +67,31 @@ final class MessageRowBuilder {
         return number.chars().noneMatch(c -> c == '.' || c == 'e' || c == 'E');
     }
 
-    private static Object value(RowIdentity identity, Column column, Member member) {
+    private static Object value(RowReference reference, Column column, Member member) {
         if (member.kind() == Kind.NULL) {
             return null;
         }
         return switch (column.type().type()) {
             case BOOLEAN -> Boolean.valueOf(member.text());
-            case INT64 -> wholeNumber(identity, column.name(), member.text());
-            case FLOAT64 -> fraction(identity, column.name(), member.text());
+            case INT64 -> wholeNumber(reference, column.name(), member.text());
+            case FLOAT64 -> fraction(reference, column.name(), member.text());
             default -> member.text();
         };
     }
 
-    private static Long wholeNumber(RowIdentity identity, String column, String digits) {
+    private static Long wholeNumber(RowReference reference, String column, String digits) {
         try {
             return Long.valueOf(digits);
         } catch (NumberFormatException e) {
-            throw new InvalidRowException(identity, column, "a number in the range of INT64", "a number out of range");
+            throw new InvalidRowException(reference, column, "a number in the range of INT64", "a number out of range");
         }
     }
 
-    private static Double fraction(RowIdentity identity, String column, String digits) {
+    private static Double fraction(RowReference reference, String column, String digits) {
         double number = Double.parseDouble(digits);
         if (!JsonExpansion.isExact(number, digits)) {
             throw new InvalidRowException(
-                    identity, column, "a number that FLOAT64 can represent exactly", "one that would be rounded");
+                    reference, column, "a number that FLOAT64 can represent exactly", "one that would be rounded");
         }
         return number;
     }

@@ -27,7 +27,7 @@ public final class BinaryColumnWarning {
                         "Column {} of table {} has bytes, which are lost if {} is StringConverter. Choose a converter"
                                 + " for bytes, as \"Binary payloads\" in docs/reference/outbox-rules.md describes.",
                         column,
-                        row.identity().table(),
+                        row.reference().table(),
                         converter);
             }
         }

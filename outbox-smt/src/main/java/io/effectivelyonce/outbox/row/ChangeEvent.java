@@ -14,7 +14,9 @@ public final class ChangeEvent {
     private static final String POLLED_SOURCE = "io.effectivelyonce.source.Source";
 
     private final Struct envelope;
+    /** The name to use instead of the table; null if the event's source block names the table. */
     private final String origin;
+
     private final ChangeOperation operation;
 
     private ChangeEvent(Struct envelope, String origin, ChangeOperation operation) {
@@ -28,7 +30,7 @@ public final class ChangeEvent {
         this.origin = origin;
         String code = text(envelope, "op");
         if (code == null) {
-            throw new InvalidRowException(identity(RowIdentity.UNKNOWN_ID), "op", "the code of an operation", "none");
+            throw new InvalidRowException(reference(RowReference.UNKNOWN_ID), "op", "the code of an operation", "none");
         }
         this.operation = ChangeOperation.of(code);
     }
@@ -44,7 +46,7 @@ public final class ChangeEvent {
 
     /** The change of a row. */
     public static ChangeEvent of(ConnectRecord<?> record) {
-        return new ChangeEvent(struct(record), null);
+        return new ChangeEvent(envelopeOf(record), null);
     }
 
     /**
@@ -54,20 +56,20 @@ public final class ChangeEvent {
      * @param origin used instead of the table, which it doesn't have
      */
     public static ChangeEvent of(ConnectRecord<?> record, String origin) {
-        return new ChangeEvent(struct(record), origin);
+        return new ChangeEvent(envelopeOf(record), origin);
     }
 
     /** A replacement for the change event of a row that was extracted from it. */
-    static ChangeEvent missing(Struct row, String table) {
+    static ChangeEvent ofFlattenedRow(Struct row, String table) {
         return new ChangeEvent(row, table, ChangeOperation.OTHER);
     }
 
-    private static Struct struct(ConnectRecord<?> record) {
+    private static Struct envelopeOf(ConnectRecord<?> record) {
         if (record.value() instanceof Struct envelope) {
             return envelope;
         }
         throw new InvalidRowException(
-                new RowIdentity(record.valueSchema().name(), RowIdentity.UNKNOWN_ID),
+                new RowReference(record.valueSchema().name(), RowReference.UNKNOWN_ID),
                 "value",
                 "a Struct, as its schema says",
                 record.value().getClass().getSimpleName());
@@ -82,7 +84,7 @@ public final class ChangeEvent {
         Field field = envelope.schema().field("ts_ms");
         if (field == null || field.schema().type() != Schema.Type.INT64) {
             throw new InvalidRowException(
-                    identity(RowIdentity.UNKNOWN_ID),
+                    reference(RowReference.UNKNOWN_ID),
                     "ts_ms",
                     "an INT64 field of the change event",
                     field == null ? "no such field" : TypeDescription.type(field.schema()));
@@ -132,8 +134,8 @@ public final class ChangeEvent {
         return source != null && POLLED_SOURCE.equals(source.schema().name());
     }
 
-    public RowIdentity identity(String eventId) {
-        return new RowIdentity(table(), eventId);
+    public RowReference reference(String eventId) {
+        return new RowReference(table(), eventId);
     }
 
     /** The struct in this field of the event, or null. */

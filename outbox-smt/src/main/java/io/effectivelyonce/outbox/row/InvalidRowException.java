@@ -15,7 +15,7 @@ public final class InvalidRowException extends DataException {
     private final String expected;
     private final String found;
 
-    public InvalidRowException(RowIdentity row, String column, String expected, String found) {
+    public InvalidRowException(RowReference row, String column, String expected, String found) {
         super("Outbox row of table " + row.table() + " with event id " + row.eventId() + ": '" + column + "' should be "
                 + expected + ", found " + found);
         this.table = row.table();

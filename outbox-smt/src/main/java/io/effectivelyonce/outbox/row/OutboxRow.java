@@ -26,7 +26,10 @@ public final class OutboxRow {
         Struct after = change.after();
         if (after == null) {
             throw new InvalidRowException(
-                    change.identity(RowIdentity.UNKNOWN_ID), "after", "the row after the change", TypeDescription.NULL);
+                    change.reference(RowReference.UNKNOWN_ID),
+                    "after",
+                    "the row after the change",
+                    TypeDescription.NULL);
         }
         return new OutboxRow(change, after, names);
     }
@@ -39,7 +42,7 @@ public final class OutboxRow {
     /** A row that has been extracted from its change event. */
     public static OutboxRow ofFlattened(ConnectRecord<?> record, String table, OutboxColumns names) {
         Struct columns = (Struct) record.value();
-        return new OutboxRow(ChangeEvent.missing(columns, table), columns, names);
+        return new OutboxRow(ChangeEvent.ofFlattenedRow(columns, table), columns, names);
     }
 
     public ChangeEvent change() {
@@ -121,7 +124,7 @@ public final class OutboxRow {
     }
 
     public InvalidRowException invalid(String column, String expected, String found) {
-        return new InvalidRowException(identity(), column, expected, found);
+        return new InvalidRowException(reference(), column, expected, found);
     }
 
     private Field field(String column) {
@@ -133,21 +136,21 @@ public final class OutboxRow {
         return field;
     }
 
-    /** The identity of the row for error messages; the event id is {@code unknown} if it can't be read. */
-    public RowIdentity identity() {
-        return identity(change, columns, names);
+    /** Names the row for error messages; the event id is {@code unknown} if it can't be read. */
+    public RowReference reference() {
+        return reference(change, columns, names);
     }
 
-    /** The identity of the changed row, for any kind of change. */
-    public static RowIdentity identity(ChangeEvent change, OutboxColumns names) {
-        return identity(change, change.after() == null ? change.before() : change.after(), names);
+    /** Names the changed row, for any kind of change. */
+    public static RowReference reference(ChangeEvent change, OutboxColumns names) {
+        return reference(change, change.after() == null ? change.before() : change.after(), names);
     }
 
-    private static RowIdentity identity(ChangeEvent change, Struct row, OutboxColumns names) {
+    private static RowReference reference(ChangeEvent change, Struct row, OutboxColumns names) {
         if (row == null || row.schema().field(names.id()) == null) {
-            return change.identity(RowIdentity.UNKNOWN_ID);
+            return change.reference(RowReference.UNKNOWN_ID);
         }
-        return change.identity(
-                EventIdReader.textOf(row.getWithoutDefault(names.id())).orElse(RowIdentity.UNKNOWN_ID));
+        return change.reference(
+                EventIdReader.textOf(row.getWithoutDefault(names.id())).orElse(RowReference.UNKNOWN_ID));
     }
 }
