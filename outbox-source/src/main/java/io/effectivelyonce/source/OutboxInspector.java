@@ -70,9 +70,8 @@ public final class OutboxInspector implements AutoCloseable {
         return database.run((connection, outbox) -> {
             OutboxTable<?> table = outbox.table();
             Advice advisor = new Advice(outbox, Dialects.of(config), config);
-            // Without a published value or a condition, the count would read the whole table every time, for a mistake
-            // that validation has
-            // named.
+            // Without a published value or a condition, the count would read the whole table every time, for a
+            // mistake that validation has named.
             Optional<LeftAlone> leftAlone =
                     table.published().areChosen() ? advisor.leftAlone(connection) : Optional.empty();
             List<String> advice = Stream.concat(

@@ -39,10 +39,10 @@ final class DocumentIdExtractor {
     private final Optional<CoordinateIdValidator> coordinateValidator;
 
     private DocumentIdExtractor(
-            List<Selector> from, boolean ofPosition, Optional<CoordinateIdValidator> ofCoordinates) {
+            List<Selector> from, boolean ofPosition, Optional<CoordinateIdValidator> coordinateValidator) {
         this.from = List.copyOf(from);
         this.ofPosition = ofPosition;
-        this.coordinateValidator = ofCoordinates;
+        this.coordinateValidator = coordinateValidator;
     }
 
     static DocumentIdExtractor from(List<Selector> selectors) {

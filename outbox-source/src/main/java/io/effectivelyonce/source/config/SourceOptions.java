@@ -95,7 +95,7 @@ public final class SourceOptions extends ConnectorOptions {
                 null,
                 Importance.HIGH,
                 "The column that marks a row as published: a timestamp that is null until the row is published, or a"
-                        + " boolean. Such a row is not published again. The table needs no such column if pending.condition is"
+                        + " boolean. A row in which it is set is not published again. The table needs no such column if pending.condition is"
                         + " set. Without pending.condition, this option may be empty only if published.retention.ms is 0.");
         group.add(
                 CONDITION,

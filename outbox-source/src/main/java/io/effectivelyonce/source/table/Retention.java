@@ -142,7 +142,7 @@ public final class Retention {
         String remedy = ", or set a constant status in " + SourceOptions.ASSIGNMENTS + ", such as status = 'sent'";
         if (rows.publishedColumn().filter(Column::isSetByDatabase).isPresent()) {
             return Optional.of(
-                    "a default or a trigger may set the published column of a row that was never sent. Remove it"
+                    "a default or a trigger may set the published column of a row that was never sent. Remove that default or trigger"
                             + remedy);
         }
         return table.columns().stream()
