@@ -95,17 +95,18 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     @Override
-    public void offsetsChanged(Map<PartitionAssignment, AssignmentOffsets> progress, List<PendingRecord<E>> records) {
-        update(progress, records);
+    public void offsetsChanged(
+            Map<PartitionAssignment, AssignmentOffsets> taskOffsets, List<PendingRecord<E>> records) {
+        update(taskOffsets, records);
         if (records.isEmpty()) {
             wakeWriter.run();
         }
     }
 
     private synchronized void update(
-            Map<PartitionAssignment, AssignmentOffsets> progress, List<PendingRecord<E>> records) {
+            Map<PartitionAssignment, AssignmentOffsets> taskOffsets, List<PendingRecord<E>> records) {
         removeRevoked();
-        progress.forEach((assignment, reached) -> partitions
+        taskOffsets.forEach((assignment, reached) -> partitions
                 .computeIfAbsent(assignment, added -> new PartitionOffsetState<>(added, reached, clock))
                 .update(reached));
         PartitionOffsetState<E> partition = null;

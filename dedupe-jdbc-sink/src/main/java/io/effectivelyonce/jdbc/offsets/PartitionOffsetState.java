@@ -16,16 +16,16 @@ record PartitionOffsetState<E>(
         ConfirmedRows rows,
         CheckpointState checkpointState) {
 
-    PartitionOffsetState(PartitionAssignment assignment, AssignmentOffsets progress, InstantSource clock) {
+    PartitionOffsetState(PartitionAssignment assignment, AssignmentOffsets taskOffsets, InstantSource clock) {
         this(
                 assignment,
-                new UncommittedRecords<>(progress),
-                new ConfirmedRows(assignment, progress.begin(), clock),
+                new UncommittedRecords<>(taskOffsets),
+                new ConfirmedRows(assignment, taskOffsets.begin(), clock),
                 new CheckpointState());
     }
 
-    void update(AssignmentOffsets progress) {
-        records.update(progress);
+    void update(AssignmentOffsets taskOffsets) {
+        records.update(taskOffsets);
         checkpointState.idleSince = OptionalLong.empty();
     }
 
@@ -34,12 +34,12 @@ record PartitionOffsetState<E>(
     }
 
     long begin() {
-        return records.progress().begin();
+        return records.taskOffsets().begin();
     }
 
     /** Returns the offset below which every record has its outcome, including a confirmed dead letter. */
     long watermark() {
-        return records.progress().safe();
+        return records.taskOffsets().safe();
     }
 
     /** Returns whether the stored offset has to be raised even without further records. */

@@ -161,13 +161,13 @@ final class TopicChangeRecovery {
      */
     boolean awaitsRecords(PartitionOffsetState<?> partition) {
         PartitionAssignment assignment = partition.assignment();
-        AssignmentOffsets progress = partition.records().progress();
-        return progress.read().equals(ReadPosition.NONE)
-                && progress.begin() > 0
+        AssignmentOffsets taskOffsets = partition.records().taskOffsets();
+        return taskOffsets.read().equals(ReadPosition.NONE)
+                && taskOffsets.begin() > 0
                 && partition
                         .checkpointState()
                         .found
-                        .filter(checkpoint -> checkpoint.highestOffset() > progress.next())
+                        .filter(checkpoint -> checkpoint.highestOffset() > taskOffsets.next())
                         .isPresent()
                 && assignment.isActive()
                 && assignment.begunBy().isEmpty()

@@ -14,37 +14,38 @@ final class UncommittedRecords<E> {
     /** The records are in offset order. An invalid record stays until the task reports its outcome. */
     private final ArrayDeque<PendingRecord<E>> pending = new ArrayDeque<>();
 
-    private AssignmentOffsets progress;
+    /** The offsets that the task's thread has last reported for this assignment. */
+    private AssignmentOffsets taskOffsets;
 
-    UncommittedRecords(AssignmentOffsets progress) {
-        this.progress = progress;
+    UncommittedRecords(AssignmentOffsets taskOffsets) {
+        this.taskOffsets = taskOffsets;
     }
 
-    AssignmentOffsets progress() {
-        return progress;
+    AssignmentOffsets taskOffsets() {
+        return taskOffsets;
     }
 
     void add(PendingRecord<E> record) {
         pending.add(record);
     }
 
-    void update(AssignmentOffsets progress) {
-        this.progress = progress;
-        while (!pending.isEmpty() && pending.getFirst().offset() < progress.safe()) {
+    void update(AssignmentOffsets taskOffsets) {
+        this.taskOffsets = taskOffsets;
+        while (!pending.isEmpty() && pending.getFirst().offset() < taskOffsets.safe()) {
             pending.removeFirst();
         }
     }
 
     /** Returns the offset that may be stored together with these records, which must be in offset order. */
     long safeAfter(List<PendingRecord<E>> records) {
-        return firstPendingAfter(records).map(PendingRecord::offset).orElse(progress.held());
+        return firstPendingAfter(records).map(PendingRecord::offset).orElse(taskOffsets.held());
     }
 
     private Optional<PendingRecord<E>> firstPendingAfter(List<PendingRecord<E>> records) {
         Iterator<PendingRecord<E>> done = records.iterator();
         for (PendingRecord<E> record : pending) {
             if (!done.hasNext() || done.next() != record) {
-                return record.offset() < progress.held() ? Optional.of(record) : Optional.empty();
+                return record.offset() < taskOffsets.held() ? Optional.of(record) : Optional.empty();
             }
         }
         return Optional.empty();
@@ -52,7 +53,7 @@ final class UncommittedRecords<E> {
 
     /** Returns the position that belongs to the offset {@link #safeAfter}. */
     ReadPosition positionAfter(List<PendingRecord<E>> records) {
-        return firstPendingAfter(records).map(PendingRecord::readBefore).orElse(progress.read());
+        return firstPendingAfter(records).map(PendingRecord::readBefore).orElse(taskOffsets.read());
     }
 
     /**
@@ -60,8 +61,8 @@ final class UncommittedRecords<E> {
      * {@code first}, after the assignment's first record.
      */
     ReadPosition positionUpTo(long last, ReadPosition first) {
-        if (progress.read().offset() <= last) {
-            return progress.read();
+        if (taskOffsets.read().offset() <= last) {
+            return taskOffsets.read();
         }
         ReadPosition known = first;
         for (PendingRecord<E> record : pending) {
