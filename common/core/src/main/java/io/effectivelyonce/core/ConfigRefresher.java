@@ -25,8 +25,9 @@ public final class ConfigRefresher {
     }
 
     /**
-     * Runs the refresh, which reads the configuration and puts it to use, if there was a refusal since the last call.
-     * Only the task thread may call this method, because no other thread may request the configuration from Connect.
+     * Runs the refresh, which reads the configuration and puts it to use, if a server has refused something since the
+     * last call. Only the task thread may call this method, because no other thread may request the configuration from
+     * Connect.
      */
     public void refreshIfRefused(Runnable refresh) {
         if (!refused) {
@@ -51,8 +52,8 @@ public final class ConfigRefresher {
 
     /**
      * Returns a check for the attempt that begins now. After the attempt has failed, the check says whether the server
-     * has refused credentials that were read at the task's start. Such a refusal must not fail the task, because the
-     * secret may have been rotated before its first use. This method is thread-safe.
+     * has refused credentials that were read at the task's start. That must not fail the task, because the secret may
+     * have been rotated before its first use. This method is thread-safe.
      */
     public BooleanSupplier staleCredentialsCheck() {
         return refreshed ? () -> false : () -> everRefused;

@@ -21,11 +21,18 @@ public final class Outage {
     private final RepeatedWarning warning;
     private final InstantSource clock;
 
+    /** When the first attempt failed, in milliseconds since 1970; 0 if there is no outage. */
     private volatile long since;
+
+    /** From when the retry timeout counts. That is later than {@code since} after {@link #restartTimeout}. */
     private long timeoutStart;
+
     private int attempts;
+
+    /** Whether this instance has logged the current outage. */
     private boolean logged;
-    private boolean warnsAlone;
+
+    private boolean hasUnsharedWarning;
 
     /** The activity is the subject of the messages, such as "Writing to the database". */
     public Outage(String activity, RetryConfig retry) {
@@ -39,7 +46,7 @@ public final class Outage {
                 new Backoff(retry.first(), retry.longest(), scheduler.random()),
                 new RepeatedWarning(scheduler),
                 scheduler);
-        this.warnsAlone = true;
+        this.hasUnsharedWarning = true;
     }
 
     /**
@@ -108,7 +115,7 @@ public final class Outage {
         attempts = 0;
         logged = false;
         backoff.reset();
-        if (warnsAlone) { // A shared warning stays active, because another thread may still be failing.
+        if (hasUnsharedWarning) { // A shared warning stays active, because another thread may still be failing.
             warning.over();
         }
     }

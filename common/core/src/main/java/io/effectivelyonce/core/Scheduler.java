@@ -23,8 +23,8 @@ public interface Scheduler extends InstantSource {
     long nanoTime();
 
     /**
-     * Waits for a condition, and returns whether it holds. The monitor guards the condition, and a thread that makes
-     * the condition true notifies the monitor. The caller must not own any monitor.
+     * Waits for a condition, and returns whether it holds. The monitor protects the condition, and a thread that makes
+     * the condition true notifies the monitor. The caller must not hold any monitor.
      */
     boolean await(Object monitor, BooleanSupplier condition, Duration atMost) throws InterruptedException;
 

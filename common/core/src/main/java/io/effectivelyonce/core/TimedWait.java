@@ -9,7 +9,7 @@ public final class TimedWait {
     private TimedWait() {}
 
     /**
-     * Returns whether the condition holds. The caller owns the monitor, and a thread that makes the condition true
+     * Returns whether the condition holds. The caller holds the monitor, and a thread that makes the condition true
      * notifies the monitor.
      */
     public static boolean until(Object monitor, BooleanSupplier condition, Duration atMost)

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * The rules for the options of other vendors' connectors, which Connect would silently ignore. A key may end in
- * {@code *} for any text; such a pattern covers neither the connector's own options nor keys that have a rule of their
- * own.
+ * {@code *} for any text; such a pattern covers neither the connector's own options nor keys for which a rule names the
+ * whole key.
  */
 public final class ForeignOptions {
     /** Finds the problem with a key that a configuration sets. */
@@ -22,7 +22,9 @@ public final class ForeignOptions {
 
     private record Alias(String option, UnaryOperator<String> conversion) {}
 
+    /** The keys of this connector's own options. */
     private final Set<String> ours;
+
     private final Map<String, Rule> rules = new TreeMap<>();
     private final Map<String, Alias> aliases = new TreeMap<>();
 
@@ -62,7 +64,7 @@ public final class ForeignOptions {
         return checked(key, (name, props) -> whyUnsupported(props.get(name), remedy, accepted));
     }
 
-    /** Adds an option with a rule of its own. */
+    /** Adds an option with a rule that the caller supplies. */
     public ForeignOptions checked(String key, Check check) {
         rules.put(key, new Rule(check, Optional.empty()));
         return this;

@@ -100,6 +100,10 @@ public final class Misspellings {
                 .toList();
     }
 
+    /**
+     * Returns the plugin's key that best fits this one among those within the distance. A key with the same first word
+     * is preferred, then one that only continues this key, and then the nearest one.
+     */
     private Optional<String> nearest(String key, int maxDistance) {
         Map<String, Integer> distances = ours.stream()
                 .filter(known -> Math.abs(key.length() - known.length()) <= maxDistance)
@@ -107,8 +111,7 @@ public final class Misspellings {
         return distances.keySet().stream()
                 .filter(known -> distances.get(known) <= maxDistance)
                 .min(Comparator.comparingInt((String known) -> firstWord(known).equals(firstWord(key)) ? 0 : 1)
-                        .thenComparingInt(known ->
-                                known.startsWith(key + ".") ? 0 : 1) // The user has left out only the end of the key.
+                        .thenComparingInt(known -> known.startsWith(key + ".") ? 0 : 1)
                         .thenComparingInt(distances::get)
                         .thenComparing(known -> known));
     }
@@ -126,6 +129,7 @@ public final class Misspellings {
 
     /** Returns the optimal string alignment distance, in which a swap of two adjacent letters counts as one change. */
     private static int distance(String a, String b) {
+        // d[i][j] is the distance between the first i letters of a and the first j letters of b.
         int[][] d = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
             for (int j = 0; j <= b.length(); j++) {
@@ -133,8 +137,8 @@ public final class Misspellings {
                     d[i][j] = i + j;
                     continue;
                 }
-                int same = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
-                d[i][j] = Math.min(d[i - 1][j - 1] + same, Math.min(d[i - 1][j], d[i][j - 1]) + 1);
+                int substitution = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
+                d[i][j] = Math.min(d[i - 1][j - 1] + substitution, Math.min(d[i - 1][j], d[i][j - 1]) + 1);
                 if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
                     d[i][j] = Math.min(d[i][j], d[i - 2][j - 2] + 1);
                 }
@@ -144,8 +148,8 @@ public final class Misspellings {
     }
 
     /**
-     * Returns whether two words differ only in case and punctuation, and by at most two letters that are at most half
-     * of the shorter word.
+     * Returns whether two types of event differ only in case and punctuation, and by at most two letters that are at
+     * most half of the shorter type.
      */
     public static boolean areSimilarEventTypes(String word, String other) {
         String a = word.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");

@@ -123,6 +123,8 @@ public abstract class ConnectorOptions {
 
     /**
      * Checks each option, then their combination, and then the servers, unless {@code connection.validate} is false.
+     *
+     * @param serverProblems gets the accepted options, and returns the problems that the servers show, by option
      */
     public final Config validate(Map<String, String> configured, UnaryOperator<Map<String, String>> serverProblems) {
         Map<String, String> props = normalize(configured);
@@ -146,6 +148,7 @@ public abstract class ConnectorOptions {
             accepted.keySet().removeAll(refused);
             validated.problems(serverProblems.apply(accepted));
         }
+        // A problem is shown under the key that the user has written.
         foreign().aliasesIn(configured).forEach(validated::move);
         return validated.config();
     }

@@ -37,6 +37,7 @@ public final class TimeValues {
      */
     private static final Set<Long> OVERFLOWN_DAYS = Set.of(-2_147_472_692L, -622_191_234L, -622_191_233L);
 
+    /** The schemas whose numbers have a finer unit than milliseconds. */
     private static final Map<String, TimeUnit> FINE_UNITS = Map.of(
             "io.debezium.time.MicroTime",
             TimeUnit.MICROSECONDS,

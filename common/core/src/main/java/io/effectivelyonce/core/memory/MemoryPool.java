@@ -41,7 +41,7 @@ public final class MemoryPool {
         private Share() {}
 
         /**
-         * Notes how many bytes the task holds now, and returns how many it may hold, which is at least 1. Tasks that
+         * Stores how many bytes the task holds now, and returns how many it may hold, which is at least 1. Tasks that
          * filled up while the shares were larger can't give memory back during an outage, so a task gets less than its
          * share if less is free.
          */

@@ -17,8 +17,8 @@ import org.apache.kafka.connect.data.Struct;
  * Adds up the sizes of Connect's values, both as objects on the heap and as JSON. The constants are the sizes in a
  * 64-bit JVM with compressed references.
  *
- * <p>Most records share their schemas and field names with earlier records. A counter remembers recent ones by
- * identity, and counts their memory only once. This class is not thread-safe.
+ * <p>Most records share their schemas and field names with earlier records. An instance remembers recent ones by
+ * reference, and counts their memory only once. This class is not thread-safe.
  */
 public final class SizeEstimator {
     private static final int ARRAY = 20;
@@ -43,8 +43,12 @@ public final class SizeEstimator {
     private static final int REMEMBERED_NAMES = 1024;
     private static final int LONGEST_REMEMBERED_NAME = 100;
 
+    /** The recent field names, each in the slot of its hash. */
     private final String[] names = new String[REMEMBERED_NAMES];
+
+    /** The recent schemas, each with the number of schemas that it consists of. */
     private final IdentityHashMap<Schema, Integer> schemaParts = new IdentityHashMap<>();
+
     private long heap;
     private long json;
     private long schemaJson;
@@ -160,7 +164,8 @@ public final class SizeEstimator {
         addValue(value, depth);
     }
 
-    @SuppressWarnings("ReferenceEquality") // An equal string that is another object takes memory of its own.
+    /** Returns whether this very string was seen recently, and otherwise remembers it. */
+    @SuppressWarnings("ReferenceEquality") // An equal string that is another object takes further memory.
     private boolean isShared(String name) {
         int slot = name.hashCode() & (REMEMBERED_NAMES - 1);
         boolean shared = names[slot] == name;
@@ -198,6 +203,7 @@ public final class SizeEstimator {
         return parts;
     }
 
+    /** Adds to both sums. The small numbers that callers add for JSON stand for quotes, brackets and separators. */
     private void count(long heapBytes, long jsonBytes) {
         heap += heapBytes;
         json += jsonBytes;

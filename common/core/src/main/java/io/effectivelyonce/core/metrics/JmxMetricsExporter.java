@@ -28,7 +28,7 @@ final class JmxMetricsExporter implements MetricsExporter {
     /**
      * This map has the registered MBeans of all tasks. It must be locked while an MBean is registered or unregistered.
      */
-    private static final Map<ObjectName, Bean> SHOWN = new HashMap<>();
+    private static final Map<ObjectName, Bean> REGISTERED = new HashMap<>();
 
     private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
     private final String prefix;
@@ -48,7 +48,7 @@ final class JmxMetricsExporter implements MetricsExporter {
         try {
             ObjectName name =
                     new ObjectName(metric.tag().isEmpty() ? prefix : prefix + "," + metric.tag() + "=" + quoted(label));
-            bean(name).attributes.put(metric.name(), new Shows(metric, value));
+            bean(name).attributes.put(metric.name(), new Gauge(metric, value));
         } catch (JMException e) {
             LOG.warn("The metric {} can't be registered with JMX: {}", metric.name(), e.toString());
         }
@@ -64,12 +64,12 @@ final class JmxMetricsExporter implements MetricsExporter {
             return known;
         }
         Bean bean = new Bean();
-        synchronized (SHOWN) {
+        synchronized (REGISTERED) {
             if (server.isRegistered(name)) {
                 server.unregisterMBean(name);
             }
             server.registerMBean(bean, name);
-            SHOWN.put(name, bean);
+            REGISTERED.put(name, bean);
         }
         beans.put(name, bean);
         return bean;
@@ -77,10 +77,10 @@ final class JmxMetricsExporter implements MetricsExporter {
 
     @Override
     public void close() {
-        synchronized (SHOWN) {
+        synchronized (REGISTERED) {
             beans.forEach((name, bean) -> {
                 // An MBean that a later run of the task has replaced stays registered.
-                if (SHOWN.remove(name, bean)) {
+                if (REGISTERED.remove(name, bean)) {
                     unregister(name);
                 }
             });
@@ -96,27 +96,27 @@ final class JmxMetricsExporter implements MetricsExporter {
         }
     }
 
-    private record Shows(Metric metric, Supplier<? extends Number> value) {}
+    private record Gauge(Metric metric, Supplier<? extends Number> value) {}
 
     private static final class Bean implements DynamicMBean {
-        private final Map<String, Shows> attributes = new ConcurrentHashMap<>();
+        private final Map<String, Gauge> attributes = new ConcurrentHashMap<>();
 
         @Override
         public Object getAttribute(String attribute) throws AttributeNotFoundException {
-            Shows shows = attributes.get(attribute);
-            if (shows == null) {
+            Gauge gauge = attributes.get(attribute);
+            if (gauge == null) {
                 throw new AttributeNotFoundException(attribute);
             }
-            return shows.value().get();
+            return gauge.value().get();
         }
 
         @Override
         public AttributeList getAttributes(String[] names) {
             AttributeList found = new AttributeList();
             for (String name : names) {
-                Shows shows = attributes.get(name);
-                if (shows != null) {
-                    found.add(new Attribute(name, shows.value().get()));
+                Gauge gauge = attributes.get(name);
+                if (gauge != null) {
+                    found.add(new Attribute(name, gauge.value().get()));
                 }
             }
             return found;
@@ -141,13 +141,13 @@ final class JmxMetricsExporter implements MetricsExporter {
         public MBeanInfo getMBeanInfo() {
             MBeanAttributeInfo[] infos = new TreeMap<>(attributes)
                     .values().stream()
-                            .map(shows -> new MBeanAttributeInfo(
-                                    shows.metric().name(),
+                            .map(gauge -> new MBeanAttributeInfo(
+                                    gauge.metric().name(),
                                     Number.class.getName(),
-                                    shows.metric().description(),
-                                    true,
-                                    false,
-                                    false))
+                                    gauge.metric().description(),
+                                    /* isReadable= */ true,
+                                    /* isWritable= */ false,
+                                    /* isIs= */ false))
                             .toArray(MBeanAttributeInfo[]::new);
             return new MBeanInfo(Bean.class.getName(), "Metrics of a task", infos, null, null, null);
         }

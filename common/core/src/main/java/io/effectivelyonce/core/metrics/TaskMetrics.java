@@ -20,13 +20,13 @@ public final class TaskMetrics implements AutoCloseable {
     /** Matches Connect's name for the thread of a task. That name is the only way for a task to learn its number. */
     private static final Pattern THREAD = Pattern.compile("task-thread-.*-(\\d+)");
 
-    private final MetricsExporter shown;
+    private final MetricsExporter exporter;
     private WaitingMetrics waiting;
     private boolean closed;
     private boolean exportFailed;
 
-    private TaskMetrics(MetricsExporter shown) {
-        this.shown = shown;
+    private TaskMetrics(MetricsExporter exporter) {
+        this.exporter = exporter;
     }
 
     /** Creates the metrics of a sink task, which must call this method from its {@code start}. */
@@ -77,7 +77,7 @@ public final class TaskMetrics implements AutoCloseable {
 
     /** Adds a metric for one value of its tag. */
     public synchronized void register(Metric metric, String label, Supplier<? extends Number> value) {
-        export(() -> shown.add(metric, label, value));
+        export(() -> exporter.add(metric, label, value));
     }
 
     /**
@@ -85,10 +85,10 @@ public final class TaskMetrics implements AutoCloseable {
      * method must be called regularly.
      */
     public synchronized void registerWaiting() {
-        export(shown::addWaiting);
+        export(exporter::addWaiting);
     }
 
-    /** The worker passes each metric on to its reporters, which may throw. A missing metric must not stop the task. */
+    /** The worker hands each metric on to its reporters, which may throw. A missing metric must not stop the task. */
     private void export(Runnable registration) {
         if (closed) {
             return;
@@ -109,6 +109,6 @@ public final class TaskMetrics implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        shown.close();
+        exporter.close();
     }
 }

@@ -10,7 +10,7 @@ public enum WaitCause {
     THROTTLED,
     /** The server works, but one record fails or has to wait for another record. */
     RECORD,
-    /** A mail server refuses the sender, or refuses to pass mail on to a recipient. */
+    /** A mail server refuses the sender, or refuses to hand mail on to a recipient. */
     RELAY,
     /** A table or an index accepts no writes. */
     TARGET,

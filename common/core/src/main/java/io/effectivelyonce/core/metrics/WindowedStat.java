@@ -52,11 +52,11 @@ public final class WindowedStat {
     }
 
     private void advance() {
-        long passed = (nanoTime.getAsLong() - since) / HALF;
-        if (passed > 0) {
-            previous = passed == 1 ? current : new Span();
+        long halves = (nanoTime.getAsLong() - since) / HALF;
+        if (halves > 0) {
+            previous = halves == 1 ? current : new Span();
             current = new Span();
-            since += passed * HALF;
+            since += halves * HALF;
         }
     }
 }
