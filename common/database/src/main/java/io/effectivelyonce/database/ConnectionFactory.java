@@ -14,7 +14,7 @@ public interface ConnectionFactory {
      */
     int ALL_ROWS = 0;
 
-    /** How long the driver waits for a response after the server's statement timeout has passed. */
+    /** How long the driver waits for a response after the server's statement timeout has expired. */
     Duration REPLY = Duration.ofSeconds(30);
 
     /** Returns a new connection, which the caller closes. */

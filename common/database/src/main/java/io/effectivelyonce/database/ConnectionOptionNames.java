@@ -6,7 +6,7 @@ package io.effectivelyonce.database;
  * @param url the option of the JDBC URL
  * @param user the option of the role
  * @param password the option of the role's password
- * @param driverPrefix the prefix of options that are passed to the driver as properties
+ * @param driverPrefix the prefix of options that are handed to the driver as properties
  */
 public record ConnectionOptionNames(String url, String user, String password, String driverPrefix) {
     /**

@@ -53,7 +53,7 @@ public final class DatabaseCheck {
             config.database().checkServer(connection, limited, this);
             steps.run(connection);
         } catch (SQLException e) {
-            unreachable(SqlStateClassifier.beforeAnyRecord(config.kind(), "connecting to the database", e));
+            addConnectionProblem(SqlStateClassifier.beforeAnyRecord(config.kind(), "connecting to the database", e));
         }
         return problems;
     }
@@ -74,7 +74,12 @@ public final class DatabaseCheck {
         }
     }
 
-    /** Runs a check in its own transaction, which is rolled back. */
+    /**
+     * Runs a check in a separate transaction, which is rolled back.
+     *
+     * @param key the option under which a problem is reported
+     * @param doing what the check does, as the subject of a message
+     */
     public void run(Connection connection, String key, String doing, Check check) throws SQLException {
         try {
             config.database().limitForValidation(connection, stepTimeout);
@@ -91,7 +96,7 @@ public final class DatabaseCheck {
         }
     }
 
-    private void unreachable(DatabaseException error) {
+    private void addConnectionProblem(DatabaseException error) {
         if (error.is(LoginProblem.WRONG_CREDENTIALS)) {
             problems.put(DatabaseOptions.USER, error.getMessage());
             problems.put(
@@ -104,10 +109,9 @@ public final class DatabaseCheck {
                     DatabaseOptions.PASSWORD + " is missing, and the server asks for one: " + error.getMessage());
         } else {
             boolean isSetting = error.is(LoginProblem.SETTING) || error.kind() == DatabaseException.Kind.CONFIGURATION;
-            String hint = error.hint(DatabaseOptions.NAMES)
-                    .filter(any -> isSetting)
-                    .map("; "::concat)
-                    .orElse("");
+            String hint = isSetting
+                    ? error.hint(DatabaseOptions.NAMES).map("; "::concat).orElse("")
+                    : "";
             problems.put(DatabaseOptions.URL, error.getMessage() + hint + ServerCheck.REMEDY);
         }
     }

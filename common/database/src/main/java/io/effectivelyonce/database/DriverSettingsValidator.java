@@ -42,7 +42,8 @@ public final class DriverSettingsValidator {
                             .collect(Collectors.joining(" or "))
                     + "; this connector works with no other database");
         }
-        if (url.indexOf('@') >= 0 && url.indexOf('@') < hostsEnd(url)) {
+        // An @ before the properties ends a login, as in //user:password@host.
+        if (url.indexOf('@') >= 0 && url.indexOf('@') < queryStart(url)) {
             return Optional.of(credentials());
         }
         Database database = Database.of(url);
@@ -88,7 +89,8 @@ public final class DriverSettingsValidator {
         return names;
     }
 
-    private static int hostsEnd(String url) {
+    /** Returns the position of the URL's question mark, or the URL's length if it has none. */
+    private static int queryStart(String url) {
         int end = url.indexOf('?');
         return end < 0 ? url.length() : end;
     }

@@ -29,16 +29,16 @@ public final class MySqlLiterals {
         SqlTokenizer tokenizer = SqlTokenizer.forMySql(sql);
         int from = 0;
         for (Object argument : arguments) {
-            int placeholder = tokenizer.readToQuestionMark();
-            if (placeholder < 0) {
-                throw new IllegalArgumentException("The statement has fewer placeholders than arguments");
+            int questionMark = tokenizer.readToQuestionMark();
+            if (questionMark < 0) {
+                throw new IllegalArgumentException("The statement has fewer parameters than arguments");
             }
-            text.append(sql, from, placeholder);
-            if (placeholder > 0 && Character.isLetterOrDigit(sql.charAt(placeholder - 1))) {
+            text.append(sql, from, questionMark);
+            if (questionMark > 0 && Character.isLetterOrDigit(sql.charAt(questionMark - 1))) {
                 text.append(' ');
             }
             text.append(of(argument));
-            from = placeholder + 1;
+            from = questionMark + 1;
         }
         return text.append(sql, from, sql.length()).toString();
     }

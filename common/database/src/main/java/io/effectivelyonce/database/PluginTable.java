@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public abstract class PluginTable {
     private static final Logger LOG = LoggerFactory.getLogger(PluginTable.class);
 
-    /** Looks in the plugin's other tables for evidence that this table has been in use. */
+    /** Looks in the plugin's other tables for evidence that this table has been in use, such as a stored offset. */
     public interface Traces {
         Traces NONE = () -> false;
 
@@ -29,18 +29,18 @@ public abstract class PluginTable {
     protected final Database database;
     protected final TableName name;
     private final String kind;
-    private final Optional<String> refusal;
+    private final Optional<String> whyNotCreatable;
 
     /**
      * @param kind the words for the table in messages, such as {@code claims table}
-     * @param refusal the setting that forbids creating the table, as the end of a sentence; empty if the plugin may
-     *     create it
+     * @param whyNotCreatable the setting that forbids creating the table, as the end of a sentence; empty if the plugin
+     *     may create it
      */
-    protected PluginTable(Database database, String kind, TableName name, Optional<String> refusal) {
+    protected PluginTable(Database database, String kind, TableName name, Optional<String> whyNotCreatable) {
         this.database = database;
         this.kind = kind;
         this.name = name;
-        this.refusal = refusal;
+        this.whyNotCreatable = whyNotCreatable;
     }
 
     /** Returns the reason for not creating the table if the option that allows creating it is false. */
@@ -127,7 +127,7 @@ public abstract class PluginTable {
                 : "";
         String remedy = hidden + "; if it was in use, restore it with its rows, and otherwise create it with: "
                 + creationByHand(connection);
-        return Check.first(() -> refusal, () -> database.reasonNotCreatable(connection, missing.get()))
+        return Check.first(() -> whyNotCreatable, () -> database.reasonNotCreatable(connection, missing.get()))
                 .map(reason -> kind + " " + missing.get() + " does not exist and " + reason + remedy);
     }
 
@@ -159,9 +159,9 @@ public abstract class PluginTable {
         }
     }
 
-    /** Creates the missing tables if the configuration allows it, each in a transaction of its own. */
+    /** Creates the missing tables if the configuration allows it, each in a separate transaction. */
     public void create(Connection connection) throws SQLException {
-        if (refusal.isEmpty() && !exists(connection)) {
+        if (whyNotCreatable.isEmpty() && !exists(connection)) {
             for (String definition : definitions()) {
                 database.create(connection, name, definition);
             }

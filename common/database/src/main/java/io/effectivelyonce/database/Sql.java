@@ -109,7 +109,7 @@ public final class Sql {
         }
     }
 
-    /** Returns the text repeated several times and separated by commas, as in a list of placeholders. */
+    /** Returns the text repeated several times and separated by commas, as in a list of parameters. */
     public static String repeated(int times, String text) {
         return String.join(",", Collections.nCopies(times, text));
     }

@@ -23,7 +23,9 @@ public final class MySqlCatalog {
     private static final String TRIGGERS = "SELECT trigger_name FROM information_schema.triggers"
             + " WHERE event_object_schema = coalesce(?, database()) AND event_object_table = ? ORDER BY trigger_name";
 
+    /** No procedure has this many parameters. */
     private static final int TOO_MANY_ARGUMENTS = 5_000;
+
     private static final int WRONG_NUMBER_OF_ARGUMENTS = 1318;
 
     private MySqlCatalog() {}

@@ -51,13 +51,13 @@ final class MySqlConnectionFactory implements ConnectionFactory {
             }
         }
         for (Map.Entry<String, String> option : options.entrySet()) {
-            Optional<String> refusal = MySqlDriverOptions.whyInvalid(
+            Optional<String> whyInvalid = MySqlDriverOptions.whyInvalid(
                     driver,
                     option.getKey(),
                     option.getValue(),
                     DriverPlugins.mayRead(option.getKey(), config.url(), options.keySet()));
-            if (refusal.isPresent()) {
-                throw MySqlError.ofSettings(option.getKey() + " is refused: " + refusal.get());
+            if (whyInvalid.isPresent()) {
+                throw MySqlError.ofSettings(option.getKey() + " is refused: " + whyInvalid.get());
             }
         }
         Optional<String> missing = AwsJdbcWrapper.isMissingFor(config.url())
@@ -100,7 +100,8 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         try (Connection first = driver.connect(target, tls, properties())) {
             warnOfOldDriver(first);
             properties.setProperty("maxAllowedPacket", Integer.toString(MySqlSessions.maxPacketBytes(first)));
-            properties.merge("sessionVariables", MySqlSessions.variables(first), (users, own) -> users + "," + own);
+            properties.merge(
+                    "sessionVariables", MySqlSessions.variables(first), (ofUser, ofPlugin) -> ofUser + "," + ofPlugin);
         }
         Connection connection = driver.connect(target, tls, properties);
         try {
@@ -140,8 +141,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         properties.setProperty(
                 "connectionAttributes",
                 "program_name:" + config.applicationName().replaceAll("[,:]", " "));
-        options.forEach((name, value) -> MySqlDriverOptions.nameIn(driver, name)
-                .or(() -> Optional.of(name).filter(other -> MySqlDriverOptions.isForeign(driver, other)))
+        options.forEach((name, value) -> MySqlDriverOptions.nameForDriver(driver, name)
                 .ifPresent(known -> properties.setProperty(known, value)));
         config.timeoutSeconds().ifPresent(seconds -> {
             properties.setProperty("connectTimeout", Integer.toString(seconds * 1000));

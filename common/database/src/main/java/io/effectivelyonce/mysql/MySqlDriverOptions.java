@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides for each option of the MariaDB and MySQL drivers whether it is passed on, ignored or refused. An option that
+ * Decides for each option of the MariaDB and MySQL drivers whether it is handed on, ignored or refused. An option that
  * isn't listed here is refused, unless a plugin may read it. The drivers ignore unknown options, so a misspelt TLS
  * option would silently weaken the connection.
  */
@@ -46,50 +46,54 @@ final class MySqlDriverOptions {
             failOverReadOnly maxReconnects retriesAllDown initialTimeout permitMysqlScheme""".split("\\s+"));
 
     /**
-     * An option that is passed to the driver, with its name in each of the two drivers. The name is empty if a driver
-     * lacks the option.
+     * An option that is handed on to the driver, with its name in each of the two drivers. The name is empty if a
+     * driver lacks the option.
      */
-    private record Passed(String inMariaDb, String inOracle) {
-        Passed(String inBoth) {
+    private record Supported(String inMariaDb, String inOracle) {
+        Supported(String inBoth) {
             this(inBoth, inBoth);
         }
 
         String nameIn(MySqlDriver driver) {
             return driver == MySqlDriver.MARIADB ? inMariaDb : inOracle;
         }
+
+        boolean existsIn(MySqlDriver driver) {
+            return !nameIn(driver).isEmpty();
+        }
     }
 
-    private static final List<Passed> PASSED = List.of(
-            new Passed("connectTimeout"),
-            new Passed("socketTimeout"),
-            new Passed("tcpKeepAlive"),
-            new Passed("socketFactory"),
-            new Passed("useCompression"),
-            new Passed("sessionVariables"),
-            new Passed("connectionAttributes"),
-            new Passed("createDatabaseIfNotExist"),
-            new Passed("allowPublicKeyRetrieval"),
-            new Passed("fallbackToSystemTrustStore"),
-            new Passed("fallbackToSystemKeyStore"),
-            new Passed("serverRsaPublicKeyFile", "serverRSAPublicKeyFile"),
-            new Passed("trustStore", "trustCertificateKeyStoreUrl"),
-            new Passed("trustStoreType", "trustCertificateKeyStoreType"),
-            new Passed("trustStorePassword", "trustCertificateKeyStorePassword"),
-            new Passed("keyStore", "clientCertificateKeyStoreUrl"),
-            new Passed("keyStoreType", "clientCertificateKeyStoreType"),
-            new Passed("keyStorePassword", "clientCertificateKeyStorePassword"),
-            new Passed("enabledSslProtocolSuites", "tlsVersions"),
-            new Passed("enabledSslProtocolSuites", "enabledTLSProtocols"),
-            new Passed("enabledSslCipherSuites", "tlsCiphersuites"),
-            new Passed("serverSslCert", ""),
-            new Passed("keyPassword", ""),
-            new Passed("restrictedAuth", ""),
-            new Passed("credentialType", ""),
-            new Passed("disablePipeline", ""),
-            new Passed("permitRedirect", ""),
-            new Passed("", "defaultAuthenticationPlugin"),
-            new Passed("", "disabledAuthenticationPlugins"),
-            new Passed("", "authenticationPlugins"));
+    private static final List<Supported> SUPPORTED = List.of(
+            new Supported("connectTimeout"),
+            new Supported("socketTimeout"),
+            new Supported("tcpKeepAlive"),
+            new Supported("socketFactory"),
+            new Supported("useCompression"),
+            new Supported("sessionVariables"),
+            new Supported("connectionAttributes"),
+            new Supported("createDatabaseIfNotExist"),
+            new Supported("allowPublicKeyRetrieval"),
+            new Supported("fallbackToSystemTrustStore"),
+            new Supported("fallbackToSystemKeyStore"),
+            new Supported("serverRsaPublicKeyFile", "serverRSAPublicKeyFile"),
+            new Supported("trustStore", "trustCertificateKeyStoreUrl"),
+            new Supported("trustStoreType", "trustCertificateKeyStoreType"),
+            new Supported("trustStorePassword", "trustCertificateKeyStorePassword"),
+            new Supported("keyStore", "clientCertificateKeyStoreUrl"),
+            new Supported("keyStoreType", "clientCertificateKeyStoreType"),
+            new Supported("keyStorePassword", "clientCertificateKeyStorePassword"),
+            new Supported("enabledSslProtocolSuites", "tlsVersions"),
+            new Supported("enabledSslProtocolSuites", "enabledTLSProtocols"),
+            new Supported("enabledSslCipherSuites", "tlsCiphersuites"),
+            new Supported("serverSslCert", ""),
+            new Supported("keyPassword", ""),
+            new Supported("restrictedAuth", ""),
+            new Supported("credentialType", ""),
+            new Supported("disablePipeline", ""),
+            new Supported("permitRedirect", ""),
+            new Supported("", "defaultAuthenticationPlugin"),
+            new Supported("", "disabledAuthenticationPlugins"),
+            new Supported("", "authenticationPlugins"));
 
     private MySqlDriverOptions() {}
 
@@ -113,36 +117,45 @@ final class MySqlDriverOptions {
         if (unsafe.isPresent()) {
             return unless(value.equalsIgnoreCase("false"), UNSAFE.get(unsafe.get()));
         }
-        Optional<String> passed = nameIn(driver, name);
-        if (passed.isEmpty()) {
+        Optional<Supported> supported = findSupported(name);
+        if (supported.isEmpty()) {
             return unless(
                     find(name, IGNORED).isPresent() || (forPlugin && isForeign(driver, name)),
                     "the connector knows no such option for MySQL or MariaDB; " + DriverPlugins.REMEDY);
         }
-        return passed.get().endsWith("Timeout")
-                ? unless(value.matches("\\d{1,9}"), "it must be a number of milliseconds")
-                : unless(
-                        !passed.get().isEmpty(),
-                        driver == MySqlDriver.MARIADB
-                                ? "only Oracle's driver has it; add that driver to the plugin and start the URL with jdbc:mysql:"
-                                : "only MariaDB's driver has it; start the URL with jdbc:mariadb:");
+        if (supported.get().nameIn(driver).endsWith("Timeout")) {
+            return unless(value.matches("\\d{1,9}"), "it must be a number of milliseconds");
+        }
+        return unless(
+                supported.get().existsIn(driver),
+                driver == MySqlDriver.MARIADB
+                        ? "only Oracle's driver has it; add that driver to the plugin and start the URL with jdbc:mysql:"
+                        : "only MariaDB's driver has it; start the URL with jdbc:mariadb:");
     }
 
     /** Returns whether neither the connector nor the driver knows the option, so that only a plugin can read it. */
-    static boolean isForeign(MySqlDriver driver, String name) {
-        return nameIn(driver, name).isEmpty()
+    private static boolean isForeign(MySqlDriver driver, String name) {
+        return findSupported(name).isEmpty()
                 && Stream.of(IGNORED, UNSAFE.keySet(), TlsMode.MODE_OPTIONS, TlsMode.SWITCHES)
                         .allMatch(names -> find(name, names).isEmpty())
                 && find(name, driver.optionNames()).isEmpty();
     }
 
-    /** Returns the name under which this driver knows the option, or empty if the option isn't passed to drivers. */
-    static Optional<String> nameIn(MySqlDriver driver, String name) {
-        return PASSED.stream()
+    /** Returns the name under which the driver gets an accepted option, or empty if the option isn't handed on. */
+    static Optional<String> nameForDriver(MySqlDriver driver, String name) {
+        Optional<Supported> supported = findSupported(name);
+        if (supported.isPresent()) {
+            return Optional.of(supported.get().nameIn(driver));
+        }
+        return isForeign(driver, name) ? Optional.of(name) : Optional.empty();
+    }
+
+    /** Finds an option by the name that it has in either driver. */
+    private static Optional<Supported> findSupported(String name) {
+        return SUPPORTED.stream()
                 .filter(option -> option.inMariaDb().equalsIgnoreCase(name)
                         || option.inOracle().equalsIgnoreCase(name))
-                .findFirst()
-                .map(option -> option.nameIn(driver));
+                .findFirst();
     }
 
     private static Optional<String> find(String name, Collection<String> names) {

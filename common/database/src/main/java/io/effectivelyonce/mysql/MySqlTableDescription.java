@@ -76,20 +76,22 @@ public final class MySqlTableDescription {
     public record IndexPart(String column, boolean prefix) {}
 
     private static final String ENTRY =
-            "SELECT table_schema, table_name, table_type, coalesce(engine, '') FROM information_schema.tables"
-                    + MySqlCatalog.OF_TABLE;
+            "SELECT table_schema, table_name, table_type, coalesce(engine, '') AS engine_name"
+                    + " FROM information_schema.tables" + MySqlCatalog.OF_TABLE;
 
     /** Only MariaDB runs the comment, so the last value tells which server has responded. */
     private static final String COLUMNS =
-            "SELECT column_name, column_type, coalesce(collation_name, ''), is_nullable = 'NO', column_default, lower(extra),"
-                    + " 0 /*M! + 1 */ FROM information_schema.columns" + MySqlCatalog.OF_TABLE
+            "SELECT column_name, column_type, coalesce(collation_name, '') AS column_collation,"
+                    + " is_nullable = 'NO' AS not_null, column_default, lower(extra) AS extra_words,"
+                    + " 0 /*M! + 1 */ AS is_mariadb FROM information_schema.columns" + MySqlCatalog.OF_TABLE
                     + " ORDER BY ordinal_position";
 
     /** Each server runs only one of the two comments. */
-    private static final String INDEXES =
-            "SELECT index_name, non_unique = 0, true /*!80000 AND is_visible = 'YES' */ /*M!100600 AND ignored = 'NO' */,"
-                    + " coalesce(column_name, ''), sub_part IS NOT NULL FROM information_schema.statistics"
-                    + MySqlCatalog.OF_TABLE + " ORDER BY index_name <> 'PRIMARY', non_unique, index_name, seq_in_index";
+    private static final String INDEXES = "SELECT index_name, non_unique = 0 AS is_unique,"
+            + " true /*!80000 AND is_visible = 'YES' */ /*M!100600 AND ignored = 'NO' */ AS is_usable,"
+            + " coalesce(column_name, '') AS part_name, sub_part IS NOT NULL AS is_prefix"
+            + " FROM information_schema.statistics"
+            + MySqlCatalog.OF_TABLE + " ORDER BY index_name <> 'PRIMARY', non_unique, index_name, seq_in_index";
 
     private final Connection connection;
     private final TableName table;
@@ -101,9 +103,10 @@ public final class MySqlTableDescription {
 
     public Optional<Entry> entry() throws SQLException {
         Sql.RowReader<Entry> entry = row -> new Entry(
-                new TableName(List.of(row.getString(1), row.getString(2)), IdentifierSyntax.MYSQL),
-                row.getString(3),
-                row.getString(4));
+                new TableName(
+                        List.of(row.getString("table_schema"), row.getString("table_name")), IdentifierSyntax.MYSQL),
+                row.getString("table_type"),
+                row.getString("engine_name"));
         return MySqlCatalog.about(connection, table, ENTRY, entry).stream().findFirst();
     }
 
@@ -116,26 +119,30 @@ public final class MySqlTableDescription {
      * MariaDB shows a default as SQL, with quotes around a text and with the word NULL. MySQL shows the value itself.
      */
     private static Column column(ResultSet row) throws SQLException {
-        Optional<String> shown = Optional.ofNullable(row.getString(5));
-        Optional<String> defaultValue = row.getBoolean(7)
+        Optional<String> shown = Optional.ofNullable(row.getString("column_default"));
+        Optional<String> defaultValue = row.getBoolean("is_mariadb")
                 ? shown.filter(sql -> !sql.equals("NULL")).map(sql -> sql.replaceFirst("(?s)^'(.*)'$", "$1"))
                 : shown;
         return new Column(
-                row.getString(1),
-                row.getString(2),
-                row.getString(3),
-                row.getBoolean(4),
+                row.getString("column_name"),
+                row.getString("column_type"),
+                row.getString("column_collation"),
+                row.getBoolean("not_null"),
                 defaultValue,
-                row.getString(6));
+                row.getString("extra_words"));
     }
 
     /** Returns the indexes, beginning with the primary key and the other unique ones. */
     public List<Index> indexes() throws SQLException {
         Map<String, Index> indexes = new LinkedHashMap<>();
+        // Each row is one part of an index.
         MySqlCatalog.about(connection, table, INDEXES, row -> {
-            String name = row.getString(1);
-            indexes.putIfAbsent(name, new Index(name, row.getBoolean(2), row.getBoolean(3), new ArrayList<>()));
-            return indexes.get(name).parts().add(new IndexPart(row.getString(4), row.getBoolean(5)));
+            String name = row.getString("index_name");
+            indexes.putIfAbsent(
+                    name, new Index(name, row.getBoolean("is_unique"), row.getBoolean("is_usable"), new ArrayList<>()));
+            return indexes.get(name)
+                    .parts()
+                    .add(new IndexPart(row.getString("part_name"), row.getBoolean("is_prefix")));
         });
         return List.copyOf(indexes.values());
     }

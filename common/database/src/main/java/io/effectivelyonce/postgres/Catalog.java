@@ -17,7 +17,7 @@ import org.postgresql.PGStatement;
 /** Helpers for queries on PostgreSQL's system catalog. */
 public final class Catalog {
 
-    /** Defines {@code tree} as the table and its partitions, each of which may have its own triggers and settings. */
+    /** Defines {@code tree} as the table and its partitions, each of which may have other triggers and settings. */
     private static final String TREE = """
             WITH named AS (SELECT to_regclass(?)::oid AS id),
                  tree AS (SELECT id FROM named UNION SELECT relid FROM named, pg_partition_tree(id))

@@ -27,7 +27,7 @@ public final class PoolerDetector {
      * This query finds itself among the prepared statements only under the name that the driver gave it. A pooler that
      * tracks prepared statements renames them.
      */
-    private static final String OWN_NAME = "SELECT name FROM pg_prepared_statements WHERE starts_with(name, 'S_')"
+    private static final String FIND_ITSELF = "SELECT name FROM pg_prepared_statements WHERE starts_with(name, 'S_')"
             + " AND statement LIKE '%who keeps track of this%' /* who keeps track of this */";
 
     private final ConnectionConfig settings;
@@ -76,10 +76,10 @@ public final class PoolerDetector {
      * the server's real id.
      */
     public static boolean isPooled(Connection connection) throws SQLException {
-        return server(connection) != connection.unwrap(PGConnection.class).getBackendPID();
+        return backendPid(connection) != connection.unwrap(PGConnection.class).getBackendPID();
     }
 
-    private static int server(Connection connection) throws SQLException {
+    private static int backendPid(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("SELECT pg_backend_pid()")) {
             rows.next();
@@ -93,20 +93,21 @@ public final class PoolerDetector {
      */
     private boolean sharesServers(Connection connection) throws SQLException {
         connection.rollback();
-        int one = server(connection);
+        int one = backendPid(connection);
         connection.rollback();
-        int other = server(connection);
+        int other = backendPid(connection);
         connection.rollback();
         if (one != other) {
             return true;
         }
         try (Connection another = ConnectionFactory.connect(settings)) {
-            return server(another) == other;
+            return backendPid(another) == other;
         }
     }
 
+    /** Returns whether the pooler leaves prepared statements as they are, by preparing {@link #FIND_ITSELF}. */
     private static boolean isUntracked(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(OWN_NAME)) {
+        try (PreparedStatement statement = connection.prepareStatement(FIND_ITSELF)) {
             statement.unwrap(PGStatement.class).setPrepareThreshold(1);
             Optional<String> name = Optional.empty();
             try (ResultSet rows = statement.executeQuery()) {

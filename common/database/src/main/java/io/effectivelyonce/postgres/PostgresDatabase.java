@@ -38,6 +38,10 @@ public final class PostgresDatabase implements Database {
             SELECT has_schema_privilege(oid, 'CREATE') FROM pg_namespace
             WHERE nspname = coalesce(?::text, current_schema())""";
 
+    /**
+     * This query and the next two use {@code tree}, in which {@link Catalog#inTree} puts the {@code id} of the table
+     * and of each of its partitions.
+     */
     private static final String UNLOGGED =
             "SELECT relname FROM pg_class JOIN tree ON pg_class.oid = id WHERE relpersistence <> 'p'";
 

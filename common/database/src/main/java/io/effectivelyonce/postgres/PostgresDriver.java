@@ -18,6 +18,7 @@ import org.postgresql.PGProperty;
 
 /** Opens connections with PostgreSQL's driver. It sets the driver's default properties and refuses unsafe ones. */
 public final class PostgresDriver {
+    /** A property of the driver that is refused unless it has the {@code only} value. */
     private record Rule(PGProperty property, String only, String why) {
         boolean allows(String value) {
             return only.equalsIgnoreCase(value);
@@ -79,7 +80,7 @@ public final class PostgresDriver {
 
     /**
      * A statement that waits for a lock outlives its closed socket, so the driver cancels it first. The server's own
-     * timeout is no alternative outside a transaction, because a pooler would pass the setting on to other clients.
+     * timeout is no alternative outside a transaction, because a pooler would hand the setting on to other clients.
      */
     private static void limit(Properties properties, int seconds) {
         PGProperty.CONNECT_TIMEOUT.set(properties, seconds);
@@ -104,14 +105,14 @@ public final class PostgresDriver {
     }
 
     /**
-     * Checks the options again, because options that come from Debezium or from a config provider have not been
-     * validated.
+     * Refuses options that would disclose a secret of the worker. They are checked again here, because options that
+     * come from Debezium or from a config provider have not been validated.
      */
     private static void refuseDisclosure(Properties all) throws SQLException {
         for (String name : all.stringPropertyNames()) {
-            Optional<String> refusal = SecretLeakingDriverOptions.whyInvalid(name, all.getProperty(name));
-            if (refusal.isPresent()) {
-                throw new SQLException(name + " is refused: " + refusal.get(), CONFIGURATION_ERROR);
+            Optional<String> whyInvalid = SecretLeakingDriverOptions.whyInvalid(name, all.getProperty(name));
+            if (whyInvalid.isPresent()) {
+                throw new SQLException(name + " is refused: " + whyInvalid.get(), CONFIGURATION_ERROR);
             }
         }
     }
@@ -157,6 +158,7 @@ public final class PostgresDriver {
 
     private static Connection connectWrapped(ConnectionConfig config, Properties properties) throws SQLException {
         Properties inUrl = parse(config.url(), new Properties());
+        // The parser calls the host, the port and the database PGHOST, PGPORT and PGDBNAME. They stay in the URL.
         inUrl.stringPropertyNames().stream()
                 .filter(name -> !name.startsWith("PG"))
                 .forEach(name -> properties.setProperty(name, inUrl.getProperty(name)));

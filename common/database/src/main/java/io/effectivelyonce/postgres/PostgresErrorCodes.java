@@ -20,7 +20,8 @@ final class PostgresErrorCodes {
             "55", "57", "58", "72", "F0", "HV", "P0", "XX");
 
     /**
-     * A condition that an error must meet in addition to its SQLSTATE.
+     * A condition that an error must meet in addition to its SQLSTATE. Many conditions test the error's routine, which
+     * is the function in the server's source code that has raised the error.
      *
      * @param text the condition's description in the manual
      */
@@ -37,22 +38,22 @@ final class PostgresErrorCodes {
                 new Clue("the driver or a pooler refuses the login", PostgresErrorFields::loginRefused);
         static final Clue CONSTRAINT = new Clue(
                 "with the name of a constraint", failure -> failure.constraint().isPresent());
-        static final Clue RAISED =
-                new Clue("raised by a function", failure -> failure.routine().equals(PostgresErrorFields.FUNCTION));
+        static final Clue RAISED = new Clue(
+                "raised by a function", failure -> failure.routine().equals(PostgresErrorFields.RAISE_ROUTINE));
         static final Clue ROW_SECURITY = new Clue(
                 "by row level security, or raised by a function",
-                failure -> Set.of("ExecWithCheckOptions", PostgresErrorFields.FUNCTION)
+                failure -> Set.of("ExecWithCheckOptions", PostgresErrorFields.RAISE_ROUTINE)
                         .contains(failure.routine()));
         static final Clue SETTING = new Clue(
                 "a setting is unknown",
                 failure -> Set.of("find_option", "GetConfigOptionByName").contains(failure.routine()));
         static final Clue INSIDE_FUNCTION = new Clue(
                 "inside a function that didn't raise it",
-                failure -> failure.calledFunction()
-                        && !failure.inFunction()
-                        && !failure.routine().equals(PostgresErrorFields.FUNCTION));
+                failure -> failure.insidePlPgSql()
+                        && !failure.hasInternalQuery()
+                        && !failure.routine().equals(PostgresErrorFields.RAISE_ROUTINE));
         static final Clue OF_A_VALUE =
-                new Clue("caused by a value, such as a text search query", failure -> !failure.inFunction());
+                new Clue("caused by a value, such as a text search query", failure -> !failure.hasInternalQuery());
         static final Clue CLOSED = new Clue(
                 "the database accepts no connections",
                 failure -> failure.routine().equals("CheckMyDatabase"));
@@ -60,7 +61,7 @@ final class PostgresErrorCodes {
                 "while a parameter is read", failure -> failure.parameter().isPresent());
         static final Clue OF_THE_DRIVER =
                 new Clue("from the driver", failure -> failure.routine().isEmpty());
-        static final Clue OWN_CLASS = new Clue(
+        static final Clue USER_DEFINED_CLASS = new Clue(
                 "a class that PostgreSQL itself doesn't use",
                 failure -> !SERVER_CLASSES.contains(failure.state().substring(0, 2)));
     }
@@ -104,7 +105,7 @@ final class PostgresErrorCodes {
                     FailureCause.RECORD_OR_TABLE,
                     "a trigger uses something that doesn't exist"),
             row("42601 42704", Clue.OF_A_VALUE, FailureCause.INVALID_DATA, "the value isn't valid for its type"),
-            row("", Clue.OWN_CLASS, FailureCause.INVALID_DATA, "a function of your own refuses the data"),
+            row("", Clue.USER_DEFINED_CLASS, FailureCause.INVALID_DATA, "a function of your own refuses the data"),
             row("40P01", Clue.ANYTHING, FailureCause.DEADLOCK, "deadlock"),
             row("40001", Clue.ANYTHING, FailureCause.LASTING_CONFLICT, "another session changed the same rows"),
             row("55P03", Clue.ANYTHING, FailureCause.LOCK_TIMEOUT, "a lock took too long"),
@@ -134,6 +135,7 @@ final class PostgresErrorCodes {
 
     private PostgresErrorCodes() {}
 
+    /** Creates a row for SQLSTATEs or classes that are separated by spaces. An empty text stands for all. */
     private static Row row(String states, Clue clue, FailureCause cause, String description) {
         return new Row(states.isEmpty() ? List.of() : Arrays.asList(states.split(" ")), clue, cause, description);
     }

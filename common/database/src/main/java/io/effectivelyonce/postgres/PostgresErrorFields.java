@@ -20,8 +20,9 @@ import org.postgresql.util.ServerErrorMessage;
  * @param column the column that caused the error
  * @param constraint the violated constraint
  * @param denied the object for which the role lacks a privilege, such as {@code sequence orders_id_seq}
- * @param inFunction whether a function's own query failed
- * @param calledFunction whether the error arose while a PL/pgSQL function ran
+ * @param hasInternalQuery whether the error quotes an internal query, which means that a function's own query is at
+ *     fault, and not a value in it
+ * @param insidePlPgSql whether the error arose while a PL/pgSQL function ran
  * @param parameter the number of the parameter whose value could not be read
  * @param type the type that the value doesn't fit
  * @param loginRefused whether the driver or a pooler refused the login with a SQLSTATE that usually means a broken
@@ -35,14 +36,14 @@ record PostgresErrorFields(
         Optional<String> column,
         Optional<String> constraint,
         Optional<String> denied,
-        boolean inFunction,
-        boolean calledFunction,
+        boolean hasInternalQuery,
+        boolean insidePlPgSql,
         OptionalInt parameter,
         Optional<String> type,
         boolean loginRefused) {
 
     /** The function in the server's source code that executes RAISE in PL/pgSQL. */
-    static final String FUNCTION = "exec_stmt_raise";
+    static final String RAISE_ROUTINE = "exec_stmt_raise";
 
     /**
      * Matches the error context for a parameter that can't be parsed, such as {@code unnamed portal parameter $3 =
@@ -50,7 +51,11 @@ record PostgresErrorFields(
      */
     private static final Pattern PARAMETER = Pattern.compile("(?m)^[^'\"=\\n]*\\$(\\d{1,5})(?: = '|$)");
 
-    /** Matches the server's English messages that name a type. In other languages the type is not recognised. */
+    /**
+     * Matches the server's English messages that name a type, such as {@code invalid input syntax for type uuid: ...},
+     * {@code value "..." is out of range for type integer}, {@code bigint out of range} and {@code malformed array
+     * literal}. In other languages the type is not recognised.
+     */
     private static final Pattern TYPE = Pattern.compile(
             "^[^:\"]* (?:type|enum) ([^:\"]{1,99})(?::.*)?$|^[^:\"]*\"[^\"]*\" [a-z ]+ type ([a-z ]+)$"
                     + "|^((?:small|big)?int(?:eger)?) out.*$|^malformed ([a-z]+) literal.*$",
@@ -61,6 +66,7 @@ record PostgresErrorFields(
      */
     private static final Pattern DENIED = Pattern.compile("[a-z ]+ (?:denied for|owner of) ([a-z ]+ .+)");
 
+    /** Matches the detail of the error for a number that is too large for its column. */
     private static final Pattern NUMERIC = Pattern.compile("precision (\\d+), scale (-?\\d+)");
 
     /**
@@ -92,7 +98,7 @@ record PostgresErrorFields(
     private static Optional<String> denied(ServerErrorMessage error) {
         // A function may raise any message, and may build the name of a table from a value.
         if (!"42501".equals(error.getSQLState())
-                || FUNCTION.equals(error.getRoutine())
+                || RAISE_ROUTINE.equals(error.getRoutine())
                 || String.valueOf(error.getWhere()).contains("EXECUTE")) {
             return Optional.empty();
         }
@@ -121,7 +127,7 @@ record PostgresErrorFields(
     }
 
     private static Optional<String> type(ServerErrorMessage error) {
-        if (!String.valueOf(error.getSQLState()).startsWith("22") || FUNCTION.equals(error.getRoutine())) {
+        if (!String.valueOf(error.getSQLState()).startsWith("22") || RAISE_ROUTINE.equals(error.getRoutine())) {
             // Other errors may have any message, such as that of an exception which a function raises.
             return Optional.empty();
         }

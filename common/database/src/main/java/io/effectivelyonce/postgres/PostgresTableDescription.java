@@ -83,12 +83,20 @@ public final class PostgresTableDescription {
     public record UniqueIndex(List<String> columns, boolean primary, boolean partial, boolean conflictTarget) {}
 
     private static final String ENTRY = """
-            SELECT nspname, relname, relkind = 'p', relkind = 'r' AND EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid)
+            SELECT nspname, relname, relkind = 'p' AS partitioned,
+                relkind = 'r' AND EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid) AS inherited
             FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)""";
 
     /**
-     * {@code limited} is the first of the nested domains that has a length, and {@code own} is the column that stores
-     * the values.
+     * Selects one row for each column of the table that the parameter names. The aliases mean:
+     *
+     * <ul>
+     *   <li>{@code a} is the column, {@code t} its type, and {@code base} the type on which a domain is defined.
+     *   <li>{@code limited} is the first of the nested domains that has a length, and {@code cast_to} is the base type
+     *       of that domain, or else {@code t}.
+     *   <li>{@code v} is the underlying column with the same name, if the table is a view.
+     *   <li>{@code storing} is the column that stores the values: {@code v} if there is one, and otherwise {@code a}.
+     * </ul>
      */
     private static final String COLUMNS = """
             SELECT a.attname AS name,
@@ -100,19 +108,19 @@ public final class PostgresTableDescription {
                 nspname AS cast_schema,
                 cast_to.typname AS cast_name,
                 greatest(a.atttypmod, limited.typtypmod) AS modifier,
-                own.attnotnull AS not_null,
+                storing.attnotnull AS not_null,
                 (WITH RECURSIVE domains AS (SELECT t.typbasetype, t.typnotnull
                         UNION ALL SELECT under.typbasetype, under.typnotnull
                             FROM domains JOIN pg_type under ON under.oid = domains.typbasetype)
                     SELECT bool_or(typnotnull) FROM domains) AS domain_not_null,
-                CASE WHEN own.attidentity = '' THEN coalesce(pg_get_expr(adbin, adrelid), '')
+                CASE WHEN storing.attidentity = '' THEN coalesce(pg_get_expr(adbin, adrelid), '')
                     ELSE coalesce((SELECT format('nextval(%L::regclass)', objid::regclass) FROM pg_depend
                                    WHERE refclassid = 'pg_class'::regclass AND classid = refclassid AND deptype = 'i'
-                                       AND refobjid = own.attrelid AND refobjsubid = own.attnum LIMIT 1), 'nextval()') END
+                                       AND refobjid = storing.attrelid AND refobjsubid = storing.attnum LIMIT 1), 'nextval()') END
                     AS default_value,
                 coalesce(pg_get_expr(t.typdefaultbin, 0), t.typdefault, '') AS domain_default,
-                CASE own.attidentity WHEN 'a' THEN 'ALWAYS' WHEN 'd' THEN 'BY_DEFAULT' ELSE 'NONE' END AS identity,
-                own.attgenerated <> '' AS generated,
+                CASE storing.attidentity WHEN 'a' THEN 'ALWAYS' WHEN 'd' THEN 'BY_DEFAULT' ELSE 'NONE' END AS identity,
+                storing.attgenerated <> '' AS generated,
                 coalesce(collisdeterministic, true) AS deterministic
             FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid
                 LEFT JOIN pg_type base ON base.oid = t.typbasetype
@@ -128,17 +136,18 @@ public final class PostgresTableDescription {
                             AND d.refclassid = 'pg_class'::regclass
                         JOIN pg_attribute below ON below.attrelid = d.refobjid AND below.attnum = d.refobjsubid
                     WHERE r.ev_class = a.attrelid AND r.rulename = '_RETURN' AND below.attname = a.attname LIMIT 1) v ON true
-                JOIN pg_attribute own ON own.attrelid = coalesce(v.attrelid, a.attrelid)
-                    AND own.attnum = coalesce(v.attnum, a.attnum)
-                LEFT JOIN pg_attrdef ON adrelid = own.attrelid AND adnum = own.attnum
+                JOIN pg_attribute storing ON storing.attrelid = coalesce(v.attrelid, a.attrelid)
+                    AND storing.attnum = coalesce(v.attnum, a.attnum)
+                LEFT JOIN pg_attrdef ON adrelid = storing.attrelid AND adnum = storing.attnum
             WHERE a.attrelid = to_regclass(?) AND a.attnum > 0 AND NOT a.attisdropped ORDER BY a.attnum""";
 
     private static final String UNIQUE_INDEXES = """
             SELECT ARRAY(SELECT coalesce(attname::text, '')
                          FROM unnest(indkey::int2[]) WITH ORDINALITY AS part (number, place)
                              LEFT JOIN pg_attribute ON attrelid = indrelid AND attnum = number
-                         WHERE place <= indnkeyatts ORDER BY place),
-                indisprimary, indpred IS NOT NULL, indimmediate AND indisvalid AND indpred IS NULL AND indexprs IS NULL
+                         WHERE place <= indnkeyatts ORDER BY place) AS key_columns,
+                indisprimary, indpred IS NOT NULL AS is_partial,
+                indimmediate AND indisvalid AND indpred IS NULL AND indexprs IS NULL AS conflict_target
             FROM pg_index WHERE indrelid = to_regclass(?) AND indisunique ORDER BY NOT indisprimary, indexrelid""";
 
     private final Connection connection;
@@ -152,7 +161,9 @@ public final class PostgresTableDescription {
 
     public Optional<Entry> entry() throws SQLException {
         Sql.RowReader<Entry> entry = row -> new Entry(
-                new TableName(List.of(row.getString(1), row.getString(2))), row.getBoolean(3), row.getBoolean(4));
+                new TableName(List.of(row.getString("nspname"), row.getString("relname"))),
+                row.getBoolean("partitioned"),
+                row.getBoolean("inherited"));
         return Sql.query(connection, ENTRY, entry, table).stream().findFirst();
     }
 
@@ -183,8 +194,11 @@ public final class PostgresTableDescription {
 
     /** Returns the unique indexes, beginning with the primary key. */
     public List<UniqueIndex> uniqueIndexes() throws SQLException {
-        Sql.RowReader<UniqueIndex> index =
-                row -> new UniqueIndex(Catalog.texts(row, 1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4));
+        Sql.RowReader<UniqueIndex> index = row -> new UniqueIndex(
+                Catalog.texts(row, row.findColumn("key_columns")),
+                row.getBoolean("indisprimary"),
+                row.getBoolean("is_partial"),
+                row.getBoolean("conflict_target"));
         return Sql.query(connection, UNIQUE_INDEXES, index, table);
     }
 }

@@ -126,10 +126,7 @@ public record Expression(List<Token> tokens) {
         return !earlier.get(earlier.size() - 1).contains("BETWEEN");
     }
 
-    /**
-     * Returns the conditions that must all hold for this condition to hold. A condition with OR is its own only
-     * conjunct.
-     */
+    /** Returns the conditions that must all hold for this condition to hold. A condition with OR is not divided. */
     public List<Expression> conjuncts() {
         return contains("OR") ? List.of(this) : split(this::joinsByAnd);
     }

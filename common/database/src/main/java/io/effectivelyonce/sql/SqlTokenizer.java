@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * Splits SQL into tokens by the rules that a database has for quotes and comments. Each character of an operator is a
- * token of its own, except in {@code ::} and {@code :=}. A named parameter such as {@code :value.price} is one token.
+ * separate token, except in {@code ::} and {@code :=}. A named parameter such as {@code :value.price} is one token.
  *
  * <p>For PostgreSQL the tokenizer assumes the default {@code standard_conforming_strings=on}, so a backslash escapes
  * only inside {@code E'..'}. For MySQL a backslash escapes in every string, because the plugins' sessions never begin
@@ -18,8 +18,13 @@ public final class SqlTokenizer {
 
     private final String sql;
     private final boolean mySql;
+
+    /** The position of the next character to read. Each method whose name begins with "skip" advances it. */
     private int at;
+
     private int openBrackets;
+
+    /** How many named parameters have been read. */
     private int parameters;
 
     private SqlTokenizer(String sql, boolean mySql) {
@@ -45,13 +50,10 @@ public final class SqlTokenizer {
         List<Token> tokens = new ArrayList<>();
         for (int gap = at; skipGap(); gap = at) {
             int start = at;
-            int parameter = parameters;
+            int parametersBefore = parameters;
             skipToken();
-            tokens.add(new Token(
-                    sql.substring(gap, start),
-                    sql.substring(start, at),
-                    start,
-                    parameters > parameter ? parameter : -1));
+            int parameter = parameters > parametersBefore ? parametersBefore : -1;
+            tokens.add(new Token(sql.substring(gap, start), sql.substring(start, at), start, parameter));
         }
         return tokens;
     }
@@ -118,7 +120,7 @@ public final class SqlTokenizer {
         char first = peek(0);
         if (!mySql && (first == 'e' || first == 'E') && peek(1) == '\'') {
             at++;
-            skipQuoted(true);
+            skipQuoted(/* backslashEscapes= */ true);
         } else if (beginsName(first)) {
             while (isInName(peek(0)) || peek(0) == '$') {
                 at++;
