@@ -17,7 +17,7 @@ public interface AsyncSender extends AutoCloseable {
      * Sends a request without waiting.
      *
      * @param maxResponseBytes a longer answer is not read into memory, and the request counts as
-     *     {@link HttpResult.Failure#CUT}
+     *     {@link HttpResult.Failure#TOO_LONG}
      * @return completes with a result, never with an exception. It completes on a thread that other requests need, so
      *     dependent stages must not block. Cancelling it aborts the request.
      */

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.hc.core5.concurrent.FutureCallback;
 import org.apache.hc.core5.http.HttpConnection;
+import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.impl.Http1StreamListener;
 import org.apache.hc.core5.http.impl.bootstrap.HttpAsyncRequester;
@@ -17,6 +18,7 @@ import org.apache.hc.core5.pool.DefaultDisposalCallback;
 import org.apache.hc.core5.pool.StrictConnPool;
 import org.apache.hc.core5.reactor.IOReactorConfig;
 import org.apache.hc.core5.reactor.IOReactorShutdownException;
+import org.apache.hc.core5.reactor.IOSession;
 import org.apache.hc.core5.reactor.ssl.TransportSecurityLayer;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
@@ -34,7 +36,10 @@ final class ConnectionPool {
     private final TimeValue maxAge;
     private final AtomicReference<TlsContext> tls;
     private final AtomicInteger generation = new AtomicInteger();
+
+    /** The library's I/O thread with its connections. This object's lock protects this field and the next. */
     private HttpAsyncRequester requester;
+
     private boolean closed;
 
     /** @param maxAge is checked only when a request needs a connection, so it never ends a request in flight */
@@ -46,7 +51,7 @@ final class ConnectionPool {
         this.requester = start();
     }
 
-    /** Without the library's builder, which can't be given a parser. */
+    /** Starts the library's I/O thread. The library's builder isn't used, because it can't be given a parser. */
     private HttpAsyncRequester start() {
         CurrentTls currentTls = new CurrentTls();
         HttpAsyncRequester started = new HttpAsyncRequester(
@@ -54,18 +59,29 @@ final class ConnectionPool {
                 (session, attachment) -> new ClientHttp1IOEventHandlerFactory(
                                 MessageHeads.protocol(new IdleTimeout()), currentTls, connectTimeout)
                         .createHandler(session, attachment),
-                null,
-                null,
-                null,
-                // the sinks limit their requests in flight
-                new StrictConnPool<>(
-                        Integer.MAX_VALUE, Integer.MAX_VALUE, maxAge, null, new DefaultDisposalCallback<>(), null),
+                /* ioSessionDecorator= */ null,
+                /* exceptionCallback= */ null,
+                /* sessionListener= */ null,
+                unlimitedPool(),
                 currentTls,
                 connectTimeout,
-                null,
-                null);
+                /* threadPoolListener= */ null,
+                /* workerSelector= */ null);
         started.start();
         return started;
+    }
+
+    /**
+     * The pool limits neither the connections to one server nor their total, because the sinks limit their requests.
+     */
+    private StrictConnPool<HttpHost, IOSession> unlimitedPool() {
+        return new StrictConnPool<>(
+                Integer.MAX_VALUE,
+                Integer.MAX_VALUE,
+                maxAge,
+                /* policy= */ null,
+                new DefaultDisposalCallback<>(),
+                /* connPoolListener= */ null);
     }
 
     private synchronized HttpAsyncRequester requester() {
@@ -122,6 +138,7 @@ final class ConnectionPool {
         requester().close(CloseMode.IMMEDIATE);
     }
 
+    /** Starts TLS on a new connection with the latest certificates and keys. */
     private final class CurrentTls extends BasicClientTlsStrategy {
         CurrentTls() {
             super(tls.get().context());

@@ -23,10 +23,10 @@ import javax.net.ssl.SSLSocket;
  */
 public final class ConnectionProbe {
     /**
-     * How long to wait for a refusal: a server that doesn't trust the client's certificate reports it only after the
-     * handshake, and one that does sends nothing.
+     * How long to wait for the server to reject the client's certificate: a server that doesn't trust the client's
+     * certificate reports it only after the handshake, and one that does sends nothing.
      */
-    private static final int REFUSAL_MILLIS = 250;
+    private static final int REJECTION_MILLIS = 250;
 
     /** The maximum length of a proxy's response to CONNECT. */
     private static final int MAX_RESPONSE_LENGTH = 16 * 1024;
@@ -61,25 +61,25 @@ public final class ConnectionProbe {
         int port = address.getPort() > 0 ? address.getPort() : tls ? 443 : 80;
         Optional<InetSocketAddress> proxy = config.proxy(address);
         try (Socket socket = new Socket()) {
-            String where = proxy.isPresent() ? config.proxyOption() : option;
+            String optionOfFirstHop = proxy.isPresent() ? config.proxyOption() : option;
             try {
                 connect(socket, proxy.orElse(InetSocketAddress.createUnresolved(address.getHost(), port)));
             } catch (UnknownHostException e) {
-                return Optional.of(new Problem(where, "names a host that can't be resolved"));
+                return Optional.of(new Problem(optionOfFirstHop, "names a host that can't be resolved"));
             } catch (IOException e) {
-                return Optional.of(new Problem(where, "can't be reached: " + reason(e)));
+                return Optional.of(new Problem(optionOfFirstHop, "can't be reached: " + reason(e)));
             }
             if (tls && proxy.isPresent()) {
                 int status = tunnel(socket, address.getHost() + ":" + port);
                 if (status == NO_STATUS) {
                     return Optional.of(new Problem(
-                            where,
+                            optionOfFirstHop,
                             "names a server that doesn't respond as an HTTP proxy; check the proxy's port, which must"
                                     + " not be one for SOCKS"));
                 }
                 if (status != 200) {
                     return Optional.of(new Problem(
-                            where,
+                            optionOfFirstHop,
                             "names a proxy that refuses the connection: it responds with status " + status
                                     + (status == 407 ? "; check the proxy's user and password" : "")));
                 }
@@ -109,9 +109,9 @@ public final class ConnectionProbe {
     }
 
     /** Asks the proxy for a tunnel, and returns the status of its response. */
-    private int tunnel(Socket socket, String target) throws IOException {
+    private int tunnel(Socket socket, String hostAndPort) throws IOException {
         String credentials = config.headers().get("Proxy-Authorization");
-        String request = "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n"
+        String request = "CONNECT " + hostAndPort + " HTTP/1.1\r\nHost: " + hostAndPort + "\r\n"
                 + (credentials == null ? "" : "Proxy-Authorization: " + credentials + "\r\n") + "\r\n";
         try {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
@@ -140,13 +140,13 @@ public final class ConnectionProbe {
                 (SSLSocket) tls.context().getSocketFactory().createSocket(socket, host, port, true)) {
             encrypted.setSSLParameters(tls.parameters());
             encrypted.startHandshake();
-            encrypted.setSoTimeout(REFUSAL_MILLIS);
+            encrypted.setSoTimeout(REJECTION_MILLIS);
             try {
                 if (encrypted.getInputStream().read() < 0) {
                     throw new EOFException(); // Node.js refuses a client's certificate without an alert
                 }
             } catch (SocketTimeoutException e) {
-                // no refusal has come
+                // The server has not rejected the client's certificate.
             }
             return Optional.empty();
         } catch (SocketTimeoutException e) {

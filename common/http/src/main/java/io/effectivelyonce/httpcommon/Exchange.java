@@ -31,7 +31,16 @@ import org.apache.hc.core5.http.nio.ssl.TlsUpgradeCapable;
 import org.apache.hc.core5.http.protocol.HttpContext;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
 
-/** One request and its response. Once it has ended it is never begun, so {@link #wasSent} is certain from then on. */
+/**
+ * One request and its response. Once it has ended it is never begun, so {@link #wasSent} is certain from then on.
+ *
+ * <p>The pool calls {@link #connected}. The library's I/O thread then calls {@link #produceRequest} and
+ * {@link #produce} to write the request, and {@link #consumeResponse}, {@link #consume} and {@link #streamEnd} with the
+ * response. Any thread may end the exchange, as a timeout does, and then reads the result and calls {@link #release}.
+ *
+ * <p>Through a proxy's tunnel the library runs this handler twice on one connection. The first run sends only CONNECT.
+ * Its response starts TLS and calls {@link #connected} again, and the second run sends the request.
+ */
 final class Exchange implements AsyncClientExchangeHandler {
     private final HttpRequest request;
     private final Route route;
@@ -39,14 +48,27 @@ final class Exchange implements AsyncClientExchangeHandler {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final BodyWriter requestBody = new BodyWriter();
     private final ByteArrayOutputStream responseBody = new ByteArrayOutputStream(0);
+
+    // Another thread may read the volatile fields when it ends the exchange.
     private volatile AsyncClientEndpoint connection;
+
+    /** The response's status and headers; null until they have arrived. */
     private volatile HttpResponse head;
-    private volatile boolean written;
+
+    /** Whether the connection has taken the last byte of the request. */
+    private volatile boolean fullyWritten;
+
+    /** Whether the headers allow another request on the connection. */
     private volatile boolean keepsConnection;
+
     private volatile boolean tooLong;
+
+    // Only the I/O thread uses the next two fields.
     private RequestHead requestHead;
     private boolean responseEnded;
-    private boolean sent;
+
+    /** Whether writing the request has begun, which CONNECT doesn't count as. This object's lock protects the field. */
+    private boolean begun;
 
     Exchange(HttpRequest request, Route route, long maxBytes) {
         this.request = request;
@@ -63,12 +85,13 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     /** Whether any of the request may have been written. */
     synchronized boolean wasSent() {
-        return sent;
+        return begun;
     }
 
+    /** Returns whether the request may be written, which is false if the exchange has ended meanwhile. */
     private synchronized boolean begin() {
-        sent = !ended.isDone();
-        return sent;
+        begun = !ended.isDone();
+        return begun;
     }
 
     /** Whether the response was aborted because its body exceeds the limit. */
@@ -78,7 +101,7 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     /** Whether the server has reported success for a request that it doesn't have completely. */
     boolean isAnsweredEarly() {
-        return head != null && head.getCode() < HttpStatus.SC_REDIRECTION && !written;
+        return head != null && head.getCode() < HttpStatus.SC_REDIRECTION && !fullyWritten;
     }
 
     /**
@@ -130,7 +153,7 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     /** Returns the connection to the pool, or closes it. */
     void release(boolean reusable) {
-        if (reusable && keepsConnection && written && connection.isConnected()) {
+        if (reusable && keepsConnection && fullyWritten && connection.isConnected()) {
             connection.releaseAndReuse();
         } else if (connection != null) {
             connection.releaseAndDiscard();
@@ -139,33 +162,35 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     @Override
     public void produceRequest(RequestChannel channel, HttpContext context) throws HttpException, IOException {
-        if (route.isTunnel() && HttpCoreContext.cast(context).getSSLSession() == null) {
+        boolean needsTunnel = route.isTunnel() && HttpCoreContext.cast(context).getSSLSession() == null;
+        if (needsTunnel) {
             channel.sendRequest(route.connect(request), null, context);
         } else if (begin()) {
             request.bodyPublisher().ifPresent(requestBody::begin);
             long length = requestBody.remaining();
             requestHead = route.head(request);
             channel.sendRequest(requestHead, length == 0 ? null : new BasicEntityDetails(length, null), context);
-            written |= length == 0;
+            fullyWritten |= length == 0;
         }
     }
 
     @Override
     public int available() {
-        return written ? 0 : 1;
+        return fullyWritten ? 0 : 1;
     }
 
     @Override
     public void produce(DataStreamChannel channel) throws IOException {
         if (requestBody.writeTo(channel) && requestHead.isFlushed()) {
             channel.endStream();
-            written = true;
+            fullyWritten = true;
             endIfComplete();
         }
     }
 
     @Override
     public void consumeResponse(HttpResponse response, EntityDetails body, HttpContext context) throws IOException {
+        // Before the request is sent, a response is the proxy's to CONNECT. Only its status 407 becomes the result.
         if (wasSent() || response.getCode() == HttpStatus.SC_PROXY_AUTHENTICATION_REQUIRED) {
             head = response;
             keepsConnection =

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The settings that all requests of a connector share: TLS, the proxy, and headers with credentials. Files are read
- * again when they change, and the configuration when the server has refused the credentials or the certificate. Has no
- * {@code toString} that prints them.
+ * again when they change, and the configuration when the server has refused the credentials or the certificate. Any
+ * thread may use an instance. It has no {@code toString}, because the settings contain secrets.
  */
 public final class HttpClientConfig {
     private static final Logger LOG = LoggerFactory.getLogger(HttpClientConfig.class);
@@ -34,7 +34,13 @@ public final class HttpClientConfig {
     private volatile WatchedFiles files;
     private volatile TlsContext tls;
     private volatile Map<String, String> headers;
+
+    /** Remembers that something was refused until {@link #refreshIfRefused} reads the configuration again. */
     private final ConfigRefresher refresher = new ConfigRefresher();
+
+    /**
+     * Whether the last attempt to use new settings or files has succeeded, so that a lasting problem is logged once.
+     */
     private boolean usable = true;
 
     /**

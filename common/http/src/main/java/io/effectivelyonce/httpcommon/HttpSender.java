@@ -73,7 +73,8 @@ public final class HttpSender implements AsyncSender {
     /**
      * Sends a request and waits for the response.
      *
-     * @param maxResponseBytes a longer answer is not read into memory, and the request counts as {@link Failure#CUT}
+     * @param maxResponseBytes a longer answer is not read into memory, and the request counts as
+     *     {@link Failure#TOO_LONG}
      */
     public HttpResult send(HttpRequest request, long maxResponseBytes) throws InterruptedException {
         CompletableFuture<HttpResult> result = sendAsync(request, maxResponseBytes);
@@ -88,12 +89,12 @@ public final class HttpSender implements AsyncSender {
 
     @Override
     public CompletableFuture<HttpResult> sendAsync(HttpRequest request, long maxResponseBytes) {
-        return start(request, maxResponseBytes, false);
+        return start(request, maxResponseBytes, /* statusIsEnough= */ false);
     }
 
     @Override
     public CompletableFuture<HttpResult> sendForStatus(HttpRequest request, int bodyBytes) {
-        return start(request, bodyBytes, true);
+        return start(request, bodyBytes, /* statusIsEnough= */ true);
     }
 
     @Override
@@ -101,6 +102,11 @@ public final class HttpSender implements AsyncSender {
         pool.closeIdle(longerThan);
     }
 
+    /**
+     * Starts a request.
+     *
+     * @param statusIsEnough whether a response counts even if its body is incomplete
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // the callbacks can't fail
     private CompletableFuture<HttpResult> start(HttpRequest request, long maxBytes, boolean statusIsEnough) {
         Route route = Route.to(request.uri(), config);
@@ -109,7 +115,7 @@ public final class HttpSender implements AsyncSender {
         long millis =
                 Math.min(timeout.toMillis(), request.timeout().orElse(timeout).toMillis());
         inFlight.add(exchange);
-        // a copy, because the handler of a cancelled future wouldn't run
+        // The caller gets a copy of the future. If it cancelled the original, the handler wouldn't run.
         CompletableFuture<HttpResult> result = exchange.ended()
                 .orTimeout(millis, TimeUnit.MILLISECONDS)
                 .handle((none, failure) -> {
@@ -133,8 +139,9 @@ public final class HttpSender implements AsyncSender {
     }
 
     /**
-     * If a firewall has dropped the state of one connection, it has dropped that of the others too, and each would cost
-     * another timeout.
+     * Reuses the connection only after a success, and if the pool has discarded none since the request began. A timeout
+     * discards all connections: if a firewall has dropped the state of one connection, it has dropped that of the
+     * others too, and each would cost another timeout.
      */
     private void release(Exchange exchange, Throwable failure, int generation) {
         inFlight.remove(exchange);

@@ -12,6 +12,7 @@ import java.util.Optional;
 
 /** Loads the trusted certificates and the client's key from files or settings, in any supported format. */
 final class KeyStoreLoader {
+    /** A key store needs a password even if it is never written to a file. */
     private static final String IN_MEMORY = "in memory only";
 
     /** A key store, and the password of the keys in it. */
@@ -41,7 +42,7 @@ final class KeyStoreLoader {
     }
 
     /** The client's key, if it has one. */
-    Optional<Keys> own() {
+    Optional<Keys> clientKeys() {
         String keyPassword = settings.text(HttpSetting.KEY_PASSWORD);
         String key = settings.text(HttpSetting.PRIVATE_KEY);
         if (!key.isEmpty()) {

@@ -36,9 +36,9 @@ import org.apache.hc.core5.http.protocol.RequestUserAgent;
 import org.apache.hc.core5.util.CharArrayBuffer;
 
 /**
- * Writes the heads of one connection's requests and reads those of its responses. It reads more than HTTP allows,
- * because a request whose status is lost has an unknown outcome or is repeated for ever. Used only by the library's
- * thread.
+ * Writes the heads of one connection's requests and reads those of its responses. A head is the first line with the
+ * headers. It reads more than HTTP allows, because a request whose status is lost has an unknown outcome or is repeated
+ * for ever. Used only by the library's thread.
  */
 final class MessageHeads {
     private static final int MAX_HEAD_BYTES = 384 * 1024;
@@ -60,8 +60,9 @@ final class MessageHeads {
         return new ClientHttp1StreamDuplexerFactory(
                 USUAL_HEADERS,
                 LIMITS,
-                null,
-                // the exchange closes its connection, because the library would do so before the request is written
+                /* charCodingConfig= */ null,
+                // The library is told to keep every connection. It would otherwise close one after an early response,
+                // before the request is written. Exchange.release closes it instead.
                 (request, response, context) -> true,
                 () -> heads.new Parser(),
                 () -> heads.new Writer(),
@@ -82,11 +83,14 @@ final class MessageHeads {
     private final class Parser implements NHttpMessageParser<HttpResponse> {
         private final NHttpMessageParser<HttpResponse> parser =
                 new DefaultHttpResponseParser<>(LIMITS, new Lines(), DefaultHttpResponseFactory.INSTANCE);
+
+        /** How many bytes of the current head have been read. */
         private int bytes;
 
         @Override
         public HttpResponse parse(SessionInputBuffer buffer, boolean endOfStream) throws IOException, HttpException {
-            // The rest of a body whose length was given in characters, for instance. It would spoil the next response.
+            // Bytes after a complete response are dropped, because they would spoil the next one. They are the rest
+            // of a body whose length was given in characters, for instance.
             while (answered && buffer.hasData()) {
                 buffer.read();
             }
@@ -112,7 +116,9 @@ final class MessageHeads {
     }
 
     private static final class Lines extends BasicLineParser {
+        /** A line without a colon becomes a header with this name, which the parser then removes. */
         private static final String NO_NAME = "";
+
         private static final Pattern STATUS = Pattern.compile("\\s*HTTP/1\\.(\\d)\\s+([1-9]\\d\\d)(?!\\d)");
 
         @Override
@@ -149,8 +155,8 @@ final class MessageHeads {
             super(method, address);
         }
 
-        RequestHead(Method method, HttpHost server, String target) {
-            super(method, server, target);
+        RequestHead(Method method, HttpHost server, String requestTarget) {
+            super(method, server, requestTarget);
         }
 
         void writtenTo(SessionOutputBuffer ofConnection) {

@@ -22,10 +22,10 @@ public record TlsContext(SSLContext context, SSLParameters parameters) {
         KeyStoreLoader stores = new KeyStoreLoader(settings);
         X509ExtendedTrustManager trust = trust(settings, stores);
 
-        Optional<KeyStoreLoader.Keys> own = stores.own();
+        Optional<KeyStoreLoader.Keys> clientKeys = stores.clientKeys();
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(own.isPresent() ? managers(own.get()) : null, new TrustManager[] {trust}, null);
+            context.init(clientKeys.isPresent() ? managers(clientKeys.get()) : null, new TrustManager[] {trust}, null);
             return new TlsContext(context, parameters(settings, context));
         } catch (GeneralSecurityException e) {
             throw settings.invalid(
@@ -72,9 +72,9 @@ public record TlsContext(SSLContext context, SSLParameters parameters) {
         throw new GeneralSecurityException("the JVM has no trust manager for X.509");
     }
 
-    private static KeyManager[] managers(KeyStoreLoader.Keys own) throws GeneralSecurityException {
+    private static KeyManager[] managers(KeyStoreLoader.Keys clientKeys) throws GeneralSecurityException {
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(own.store(), own.password().toCharArray());
+        factory.init(clientKeys.store(), clientKeys.password().toCharArray());
         return factory.getKeyManagers();
     }
 

@@ -208,7 +208,11 @@ class TlsContextTest {
                 new HttpSettings(Map.of(HttpSetting.KEY_STORE, "keys"), Map.of("keys", file.toString()));
 
         assertThat(TlsContext.of(settings).context()).isNotNull();
-        assertThat(new KeyStoreLoader(settings).own().orElseThrow().store().getCertificate("own"))
+        assertThat(new KeyStoreLoader(settings)
+                        .clientKeys()
+                        .orElseThrow()
+                        .store()
+                        .getCertificate("own"))
                 .isEqualTo(certificate);
     }
 
