@@ -1,7 +1,7 @@
 package io.effectivelyonce.sink;
 
 /**
- * The progress of a partition assignment, for a writer that stores offsets itself.
+ * Says how far the task has come in a partition assignment, for a writer that stores offsets itself.
  *
  * @param begin where the assignment began: its first delivered record, or the consumer's position before there is one
  * @param safe the offset below which every record has its outcome
@@ -12,7 +12,7 @@ package io.effectivelyonce.sink;
  */
 public record AssignmentOffsets(long begin, long safe, long held, long next, ReadPosition read) {
 
-    /** Creates the progress of an assignment that has had no record with a timestamp. */
+    /** Creates the offsets of an assignment that has had no record with a timestamp. */
     public AssignmentOffsets(long begin, long safe, long held, long next) {
         this(begin, safe, held, next, ReadPosition.NONE);
     }

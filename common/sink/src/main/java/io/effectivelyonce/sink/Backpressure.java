@@ -24,6 +24,8 @@ final class Backpressure {
     private static final Logger LOG = LoggerFactory.getLogger(Backpressure.class);
 
     private final SinkTaskContext context;
+
+    /** Says for each partition whether it is paused. A partition is missing while its state is unknown. */
     private final Map<TopicPartition, Boolean> paused = new HashMap<>();
 
     /** The partitions that were paused by the last call; empty if new ones have been added since. */
@@ -43,7 +45,7 @@ final class Backpressure {
     <E> void apply(OffsetTracker<E> tracker, Limits limits, Limits ceiling, SinkWriter<E> writer) {
         Limits half = (writer.needsLaterRecords() ? ceiling : limits).dividedBy(2);
         Set<TopicPartition> heldUp = tracker.isFull(half) ? tracker.filledBy(writer.heldUp(), half) : Set.of();
-        tracker.markHeldUp(heldUp);
+        tracker.setHeldUp(heldUp);
         if (isFull(tracker, limits, writer)) {
             pause(tracker.partitions(), tracker::partitions, "the task is full", limits);
         } else {
@@ -52,8 +54,8 @@ final class Backpressure {
     }
 
     /**
-     * Returns whether the task is full. Held-up records alone never make it full, because the change that they wait for
-     * may be among the records that follow.
+     * Returns whether the task is full. Held-up records alone never make it full, so the other records must fill a
+     * tenth of the limits. The reason is that the change that they wait for may be among the records that follow.
      */
     static <E> boolean isFull(OffsetTracker<E> tracker, Limits limits, SinkWriter<E> writer) {
         return tracker.isFull(limits) && tracker.isFullWithout(writer.heldUp(), limits.dividedBy(10));
@@ -66,6 +68,7 @@ final class Backpressure {
             return;
         }
         lastPaused = Optional.of(toPause);
+        // The key true has the partitions to pause, and false those to resume.
         Map<Boolean, List<TopicPartition>> changed = assigned.get().stream()
                 .filter(partition ->
                         !Boolean.valueOf(toPause.contains(partition)).equals(paused.get(partition)))

@@ -34,8 +34,8 @@ public final class BatchMetrics {
     }
 
     /** Returns the batch metrics, followed by the given metrics of one sink. */
-    public static List<Metric> and(Metric... own) {
-        return Stream.concat(Stream.of(TOTAL, MS_AVG, MS_MAX, RECORDS_AVG), Stream.of(own))
+    public static List<Metric> and(Metric... ofSink) {
+        return Stream.concat(Stream.of(TOTAL, MS_AVG, MS_MAX, RECORDS_AVG), Stream.of(ofSink))
                 .toList();
     }
 

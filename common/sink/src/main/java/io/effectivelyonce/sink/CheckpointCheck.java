@@ -7,39 +7,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads ahead to the end of a mark before a record that is too new for its offset stops the task. In another log, the
- * records after a new event are new too. If the last record at or below the mark's offset is old, the log is the one
- * that the sink has read, and the sink had merely never seen the newer record.
+ * Reads ahead to the end of a checkpoint before a record that is too new for its offset stops the task. In another
+ * topic of the same name, the records after a new event are new too. If the last record at or below the checkpoint's
+ * offset is old, the topic is the one that the sink has read, and the sink had merely never seen the newer record.
  *
  * <p>The check only looks at the records. The task commits none of them, and reads them again afterwards, so a task
  * that dies meanwhile has changed nothing. Only the task thread uses this class.
  */
 final class CheckpointCheck {
 
-    /** Another log may end below the mark's offset, or take weeks to reach it. */
+    /** Another topic of the same name may end below the checkpoint's offset, or take weeks to reach it. */
     static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointCheck.class);
 
-    private final ReadPosition mark;
+    private final ReadPosition checkpoint;
     private boolean begun;
     private boolean reached;
     private boolean lastIsOld;
     private long lastPoll;
     private long spentNanos;
 
-    CheckpointCheck(ReadPosition mark, long nanoTime) {
-        this.mark = mark;
+    CheckpointCheck(ReadPosition checkpoint, long nanoTime) {
+        this.checkpoint = checkpoint;
         this.lastPoll = nanoTime;
     }
 
     /** Takes the partition's next record. */
     void read(SinkRecord record) {
         begun = true;
-        if (record.originalKafkaOffset() <= mark.offset() && record.timestamp() != null) {
-            lastIsOld = record.timestamp() <= mark.newest();
+        if (record.originalKafkaOffset() <= checkpoint.offset() && record.timestamp() != null) {
+            lastIsOld = record.timestamp() <= checkpoint.newest();
         }
-        reached |= record.originalKafkaOffset() >= mark.offset();
+        reached |= record.originalKafkaOffset() >= checkpoint.offset();
     }
 
     /**
@@ -56,8 +56,11 @@ final class CheckpointCheck {
         return reached || spentNanos >= TIME_LIMIT.toNanos();
     }
 
-    /** Returns whether the log has reached the mark's offset with a record that is as old as the mark requires. */
-    boolean confirmsMark() {
+    /**
+     * Returns whether the partition has reached the checkpoint's offset with a record that is as old as the checkpoint
+     * requires.
+     */
+    boolean confirmsCheckpoint() {
         return reached && lastIsOld;
     }
 
@@ -66,29 +69,29 @@ final class CheckpointCheck {
                 "{}: a record is newer than those that the sink has read up to offset {}. Reading ahead to that"
                         + " offset for at most {} s, to see whether the topic is still the same.",
                 partition,
-                mark.offset(),
+                checkpoint.offset(),
                 TIME_LIMIT.toSeconds());
     }
 
     void logResult(TopicPartition partition) {
-        if (confirmsMark()) {
+        if (confirmsCheckpoint()) {
             LOG.info(
                     "{}: the topic still has an old record at offset {}, so it is the same, and the task continues.",
                     partition,
-                    mark.offset());
+                    checkpoint.offset());
         } else if (reached) {
-            LOG.warn("{}: the topic no longer has an old record at offset {}.", partition, mark.offset());
+            LOG.warn("{}: the topic no longer has an old record at offset {}.", partition, checkpoint.offset());
         } else {
             LOG.warn(
                     "{}: reading ahead has not reached offset {} in {} s, so the topic seems to end before it. If the"
                             + " connector was paused or Kafka was slow meanwhile, restart the task to repeat the check.",
                     partition,
-                    mark.offset(),
+                    checkpoint.offset(),
                     TIME_LIMIT.toSeconds());
         }
     }
 
-    ReadPosition mark() {
-        return mark;
+    ReadPosition checkpoint() {
+        return checkpoint;
     }
 }

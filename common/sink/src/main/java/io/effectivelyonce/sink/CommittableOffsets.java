@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which offsets may be committed, and reports the task's progress to the {@link OffsetStore}, if the writer has
- * one. Only the task thread uses this class.
+ * Decides which offsets may be committed, and reports how far the task has come to the {@link OffsetStore}, if the
+ * writer has one. Only the task thread uses this class.
  */
 final class CommittableOffsets<E> {
     private static final Logger LOG = LoggerFactory.getLogger(CommittableOffsets.class);
@@ -23,6 +23,8 @@ final class CommittableOffsets<E> {
     private final SinkTaskContext context;
     private final Optional<OffsetStore<E>> offsetStore;
     private final OffsetTracker<E> tracker;
+
+    /** The offsets that the offset store was last told. */
     private Map<PartitionAssignment, AssignmentOffsets> published = Map.of();
 
     CommittableOffsets(SinkTaskContext context, SinkWriter<E> writer, OffsetTracker<E> tracker) {
@@ -32,7 +34,7 @@ final class CommittableOffsets<E> {
     }
 
     /**
-     * This method must be called when the task gets partitions. Requests a commit, because only then does Connect pass
+     * This method must be called when the task gets partitions. Requests a commit, because only then does Connect show
      * its positions, and the server may have lost commits of partitions without new records too.
      */
     void begin(Collection<TopicPartition> partitions) {
@@ -41,20 +43,23 @@ final class CommittableOffsets<E> {
         }
     }
 
-    /** Advances to Connect's positions, except for partitions that wait for their rewind. */
+    /**
+     * Advances to Connect's positions, which are the offsets after the records that it has polled, except for
+     * partitions that wait for their rewind.
+     */
     void advanceTo(Map<TopicPartition, OffsetAndMetadata> delivered) {
         delivered.forEach((partition, next) -> tracker.assignment(partition)
                 .filter(assignment -> !assignment.ignoresRecords())
                 .ifPresent(assignment -> tracker.advanceTo(assignment, next.offset())));
     }
 
-    /** Reports changed progress to the offset store, together with the records that the writer is about to get. */
-    void publishProgress(List<PendingRecord<E>> coming) {
+    /** Reports changed offsets to the offset store, together with the records that the writer is about to get. */
+    void publishOffsets(List<PendingRecord<E>> coming) {
         tracker.publishCompleted();
         if (offsetStore.isEmpty()) {
             return;
         }
-        Map<PartitionAssignment, AssignmentOffsets> now = tracker.progress();
+        Map<PartitionAssignment, AssignmentOffsets> now = tracker.offsets();
         Map<PartitionAssignment, AssignmentOffsets> changed = new HashMap<>(now);
         changed.entrySet().removeAll(published.entrySet());
         if (!changed.isEmpty()) {
@@ -106,7 +111,7 @@ final class CommittableOffsets<E> {
         return offsetStore.filter(OffsetStore::awaitsRecords).isPresent();
     }
 
-    /** Returns whether the server has not stored all progress yet. */
+    /** Returns whether the server has stored a lower offset than it could for some partition. */
     boolean isBehind() {
         return offsetStore.isPresent()
                 && published.entrySet().stream()
@@ -118,10 +123,16 @@ final class CommittableOffsets<E> {
     /**
      * Returns the highest offset that may be committed, regardless of what was delivered; empty if none may be
      * committed yet.
+     *
+     * <ul>
+     *   <li>While the task seeks or checks a checkpoint, that is the new offset of the rewind.
+     *   <li>Otherwise it is the lowest offset without an outcome, but at most the offset that the offset store has.
+     *   <li>If the offset store has no offset yet, only the new offset of a rewind may be committed, during its scan.
+     * </ul>
      */
     OptionalLong upperBound(PartitionAssignment assignment) {
-        if (assignment.state() == State.SEEKING || assignment.state() == State.CHECKING_MARK) {
-            return rewindTarget(assignment);
+        if (assignment.state() == State.SEEKING || assignment.state() == State.CHECKING_CHECKPOINT) {
+            return newOffsetOfRewind(assignment);
         }
         long pending = tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE);
         if (offsetStore.isEmpty()) {
@@ -131,12 +142,13 @@ final class CommittableOffsets<E> {
         if (stored.isPresent()) {
             return OptionalLong.of(Math.min(pending, stored.getAsLong()));
         }
-        // Connect skips the commit before a seek while an earlier commit is slow, and no record may follow the seek.
-        return assignment.state() == State.SCANNING ? rewindTarget(assignment) : OptionalLong.empty();
+        // Kafka may still lack the rewind's new offset, because Connect skips the commit before a seek while an earlier
+        // commit is slow. If no record follows the seek, the server stores nothing, so that offset is offered again.
+        return assignment.state() == State.SCANNING ? newOffsetOfRewind(assignment) : OptionalLong.empty();
     }
 
-    /** Returns the target of the rewind that began the assignment, if it may be committed. */
-    private static OptionalLong rewindTarget(PartitionAssignment assignment) {
+    /** Returns the new offset of the rewind that began the assignment, unless that rewind only looks for evidence. */
+    private static OptionalLong newOffsetOfRewind(PartitionAssignment assignment) {
         return assignment.begunBy().stream()
                 .filter(rewind -> !rewind.isTentative())
                 .mapToLong(Rewind::newOffset)

@@ -37,7 +37,7 @@ final class DeadLetterReporter<E> {
     /**
      * A report in progress.
      *
-     * @param unconfirmed whether Connect may have returned without having sent anything
+     * @param unconfirmed whether Connect may have returned without having sent anything; see {@link #send}
      * @param sentAt the {@link Scheduler#nanoTime} of this attempt
      */
     private record Report<E>(

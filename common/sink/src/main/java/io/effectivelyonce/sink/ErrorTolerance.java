@@ -32,7 +32,9 @@ public final class ErrorTolerance {
     /** The options that a message names if it advises a dead letter queue. */
     public static final String QUEUE_OPTIONS = TOLERANCE + "=all, " + NEW_QUEUE;
 
+    /** This field is null if the task stops at every invalid record. The next field then says why. */
     private final ErrantRecordReporter reporter;
+
     private final String whyNot;
     private final boolean hasQueue;
     private final boolean logsReports;
@@ -81,7 +83,7 @@ public final class ErrorTolerance {
                 : Optional.empty();
     }
 
-    /** Returns whether invalid records are passed over without being kept in a dead letter queue. */
+    /** Returns whether invalid records are skipped without being kept in a dead letter queue. */
     public static boolean drops(Map<String, String> config) {
         return tolerates(config) && !namesQueue(config);
     }

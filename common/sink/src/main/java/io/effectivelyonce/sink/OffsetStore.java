@@ -17,9 +17,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public interface OffsetStore<E> {
 
     /**
-     * Passes the progress of active assignments whose progress has changed.
+     * Reports the offsets of those active assignments whose offsets have changed.
      *
-     * @param coming records that are already included in the progress, and that the writer gets right after this call
+     * @param coming records that are already included in these offsets, and that the writer gets right after this call
      */
     void offsetsChanged(Map<PartitionAssignment, AssignmentOffsets> changed, List<PendingRecord<E>> coming);
 
@@ -37,6 +37,6 @@ public interface OffsetStore<E> {
         return false;
     }
 
-    /** Notes that a poll has returned no records, although the task had paused no partition. */
+    /** Reports that a poll has returned no records, although the task had paused no partition. */
     default void polledNothing() {}
 }

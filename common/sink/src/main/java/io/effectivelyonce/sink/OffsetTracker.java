@@ -15,7 +15,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Tracks the records without an outcome, per partition and in offset order, and so knows the watermark: the lowest
- * offset without an outcome.
+ * offset without an outcome. A record without an outcome is pending.
  *
  * <p>Filtered records are not kept, since they neither hold back nor move the watermark. A completed record is removed
  * at once, even if an earlier one stays pending for long, so the records in memory are exactly those that count against
@@ -25,7 +25,10 @@ final class OffsetTracker<E> {
     private static final long UNKNOWN = -1;
 
     private final Map<TopicPartition, PartitionState<E>> states = new HashMap<>();
+
+    /** The number of pending records in all partitions. The next field has their memory. */
     private int records;
+
     private long bytes;
 
     private static final class PartitionState<E> {
@@ -34,29 +37,34 @@ final class OffsetTracker<E> {
         /** Pending records that could not be converted, and that the writer never gets. */
         final LinkedHashSet<PendingRecord<E>> unconverted = new LinkedHashSet<>();
 
+        /** The offset of the last record that has reached the task. */
         long lastDelivered = UNKNOWN;
+
+        /** The offset of the first delivered record, or Connect's position if that was known earlier. */
         long begin = UNKNOWN;
+
+        /** The offset after the last record read. It also covers records that transforms dropped. */
         long next = UNKNOWN;
 
         PartitionState(PartitionAssignment assignment) {
             this.assignment = assignment;
         }
 
-        void skip(long offset) {
+        void rememberDelivered(long offset) {
             lastDelivered = offset;
             begin = begin == UNKNOWN ? offset : begin;
             next = offset + 1;
         }
 
-        AssignmentOffsets progress() {
+        AssignmentOffsets offsets() {
+            long watermark =
+                    pendingRecords.isEmpty() ? next : pendingRecords.first().offset();
+            if (unconverted.isEmpty()) {
+                return new AssignmentOffsets(begin, watermark, next, next, assignment.delivered);
+            }
+            PendingRecord<E> firstUnconverted = unconverted.iterator().next();
             return new AssignmentOffsets(
-                    begin,
-                    pendingRecords.isEmpty() ? next : pendingRecords.first().offset(),
-                    unconverted.isEmpty() ? next : unconverted.iterator().next().offset(),
-                    next,
-                    unconverted.isEmpty()
-                            ? assignment.delivered
-                            : unconverted.iterator().next().readBefore());
+                    begin, watermark, firstUnconverted.offset(), next, firstUnconverted.readBefore());
         }
     }
 
@@ -116,10 +124,10 @@ final class OffsetTracker<E> {
         return states.get(assignment.partition()).lastDelivered != UNKNOWN;
     }
 
-    /** Records the delivery of a record that has no outcome to wait for. */
-    void skip(PartitionAssignment assignment, SinkRecord record) {
-        states.get(assignment.partition()).skip(record.originalKafkaOffset());
-        assignment.noteDelivered(record);
+    /** Remembers that a record was delivered. Unless {@link #add} is the caller, the record holds back no offset. */
+    void rememberDelivered(PartitionAssignment assignment, SinkRecord record) {
+        states.get(assignment.partition()).rememberDelivered(record.originalKafkaOffset());
+        assignment.rememberDelivered(record);
     }
 
     /** Tells each assignment up to which position its records have their outcome. */
@@ -134,7 +142,7 @@ final class OffsetTracker<E> {
 
     /**
      * Advances to Connect's position, which also moves past records that a transform dropped. The position is ignored
-     * right after a rewind, until the next record shows where the log continues.
+     * right after a rewind, until the next record shows where the partition continues.
      */
     void advanceTo(PartitionAssignment assignment, long next) {
         PartitionState<E> state = states.get(assignment.partition());
@@ -146,21 +154,21 @@ final class OffsetTracker<E> {
         state.next = Math.max(state.next, next);
     }
 
-    /** The progress of all assignments that have a known position. */
-    Map<PartitionAssignment, AssignmentOffsets> progress() {
-        Map<PartitionAssignment, AssignmentOffsets> progress = new HashMap<>();
+    /** Returns the offsets of all assignments that have a known position. */
+    Map<PartitionAssignment, AssignmentOffsets> offsets() {
+        Map<PartitionAssignment, AssignmentOffsets> offsets = new HashMap<>();
         for (PartitionState<E> state : states.values()) {
             if (state.begin != UNKNOWN) {
-                progress.put(state.assignment, state.progress());
+                offsets.put(state.assignment, state.offsets());
             }
         }
-        return progress;
+        return offsets;
     }
 
-    /** Adds a delivered record that waits for its outcome. */
+    /** Adds a delivered record that waits for its outcome. The event is null if the conversion has failed. */
     PendingRecord<E> add(PartitionAssignment assignment, SinkRecord record, E event, long size) {
         PendingRecord<E> pending = new PendingRecord<>(assignment, record, event, size);
-        skip(assignment, record);
+        rememberDelivered(assignment, record);
         PartitionState<E> state = states.get(assignment.partition());
         state.pendingRecords.add(pending);
         if (event == null) {
@@ -173,7 +181,7 @@ final class OffsetTracker<E> {
 
     /** Returns whether the record waits for its outcome: its assignment is active, and it has none yet. */
     boolean isPending(PendingRecord<E> entry) {
-        return entry.assignment().isActive() && entry.open;
+        return entry.assignment().isActive() && entry.isListed;
     }
 
     /** Removes a record that has got its outcome. Returns false if the record was not pending. */
@@ -263,8 +271,9 @@ final class OffsetTracker<E> {
 
     /** Returns whether the pending records reach the limits even if the given records are not counted. */
     boolean isFullWithout(List<PendingRecord<E>> entries, Limits limits) {
-        List<PendingRecord<E>> open = entries.stream().filter(this::isPending).toList();
-        return isFull(limits, records - open.size(), bytes - size(open));
+        List<PendingRecord<E>> pending =
+                entries.stream().filter(this::isPending).toList();
+        return isFull(limits, records - pending.size(), bytes - size(pending));
     }
 
     private long size(List<PendingRecord<E>> entries) {
@@ -276,11 +285,12 @@ final class OffsetTracker<E> {
      * records among them take at least an equal share of the limits.
      */
     Set<TopicPartition> filledBy(List<PendingRecord<E>> entries, Limits limits) {
-        List<PendingRecord<E>> open = entries.stream().filter(this::isPending).toList();
-        if (!isFull(limits, open.size(), size(open))) {
+        List<PendingRecord<E>> pending =
+                entries.stream().filter(this::isPending).toList();
+        if (!isFull(limits, pending.size(), size(pending))) {
             return Set.of();
         }
-        Map<TopicPartition, List<PendingRecord<E>>> byPartition = new HashMap<>(open.stream()
+        Map<TopicPartition, List<PendingRecord<E>>> byPartition = new HashMap<>(pending.stream()
                 .collect(Collectors.groupingBy(entry -> entry.assignment().partition())));
         Limits share = limits.dividedBy(byPartition.size());
         byPartition.values().removeIf(held -> !isFull(share, held.size(), size(held)));
@@ -288,7 +298,7 @@ final class OffsetTracker<E> {
     }
 
     /** Marks the assignments of these partitions, and of no others, as held up. */
-    void markHeldUp(Set<TopicPartition> partitions) {
+    void setHeldUp(Set<TopicPartition> partitions) {
         states.forEach((partition, state) -> state.assignment.setHeldUp(partitions.contains(partition)));
     }
 

@@ -104,6 +104,7 @@ public final class OutcomeMetrics {
      *
      * @param since when the oldest record without an outcome was delivered, on the clock of {@link System#nanoTime()}
      * @param timestamp the Kafka timestamp of the oldest record that holds back the offset of a partition
+     * @param offsets the largest distance from a partition's lowest offset without an outcome to its last delivered one
      */
     void pending(OptionalLong since, OptionalLong timestamp, long offsets) {
         oldestTimestamp = timestamp;

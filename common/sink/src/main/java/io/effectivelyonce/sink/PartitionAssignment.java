@@ -10,19 +10,23 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * One assignment of a partition to this task. It ends when the partition is revoked, rewound or delivered again from an
  * earlier offset; results that come after that are ignored.
  *
- * <p>Assignments are compared by identity. Any thread may read an assignment, but only the task thread ends it.
+ * <p>Assignments are compared by reference. Any thread may read an assignment, but only the task thread ends it.
  */
 public final class PartitionAssignment {
 
-    /** What the task does with the partition's records. */
+    /**
+     * What the task does with the partition's records. An assignment from Connect begins in WRITING. One from a rewind
+     * goes from SEEKING through SCANNING to WRITING, or from SEEKING to CHECKING_CHECKPOINT. Each state can lead to
+     * REWIND_REQUESTED.
+     */
     enum State {
         /** The assignment has begun with a rewind, which Connect carries out before its next poll. */
         SEEKING,
         /** The task only shows the records to a {@link CheckpointCheck}, and reads them again afterwards. */
-        CHECKING_MARK,
-        /** The task passes over the records of the rewind's {@link Rewind.Scan}. */
+        CHECKING_CHECKPOINT,
+        /** The task skips the records of the rewind's {@link Rewind.Scan}. */
         SCANNING,
-        /** The task converts the records and passes them to the writer. */
+        /** The task converts the records and hands them to the writer. */
         WRITING,
         /** The task ignores the records, and ends the assignment in its current or next {@code put}. */
         REWIND_REQUESTED
@@ -33,10 +37,10 @@ public final class PartitionAssignment {
     private final long begunAt = System.currentTimeMillis();
 
     /**
-     * Says for the offset of each checked mark whether the {@link CheckpointCheck} has confirmed it. A rewind keeps
-     * this map.
+     * Says for the offset of each checked checkpoint whether the {@link CheckpointCheck} has confirmed it. A rewind
+     * keeps this map.
      */
-    private final Map<Long, Boolean> checkedMarks;
+    private final Map<Long, Boolean> checkedCheckpoints;
 
     private volatile Optional<Rewind> requestedRewind = Optional.empty();
     private volatile boolean active = true;
@@ -47,8 +51,10 @@ public final class PartitionAssignment {
     /** The position after the last delivered record. Only the task thread uses this field. */
     ReadPosition delivered = ReadPosition.NONE;
 
-    /** The check that runs in the state {@code CHECKING_MARK}. Only the task thread uses this field and the next. */
-    Optional<CheckpointCheck> markCheck = Optional.empty();
+    /**
+     * The check that runs in the state {@code CHECKING_CHECKPOINT}. Only the task thread uses this field and the next.
+     */
+    Optional<CheckpointCheck> checkpointCheck = Optional.empty();
 
     private State state;
 
@@ -56,16 +62,17 @@ public final class PartitionAssignment {
         this(partition, Optional.empty(), new ConcurrentHashMap<>());
     }
 
-    private PartitionAssignment(TopicPartition partition, Optional<Rewind> begunBy, Map<Long, Boolean> checkedMarks) {
+    private PartitionAssignment(
+            TopicPartition partition, Optional<Rewind> begunBy, Map<Long, Boolean> checkedCheckpoints) {
         this.partition = partition;
         this.begunBy = begunBy;
-        this.checkedMarks = checkedMarks;
+        this.checkedCheckpoints = checkedCheckpoints;
         this.state = begunBy.isPresent() ? State.SEEKING : State.WRITING;
     }
 
     /** Returns the assignment that follows this one when the task rewinds the partition. */
     PartitionAssignment after(Rewind rewind) {
-        return new PartitionAssignment(partition, Optional.of(rewind), checkedMarks);
+        return new PartitionAssignment(partition, Optional.of(rewind), checkedCheckpoints);
     }
 
     /** Returns the original topic and partition, even if a transform has changed the record's topic. */
@@ -140,7 +147,7 @@ public final class PartitionAssignment {
         return first;
     }
 
-    void noteDelivered(SinkRecord record) {
+    void rememberDelivered(SinkRecord record) {
         boolean isFirst = delivered.offset() < 0;
         delivered = delivered.after(record);
         if (isFirst) {
@@ -158,15 +165,16 @@ public final class PartitionAssignment {
     }
 
     /**
-     * Returns whether the partition still has an old record where the mark with this offset ends. The result is empty
-     * if the task has not {@linkplain Rewind#toCheck read ahead} to that offset.
+     * Returns whether the partition still has an old record where the checkpoint with this offset ends. A checkpoint is
+     * an offset with the newest timestamp that the sink had read by then. The result is empty if the task has not
+     * {@linkplain Rewind#toCheck read ahead} to that offset.
      */
     public Optional<Boolean> confirmsCheckpointAt(long offset) {
-        return Optional.ofNullable(checkedMarks.get(offset));
+        return Optional.ofNullable(checkedCheckpoints.get(offset));
     }
 
-    void noteResultOf(CheckpointCheck check) {
-        checkedMarks.put(check.mark().offset(), check.confirmsMark());
+    void storeResultOf(CheckpointCheck check) {
+        checkedCheckpoints.put(check.checkpoint().offset(), check.confirmsCheckpoint());
     }
 
     void end() {

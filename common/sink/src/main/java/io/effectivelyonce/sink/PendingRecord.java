@@ -3,7 +3,7 @@ package io.effectivelyonce.sink;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * A delivered record that waits for its outcome. Instances are compared by identity, since the same record may be
+ * A delivered record that waits for its outcome. Instances are compared by reference, since the same record may be
  * delivered again.
  *
  * @param <E> what the sink converts a record to
@@ -21,7 +21,7 @@ public final class PendingRecord<E> {
      * These fields say whether the record is in a {@link PendingRecordList}, and link it to its neighbours there. Only
      * the task thread uses them.
      */
-    boolean open;
+    boolean isListed;
 
     PendingRecord<E> before;
     PendingRecord<E> after;

@@ -9,7 +9,7 @@ final class PendingRecordList<E> {
     private PendingRecord<E> last;
 
     void add(PendingRecord<E> pending) {
-        pending.open = true;
+        pending.isListed = true;
         pending.before = last;
         if (last == null) {
             first = pending;
@@ -31,7 +31,7 @@ final class PendingRecordList<E> {
         } else {
             pending.after.before = pending.before;
         }
-        pending.open = false;
+        pending.isListed = false;
         pending.before = null;
         pending.after = null;
     }

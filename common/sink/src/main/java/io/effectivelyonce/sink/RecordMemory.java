@@ -24,7 +24,7 @@ final class RecordMemory {
     /** The record to keep until it has an outcome, and the memory of that record together with its event. */
     record Kept(SinkRecord record, long bytes) {}
 
-    private final SizeEstimator counter = new SizeEstimator();
+    private final SizeEstimator sizes = new SizeEstimator();
     private long averageFetched;
 
     void setAverageFetched(long bytes) {
@@ -35,7 +35,7 @@ final class RecordMemory {
         SinkRecord kept = converted.needsValue() ? record : withoutValue(record);
         long bytes = count(record, kept.value() != null) + converted.bytes();
         // A writer that needs the value encodes it later, and has that copy for as long as the server doesn't respond.
-        return new Kept(kept, converted.needsValue() ? bytes + counter.json() : bytes);
+        return new Kept(kept, converted.needsValue() ? bytes + sizes.json() : bytes);
     }
 
     /** Returns the memory of a record that has no event. */
@@ -49,22 +49,22 @@ final class RecordMemory {
     }
 
     private long count(SinkRecord record, boolean withValue) {
-        counter.reset();
-        counter.add(record.keySchema(), record.key());
+        sizes.reset();
+        sizes.add(record.keySchema(), record.key());
         long bytes = RECORD;
         for (Header header : record.headers()) {
             bytes += HEADER + header.key().length();
-            counter.add(header.schema(), header.value());
+            sizes.add(header.schema(), header.value());
         }
-        long keyAndHeaders = counter.heap();
-        counter.add(record.valueSchema(), record.value());
-        long fetched = Math.max(averageFetched, counter.json() + counter.schemaJson());
-        return bytes + SizeEstimator.ofArray(fetched) + (withValue ? counter.heap() : keyAndHeaders);
+        long keyAndHeaders = sizes.heap();
+        sizes.add(record.valueSchema(), record.value());
+        long fetched = Math.max(averageFetched, sizes.json() + sizes.schemaJson());
+        return bytes + SizeEstimator.ofArray(fetched) + (withValue ? sizes.heap() : keyAndHeaders);
     }
 
     /**
      * Drops the parsed value, which takes about six times the memory of its JSON. A worker's records are of a subclass
-     * that passes the bytes from Kafka on to its copies, and the worker makes dead letters of those bytes. Any other
+     * that hands the bytes from Kafka on to its copies, and the worker makes dead letters of those bytes. Any other
      * record keeps its value, because its dead letter would be made of that value.
      */
     private static SinkRecord withoutValue(SinkRecord record) {

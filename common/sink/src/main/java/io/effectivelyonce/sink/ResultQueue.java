@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Passes results from the threads of a writer to the task thread. This class is thread-safe.
+ * Hands results from the threads of a writer to the task thread. This class is thread-safe.
  *
  * @param <E> what a record is converted to
  */

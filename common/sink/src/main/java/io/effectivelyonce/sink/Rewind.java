@@ -5,16 +5,21 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * A request to read a partition again. It is {@linkplain PartitionAssignment#requestRewind made on one assignment}, and
  * {@link Rewinder} hands it to the next one. Nothing else keeps a rewind, so it ends with its assignment, and the next
- * owner of the partition finds its cause again.
+ * task that gets the partition finds its cause again.
+ *
+ * <p>For example, a task is about to read offset 120 and finds that the server has lost commits and stores 100. The
+ * rewind then has the {@code origin} 120, and both {@code stored} and {@code newOffset} are 100. If the record at 95
+ * still waits for its dead letter, the next assignment gets the rewind with the {@code newOffset} 95.
  *
  * @param newOffset the offset to seek to; the task goes further back if an earlier record has no outcome
  * @param origin the offset at which the task would have continued
  * @param stored the offset that the server had; a lower one afterwards means a further loss of commits
- * @param checkpoint the checkpoint to check, if that is the reason
+ * @param scan the records from the new offset on that the task skips
+ * @param checkpoint the offset and timestamp that the partition is expected to have, if the reason is to check them
  */
 public record Rewind(Reason reason, long newOffset, long origin, long stored, Scan scan, ReadPosition checkpoint) {
 
-    /** As a target, this stands for the offset that may be committed at the time of the rewind. */
+    /** As the new offset, this stands for the offset that may be committed at the time of the rewind. */
     static final long COMMITTABLE = Long.MAX_VALUE;
 
     /** The origin and the stored offset of a rewind that doesn't come from the offset store. */
@@ -26,14 +31,14 @@ public record Rewind(Reason reason, long newOffset, long origin, long stored, Sc
         LOST_COMMITS("the server has lost commits"),
         OTHER_TASK("another task has written, which could hide lost commits"),
         /**
-         * This is the only rewind without evidence. It can pass an offset that an operator has set, because the table
-         * doesn't say which offset that is.
+         * This is the only rewind without evidence. It can go below an offset that an operator has set, because the
+         * table doesn't say which offset that is.
          */
         NO_RECORDS("Kafka delivers nothing below the stored offset"),
-        ANOTHER_TOPIC("the stored offset may belong to another log"),
+        ANOTHER_TOPIC("the stored offset may belong to another topic of the same name"),
         UNWRITTEN_RECORDS("the writer has left records to be read again"),
-        CHECK_CHECKPOINT("a mark has to be checked"),
-        CHECKPOINT_CHECKED("the mark has been checked");
+        CHECK_CHECKPOINT("a checkpoint has to be checked"),
+        CHECKPOINT_CHECKED("the checkpoint has been checked");
 
         final String text;
 
@@ -43,8 +48,8 @@ public record Rewind(Reason reason, long newOffset, long origin, long stored, Sc
     }
 
     /**
-     * The first records after a rewind, which the task passes over because they have had their outcome. If the task
-     * ends during a scan, its successor treats the remaining records as in a replay.
+     * The first records after a rewind, which the task skips because they have had their outcome. If the task ends
+     * during a scan, its successor treats the remaining records as in a replay.
      *
      * @param until the scan ends at this offset at the latest
      * @param resumeAt the scan ends at the first record with at least this timestamp
@@ -73,8 +78,8 @@ public record Rewind(Reason reason, long newOffset, long origin, long stored, Sc
      * gets that record again, and then finds the result of the check in
      * {@link PartitionAssignment#confirmsCheckpointAt}.
      */
-    public static Rewind toCheck(ReadPosition mark) {
-        return new Rewind(Reason.CHECK_CHECKPOINT, COMMITTABLE, UNKNOWN, UNKNOWN, Scan.NONE, mark);
+    public static Rewind toCheck(ReadPosition checkpoint) {
+        return new Rewind(Reason.CHECK_CHECKPOINT, COMMITTABLE, UNKNOWN, UNKNOWN, Scan.NONE, checkpoint);
     }
 
     /** Returns a rewind that says nothing about the server's offset. */
@@ -87,9 +92,9 @@ public record Rewind(Reason reason, long newOffset, long origin, long stored, Sc
     }
 
     /**
-     * Returns whether the task only looks for evidence. It doesn't commit the target of such a rewind, so that a
-     * successor finds the same offsets and looks again. That isn't certain: after the seek, Connect itself commits the
-     * target whenever it commits another partition of the task.
+     * Returns whether the task only looks for evidence. It doesn't commit the new offset of such a rewind, so that a
+     * successor finds the same offsets and looks again. That isn't certain: after the seek, Connect itself commits that
+     * offset whenever it commits another partition of the task.
      */
     boolean isTentative() {
         return reason == Reason.GAP || reason == Reason.NO_RECORDS;
@@ -103,6 +108,7 @@ public record Rewind(Reason reason, long newOffset, long origin, long stored, Sc
         return new Rewind(reason, offset, origin, stored, scan, checkpoint);
     }
 
+    /** Returns this rewind with the new offset {@code from}, and with a scan that begins there. */
     public Rewind withScan(long from, Scan first) {
         return new Rewind(reason, from, origin, stored, first, checkpoint);
     }

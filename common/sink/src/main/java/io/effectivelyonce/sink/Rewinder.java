@@ -15,6 +15,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Carries out the requested {@linkplain Rewind rewinds}, and takes each assignment that begins with one through its
  * {@linkplain State states}. No other class seeks. Only the task thread uses this class.
+ *
+ * <p>Each {@code put} calls {@link #polled}, then {@link #read} for each record, and then {@link #rewindRequested}. The
+ * check of a checkpoint takes two rewinds to the same offset: after the first the task only looks at the records'
+ * timestamps, and after the second it writes the records.
  */
 final class Rewinder<E> {
     private static final Logger LOG = LoggerFactory.getLogger(Rewinder.class);
@@ -42,7 +46,7 @@ final class Rewinder<E> {
             if (assignment.state() == State.SEEKING) {
                 afterSeek(assignment, now);
             }
-            assignment.markCheck.ifPresent(check -> check.polled(now, paused.test(assignment.partition())));
+            assignment.checkpointCheck.ifPresent(check -> check.polled(now, paused.test(assignment.partition())));
         }
     }
 
@@ -51,8 +55,8 @@ final class Rewinder<E> {
         if (rewind.reason() == Reason.CHECK_CHECKPOINT) {
             CheckpointCheck check = new CheckpointCheck(rewind.checkpoint(), now);
             check.logBegin(assignment.partition());
-            assignment.markCheck = Optional.of(check);
-            assignment.setState(State.CHECKING_MARK);
+            assignment.checkpointCheck = Optional.of(check);
+            assignment.setState(State.CHECKING_CHECKPOINT);
         } else {
             assignment.setState(State.SCANNING);
         }
@@ -60,8 +64,8 @@ final class Rewinder<E> {
 
     /** Looks at a delivered record. Afterwards the assignment's state says what the task does with that record. */
     void read(PartitionAssignment assignment, SinkRecord record) {
-        if (assignment.state() == State.CHECKING_MARK) {
-            assignment.markCheck.orElseThrow().read(record);
+        if (assignment.state() == State.CHECKING_CHECKPOINT) {
+            assignment.checkpointCheck.orElseThrow().read(record);
         } else if (assignment.state() == State.SCANNING) {
             if (!tracker.hasSeenAny(assignment)) {
                 writer.offsetStore().ifPresent(store -> store.checkFirstRecord(assignment, record));
@@ -75,20 +79,23 @@ final class Rewinder<E> {
     /** Rewinds the partitions for which that was requested, and drops their unfinished work. */
     void rewindRequested() {
         for (PartitionAssignment assignment : tracker.assignments()) {
-            assignment.markCheck.filter(CheckpointCheck::hasEnded).ifPresent(check -> endMarkCheck(assignment, check));
+            assignment
+                    .checkpointCheck
+                    .filter(CheckpointCheck::hasEnded)
+                    .ifPresent(check -> endCheckpointCheck(assignment, check));
             assignment.requestedRewind().ifPresent(rewind -> rewind(assignment, rewind));
         }
     }
 
-    private static void endMarkCheck(PartitionAssignment assignment, CheckpointCheck check) {
-        assignment.noteResultOf(check);
+    private static void endCheckpointCheck(PartitionAssignment assignment, CheckpointCheck check) {
+        assignment.storeResultOf(check);
         check.logResult(assignment.partition());
         assignment.requestRewind(Rewind.to(
                 Reason.CHECKPOINT_CHECKED, assignment.begunBy().orElseThrow().newOffset()));
     }
 
     private void rewind(PartitionAssignment assignment, Rewind rewind) {
-        long offset = targetOf(assignment, rewind);
+        long offset = newOffsetOf(assignment, rewind);
         LOG.debug("Rewinding {} to offset {}: {}", assignment.partition(), offset, rewind.reason().text);
         tracker.rewind(assignment, rewind.withNewOffset(offset));
         writer.revoke(Set.of(assignment), Duration.ZERO);
@@ -99,17 +106,18 @@ final class Rewinder<E> {
         }
     }
 
-    private long targetOf(PartitionAssignment assignment, Rewind rewind) {
+    /** Returns the offset to seek to, which is never above a record without an outcome. */
+    private long newOffsetOf(PartitionAssignment assignment, Rewind rewind) {
         if (rewind.newOffset() == Rewind.COMMITTABLE) {
-            long watermark = tracker.progress().get(assignment).safe();
+            long watermark = tracker.offsets().get(assignment).safe();
             return Math.min(watermark, committable.upperBound(assignment).orElse(watermark));
         }
-        // The server's offset may have passed a record whose dead letter isn't in the queue yet.
+        // The server's offset may be past a record whose dead letter isn't in the queue yet.
         long pending = tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE);
         return Math.min(rewind.newOffset(), pending);
     }
 
-    /** Returns whether a rewind or a check of a mark needs a further {@code put}, even without new records. */
+    /** Returns whether a rewind or a check of a checkpoint needs a further {@code put}, even without new records. */
     boolean hasWork() {
         return tracker.assignments().stream().anyMatch(PartitionAssignment::ignoresRecords);
     }

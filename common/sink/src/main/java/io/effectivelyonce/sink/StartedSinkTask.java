@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running sink task: converts records, passes them to the writer, processes the results and lets Connect commit
- * offsets up to the watermark.
+ * A running sink task: converts records, hands them to the writer, processes the results and lets Connect commit
+ * offsets up to the watermark, which is the lowest offset without an outcome.
  *
  * <p>{@link #put} returns before the server has responded. That is safe because offsets follow results and not
  * deliveries, and because only the task thread uses the task's context, the dead letter reporter and the offset
@@ -55,8 +55,14 @@ public final class StartedSinkTask<E> {
     private final OffsetTracker<E> tracker = new OffsetTracker<>();
     private final CommittableOffsets<E> committable;
     private final Rewinder<E> rewinder;
+
+    /** The first reason to stop, which {@link #put} throws. */
     private Optional<ConnectException> failure = Optional.empty();
-    private int stoppedAt;
+
+    /** The number of pending records that will never get an outcome, because the task stops at them. */
+    private int recordsThatStopTask;
+
+    /** The last result of {@link #preCommit}, which keeps an idle task from logging the same commit again. */
     private Map<TopicPartition, OffsetAndMetadata> lastCommit = Map.of();
 
     public StartedSinkTask(
@@ -110,7 +116,7 @@ public final class StartedSinkTask<E> {
         processResults();
         waitForRoom();
         stopIfFailed();
-        committable.publishProgress(List.of());
+        committable.publishOffsets(List.of());
         scheduleNextPoll();
     }
 
@@ -134,7 +140,7 @@ public final class StartedSinkTask<E> {
     public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
         processResults();
         committable.advanceTo(delivered);
-        committable.publishProgress(List.of());
+        committable.publishOffsets(List.of());
         scheduleNextPoll();
         Map<TopicPartition, OffsetAndMetadata> safe = new HashMap<>();
         delivered.forEach((partition, next) -> {
@@ -178,7 +184,7 @@ public final class StartedSinkTask<E> {
     }
 
     private void dispatch(List<PendingRecord<E>> entries) {
-        committable.publishProgress(entries);
+        committable.publishOffsets(entries);
         if (!entries.isEmpty()) {
             writer.write(entries);
         }
@@ -203,13 +209,10 @@ public final class StartedSinkTask<E> {
         switch (assignment.state()) {
             case WRITING -> convert(assignment, record, entries);
             case SCANNING -> {
-                LOG.trace(
-                        "Record {}@{}: passed over after a rewind",
-                        assignment.partition(),
-                        record.originalKafkaOffset());
-                tracker.skip(assignment, record);
+                LOG.trace("Record {}@{}: skipped after a rewind", assignment.partition(), record.originalKafkaOffset());
+                tracker.rememberDelivered(assignment, record);
             }
-            case SEEKING, CHECKING_MARK, REWIND_REQUESTED -> {
+            case SEEKING, CHECKING_CHECKPOINT, REWIND_REQUESTED -> {
                 // The record will be delivered again.
             }
         }
@@ -222,7 +225,7 @@ public final class StartedSinkTask<E> {
                 RecordMemory.Kept kept = memory.keep(record, read);
                 entries.add(tracker.add(assignment, kept.record(), read.event(), kept.bytes()));
             } else {
-                tracker.skip(assignment, record);
+                tracker.rememberDelivered(assignment, record);
                 outcomes.add(Outcome.FILTERED);
                 trace(record, Outcome.FILTERED);
             }
@@ -253,7 +256,7 @@ public final class StartedSinkTask<E> {
 
     /**
      * Returns the assignment that a record belongs to. A record at or below an offset that was seen means that Connect
-     * has rewound the partition on its own: a new assignment begins, unless the task is about to rewind it anyway.
+     * has rewound the partition by itself: a new assignment begins, unless the task is about to rewind it anyway.
      */
     private Optional<PartitionAssignment> assignmentFor(SinkRecord record) {
         TopicPartition partition = new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
@@ -289,13 +292,13 @@ public final class StartedSinkTask<E> {
             }
         }
         try {
-            deadLetters.processCompleted(this::rejected);
+            deadLetters.processCompleted(this::completeRejected);
         } catch (ConnectException e) {
             stopAt(e);
         }
     }
 
-    private void rejected(PendingRecord<E> entry, RecordException error) {
+    private void completeRejected(PendingRecord<E> entry, RecordException error) {
         if (tracker.complete(entry)) {
             outcomes.rejected(error.reason());
             trace(entry.record(), Outcome.REJECTED);
@@ -309,6 +312,7 @@ public final class StartedSinkTask<E> {
         }
     }
 
+    /** Sends the dead letter. The record stays pending until {@link #completeRejected} is called for it. */
     private void reject(PendingRecord<E> entry, RecordException error) {
         tracker.addBytes(entry, RecordMemory.ofReport(error));
         try {
@@ -318,9 +322,9 @@ public final class StartedSinkTask<E> {
         }
     }
 
-    /** A record that stops the task stays pending, so that no offset passes it. */
+    /** A record that stops the task stays pending, so that the task never commits past it. */
     private void stopAt(ConnectException e) {
-        stoppedAt++;
+        recordsThatStopTask++;
         fail(e);
     }
 
@@ -342,7 +346,7 @@ public final class StartedSinkTask<E> {
      * were dropped, every restart would reach the same record and drop them again.
      */
     private void drainEarlierWork() {
-        processResultsWhile(() -> tracker.hasMorePendingThan(stoppedAt), limits.close());
+        processResultsWhile(() -> tracker.hasMorePendingThan(recordsThatStopTask), limits.close());
     }
 
     private void processResultsWhile(BooleanSupplier needed, Duration atMost) {

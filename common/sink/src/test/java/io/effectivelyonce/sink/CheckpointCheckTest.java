@@ -29,7 +29,7 @@ class CheckpointCheckTest {
         "2000, 4, false",
         "2000, 3, false"
     })
-    void judgesLastRecordOfMark(long timestamp, long offset, boolean confirmed) {
+    void judgesLastRecordOfCheckpoint(long timestamp, long offset, boolean confirmed) {
         scenario.cluster.append(record(0, OLD), record(1, NEW), record(2, OLD));
         scenario.cluster.append(record(offset, timestamp), record(5, NEW));
         beginCheck();
@@ -81,7 +81,7 @@ class CheckpointCheckTest {
         check.polled(3 * limit, false);
 
         assertThat(check.hasEnded()).isTrue();
-        assertThat(check.confirmsMark()).isFalse();
+        assertThat(check.confirmsCheckpoint()).isFalse();
         assertThat(LogCapture.during(() -> check.logResult(P0))).contains("not reached offset 4", "restart the task");
     }
 

@@ -67,7 +67,7 @@ class CommittableOffsetsTest {
     }
 
     @Test
-    void theProgressIncludesFilteredRecords() {
+    void theOffsetsIncludeFilteredRecords() {
         scenario.cluster.append(P0, FILTERED, OK, OK, FILTERED);
         scenario.worker.assign(P0);
         scenario.worker.poll();
@@ -95,7 +95,7 @@ class CommittableOffsetsTest {
     }
 
     @Test
-    void theProgressIncludesDroppedRecords() {
+    void theOffsetsIncludeDroppedRecords() {
         scenario.cluster.append(P0, OK);
         scenario.cluster.appendDroppedByConnect(P0);
         scenario.worker.assign(P0);
@@ -108,7 +108,7 @@ class CommittableOffsetsTest {
     }
 
     @Test
-    void theProgressOfAnIdlePartitionIsItsPosition() {
+    void theOffsetsOfAnIdlePartitionAreItsPosition() {
         scenario.cluster.append(P0, OK, OK, OK);
         scenario.cluster.commit(P0, 3);
         scenario.worker.assign(P0);
@@ -120,7 +120,7 @@ class CommittableOffsetsTest {
     }
 
     @Test
-    void afterARewindTheProgressBeginsWithTheFirstRecord() {
+    void afterARewindTheOffsetsBeginWithTheFirstRecord() {
         scenario.cluster.append(P0, OK);
         scenario.cluster.appendDroppedByConnect(P0);
         scenario.cluster.append(P0, OK);
@@ -138,7 +138,7 @@ class CommittableOffsetsTest {
     }
 
     @Test
-    void anIdleTaskPollsUntilTheServerHasStoredItsProgress() {
+    void anIdleTaskPollsUntilTheServerHasStoredItsOffsets() {
         scenario.writer.keepsBySteps();
         scenario.cluster.append(P0, FILTERED);
         scenario.worker.assign(P0);

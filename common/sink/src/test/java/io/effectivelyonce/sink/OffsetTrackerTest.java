@@ -86,7 +86,7 @@ class OffsetTrackerTest {
     void seenOffsetsBelongToTheAssignment() {
         tracker.open(P0);
         PartitionAssignment assignment = tracker.assignment(P0).orElseThrow();
-        tracker.skip(assignment, record(P0, 7));
+        tracker.rememberDelivered(assignment, record(P0, 7));
         assertThat(tracker.hasSeen(assignment, 7)).isTrue();
         assertThat(tracker.hasSeen(assignment, 8)).isFalse();
 
@@ -124,10 +124,10 @@ class OffsetTrackerTest {
         PartitionAssignment after = tracker.assignment(P0).orElseThrow();
 
         tracker.advanceTo(after, 5);
-        assertThat(tracker.progress()).isEmpty();
+        assertThat(tracker.offsets()).isEmpty();
 
         tracker.advanceTo(after, 6);
-        assertThat(tracker.progress()).containsEntry(after, new AssignmentOffsets(6, 6, 6, 6));
+        assertThat(tracker.offsets()).containsEntry(after, new AssignmentOffsets(6, 6, 6, 6));
     }
 
     @Test
@@ -137,7 +137,7 @@ class OffsetTrackerTest {
         PendingRecord<String> held = deliver(P0, 0);
         PendingRecord<String> other = deliver(P1, 0);
 
-        tracker.markHeldUp(Set.of(P0));
+        tracker.setHeldUp(Set.of(P0));
 
         assertThat(tracker.isFullWithout(List.of(held), Limits.of(100, 10))).isTrue();
         assertThat(tracker.isFullWithout(List.of(held), Limits.of(100, 11))).isFalse();

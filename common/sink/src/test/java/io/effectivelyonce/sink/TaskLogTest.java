@@ -63,8 +63,8 @@ class TaskLogTest {
 
         assertThat(log.text())
                 .containsSubsequence(
-                        "Rewinding orders-0 to offset 0: a mark has to be checked",
-                        "Rewinding orders-0 to offset 0: the mark has been checked")
+                        "Rewinding orders-0 to offset 0: a checkpoint has to be checked",
+                        "Rewinding orders-0 to offset 0: the checkpoint has been checked")
                 .doesNotContain("lost commits");
     }
 

@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A sink's use of offsets as ids or as versions, which is right only while no two topics share its scope.
+ * A sink's use of offsets as ids or as versions, which is right only while the offsets of no two topics meet.
  *
  * @param option the option that chooses the offsets
+ * @param scope tells which topics have their offsets compared with each other, such as those of one table
  * @param harm what happens to topics that collide; it continues a sentence whose subject is those topics
  * @param remedy the edit that separates the topics
  */

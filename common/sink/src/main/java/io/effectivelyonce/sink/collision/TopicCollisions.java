@@ -14,11 +14,19 @@ import java.util.Optional;
  * Finds topics that collide in a sink, because their offsets become the same ids, or versions of the same rows.
  * Validation checks the topics that the options name, and the CLI those that Kafka has. No task stops for a finding,
  * because a running connector is correct as long as the keys or offsets of its topics don't meet.
+ *
+ * <p>A <em>use</em> is an option by which the sink makes ids or versions from offsets. Its <em>scope</em> divides the
+ * topics into groups whose offsets meet, such as the topics of one table. Two topics collide if they are in one group.
  */
 public final class TopicCollisions {
     /** Ends a remedy, because an edit that changes ids can repeat events. */
     public static final String IF_WRITTEN =
             ". If the sink has already written, follow " + MessageParts.COLLIDING_TOPICS;
+
+    /** Whether a scope needs more than the name is the same for all topics, so any name can be used to ask. */
+    private static final String ANY_TOPIC = "topic";
+
+    private static final String GROUP_OF_ALL_TOPICS = "";
 
     private final Map<String, String> config;
     private final List<OffsetUse> uses;
@@ -60,7 +68,7 @@ public final class TopicCollisions {
     /** Returns false if the content of a record chooses its target, which can keep topics of one name apart. */
     private static boolean followsFromName(OffsetScope scope) {
         return !(scope instanceof OffsetScope.ByName byName)
-                || byName.target().apply("topic").isPresent();
+                || byName.target().apply(ANY_TOPIC).isPresent();
     }
 
     /** Returns a sentence with a remedy for each option by which some of these topics collide. */
@@ -86,13 +94,19 @@ public final class TopicCollisions {
                 : Optional.empty();
     }
 
+    /** Returns a text that is equal for all topics whose offsets meet, or empty if the options don't show that. */
+    private Optional<String> collisionGroupOf(String topic, OffsetScope scope) {
+        return scope instanceof OffsetScope.ByName byName
+                ? names.of(topic).flatMap(byName.target())
+                : Optional.of(GROUP_OF_ALL_TOPICS);
+    }
+
+    /** Returns the message about the first two of these topics that collide. */
     private Optional<String> collision(OffsetUse use, List<String> topics) {
-        Map<String, String> topicOfTarget = new HashMap<>();
+        Map<String, String> firstTopicOfGroup = new HashMap<>();
         for (String topic : topics) {
-            Optional<String> target = use.scope() instanceof OffsetScope.ByName scope
-                    ? names.of(topic).flatMap(scope.target())
-                    : Optional.of("");
-            String other = target.isPresent() ? topicOfTarget.putIfAbsent(target.get(), topic) : null;
+            Optional<String> group = collisionGroupOf(topic, use.scope());
+            String other = group.isPresent() ? firstTopicOfGroup.putIfAbsent(group.get(), topic) : null;
             if (other != null && !other.equals(topic)) {
                 return Optional.of(
                         "the topics " + other + " and " + topic + " " + use.harm() + "; " + use.remedy() + IF_WRITTEN);

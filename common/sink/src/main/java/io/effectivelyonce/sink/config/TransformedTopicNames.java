@@ -82,6 +82,7 @@ public final class TransformedTopicNames {
         return !known.isEmpty() && known.stream().noneMatch(router -> !router.hasPredicate() && givesOneName(router));
     }
 
+    /** Returns whether the router gives the same name to all topics that reach it. */
     private boolean givesOneName(Transform router) {
         if (router.is(TIMESTAMP_ROUTER)) {
             return !router.topicFormat().contains(TOPIC);
@@ -122,6 +123,7 @@ public final class TransformedTopicNames {
                     .trim();
         }
 
+        /** Returns the topic's name after this transform, or empty if the options don't determine it. */
         Optional<String> rename(String topic) {
             if (!hasPredicate()) {
                 return route(topic);

@@ -4,7 +4,7 @@ import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * The hashes by which a copy of an event is told from another event with the same id.
+ * The hashes by which a duplicate of an event is told from another event with the same id.
  *
  * @param type the hash of the header {@code eventType}, or 0 if the record has none
  */
@@ -25,7 +25,7 @@ public record EventContent(int value, int type) {
         return new EventContent(Long.hashCode(Fingerprint.of(value)), Long.hashCode(Fingerprint.of(type)));
     }
 
-    /** Types count only if both records have one, because a copy that is sent by hand often lacks the header. */
+    /** Types count only if both records have one, because a duplicate that is sent by hand often lacks the header. */
     public boolean matches(EventContent other) {
         return value == other.value && (type == other.type || type == 0 || other.type == 0);
     }

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The identity of an event as it is claimed. Ids have the same order in every task, so that two tasks that claim the
- * same ids wait for each other instead of deadlocking.
+ * The id of an event as it is claimed. Ids have the same order in every task, so that two tasks that claim the same ids
+ * wait for each other instead of deadlocking.
  */
 public sealed interface EventId extends Comparable<EventId> {
 

@@ -26,7 +26,9 @@ public final class EventIdExtractor {
     private final List<Selector> selectors;
     private final EventIdType type;
 
-    private final Optional<CoordinateIdValidator> ofCoordinates;
+    /** This validator is present if the ids consist only of topic, partition and offset. */
+    private final Optional<CoordinateIdValidator> coordinateIds;
+
     private final SharedIdWarning sharedIds;
 
     public EventIdExtractor(List<Selector> selectors, EventIdType type) {
@@ -36,7 +38,7 @@ public final class EventIdExtractor {
     EventIdExtractor(List<Selector> selectors, EventIdType type, MetadataFields metadata) {
         this.selectors = List.copyOf(selectors);
         this.type = type;
-        this.ofCoordinates = CoordinateIdValidator.of(selectors, REMEDY);
+        this.coordinateIds = CoordinateIdValidator.of(selectors, REMEDY);
         this.sharedIds = new SharedIdWarning(places(), metadata);
     }
 
@@ -47,7 +49,7 @@ public final class EventIdExtractor {
 
     /** Returns whether the id, or a part of it, comes from this selector. */
     public boolean reads(Selector selector) {
-        return selectors.stream().anyMatch(own -> own.canonical().equals(selector.canonical()));
+        return selectors.stream().anyMatch(part -> part.canonical().equals(selector.canonical()));
     }
 
     public EventIdType type() {
@@ -59,7 +61,7 @@ public final class EventIdExtractor {
      * event.
      */
     public boolean isOfCoordinates() {
-        return ofCoordinates.isPresent();
+        return coordinateIds.isPresent();
     }
 
     /**
@@ -69,9 +71,9 @@ public final class EventIdExtractor {
      *     would get the same ids
      */
     public Optional<EventId> read(SinkRecord record) {
-        ofCoordinates.ifPresent(ids -> ids.validate(record));
+        coordinateIds.ifPresent(ids -> ids.validate(record));
         Optional<EventId> id = select(record);
-        if (id.isPresent() && ofCoordinates.isEmpty()) {
+        if (id.isPresent() && coordinateIds.isEmpty()) {
             sharedIds.check(id.get(), record);
         }
         return id;

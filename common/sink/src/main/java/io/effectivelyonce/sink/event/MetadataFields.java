@@ -13,8 +13,8 @@ import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Knows the fields of a value that say how and when an event was captured or delivered. Two copies of one event differ
- * in them, as a change and its copy in a later snapshot do, so comparisons of contents leave them out.
+ * Knows the fields of a value that say how and when an event was captured or delivered. Two duplicates of one event
+ * differ in them, as a change and its duplicate in a later snapshot do, so comparisons of contents leave them out.
  */
 public final class MetadataFields {
     /** Matches the names that Debezium's {@code add.fields} gives by default, except those that identify the table. */
@@ -22,8 +22,11 @@ public final class MetadataFields {
             "__(op|transaction_id|(transaction_)?(total|data_collection)_order|source_version|(source_)?"
                     + "(ts_[mun]s|snapshot|sequence|txid|lsn|xmin|server_id|gtid|file|pos|row|thread|query))");
 
+    /** Matches the options of Kafka's InsertField that name a field for the record's position or time. */
     private static final Pattern INSERTS_POSITION =
             Pattern.compile("transforms\\.[^.]+\\.(offset|partition|timestamp)\\.field");
+
+    /** The fields of Debezium's envelope that are metadata, which are all but {@code after}. */
     private static final Set<String> OF_CHANGE_EVENT =
             Set.of("before", "source", "op", "ts_ms", "ts_us", "ts_ns", "transaction");
     /** The fields of a change event's {@code source} that say which table has changed. */
@@ -39,15 +42,17 @@ public final class MetadataFields {
     public MetadataFields(Map<String, String> props) {
         for (String option : props.keySet()) {
             if (INSERTS_POSITION.matcher(option).matches()) {
+                // A final ! or ? only makes the field required or optional.
                 add(RawOptions.text(props, option).replaceFirst("[!?]$", ""));
             } else if (option.startsWith("transforms.") && option.endsWith(".add.fields")) {
                 addOfDebezium(RawOptions.list(props, option), props.getOrDefault(option + ".prefix", "__"));
             }
         }
+        // A field stays metadata if ReplaceField renames it. Each rename has the form old:new.
         for (String transform : RawOptions.list(props, "transforms")) {
             for (String rename : RawOptions.list(props, "transforms." + transform + ".renames")) {
                 String[] names = rename.split(":", 2);
-                if (names.length == 2 && isNamed(names[0])) {
+                if (names.length == 2 && isMetadataName(names[0])) {
                     add(names[1]);
                 }
             }
@@ -58,7 +63,7 @@ public final class MetadataFields {
     private void addOfDebezium(List<String> entries, String prefix) {
         for (String entry : entries) {
             String[] names = entry.replace('.', '_').split(":", 2);
-            if (isNamed("__" + names[0])) {
+            if (isMetadataName("__" + names[0])) {
                 add(prefix + names[names.length - 1]);
             }
         }
@@ -69,7 +74,7 @@ public final class MetadataFields {
     }
 
     /** The case is ignored, because a table's columns may have another case than the record's fields. */
-    private boolean isNamed(String field) {
+    private boolean isMetadataName(String field) {
         if (configured.isEmpty() && !field.startsWith("__")) {
             return false;
         }
@@ -79,7 +84,7 @@ public final class MetadataFields {
 
     /** Returns whether a field or column is metadata. The operation of a delete is not, because it changes the data. */
     public boolean isMetadata(String name, Object value) {
-        return isNamed(name) && !DELETE.equals(value);
+        return isMetadataName(name) && !DELETE.equals(value);
     }
 
     /** Returns the names of a value's own fields that are metadata. A value that is no struct or map has none. */

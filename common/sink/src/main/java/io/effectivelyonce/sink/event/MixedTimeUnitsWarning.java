@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns once if two successive versions of a topic are nearly the same time in different units. A counter or a log
- * position doesn't jump by a factor of a thousand from one record to the next. Only the task thread uses this class.
+ * Warns once if two successive versions of a topic are nearly the same time in different units. A sequence number or a
+ * log position doesn't jump by a factor of a thousand from one record to the next. Only the task thread uses this
+ * class.
  */
 final class MixedTimeUnitsWarning {
     private static final Logger LOG = LoggerFactory.getLogger(MixedTimeUnitsWarning.class);
@@ -25,7 +26,7 @@ final class MixedTimeUnitsWarning {
 
     private final Selector from;
 
-    /** Topics are kept apart, because each of their tables may have a unit of its own. */
+    /** Topics are kept apart, because each of their tables may have another unit. */
     private final Map<String, Long> previousByTopic = new HashMap<>();
 
     private boolean warned;

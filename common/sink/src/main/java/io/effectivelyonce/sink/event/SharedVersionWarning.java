@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Counts the records that have the key and the version of a recent record but other contents, and warns of the first.
- * The target drops such a record as a duplicate, and its response doesn't tell the two cases apart. This class passes
+ * The target drops such a record as a duplicate, and its response doesn't tell the two cases apart. This class hands
  * every conversion on unchanged. Only the task thread uses it.
  *
  * @param <E> what a record is converted to
@@ -45,9 +45,18 @@ public final class SharedVersionWarning<E> implements RecordConverter<E> {
     private final RecordConverter<E> converter;
     private final BiFunction<SinkRecord, E, Optional<VersionedWrite>> writes;
     private final LongAdder conflicts;
-    private final long[] identities = new long[SLOTS];
+
+    /**
+     * This array and the next are a cache of recent writes, in which a write replaces the one in its slot. This one has
+     * the hash of the row and version, and the next one the hash of the contents, or {@link #NOT_HASHED}.
+     */
+    private final long[] rowsAndVersions = new long[SLOTS];
+
     private final int[] contents = new int[SLOTS];
+
+    /** The current second since 1970. The next field counts the hashes that were asked for in it. */
     private long second;
+
     private int hashedInSecond;
 
     private SharedVersionWarning(
@@ -103,11 +112,11 @@ public final class SharedVersionWarning<E> implements RecordConverter<E> {
     }
 
     private void check(VersionedWrite write, SinkRecord record) {
-        long identity = write.rowAndVersionHash();
-        int slot = Math.floorMod(identity, SLOTS);
-        if (identities[slot] != identity) {
-            identities[slot] = identity;
-            contents[slot] = tryCountHash() ? hash(write) : NOT_HASHED;
+        long rowAndVersion = write.rowAndVersionHash();
+        int slot = Math.floorMod(rowAndVersion, SLOTS);
+        if (rowsAndVersions[slot] != rowAndVersion) {
+            rowsAndVersions[slot] = rowAndVersion;
+            contents[slot] = mayHashNow() ? hash(write) : NOT_HASHED;
         } else if (contents[slot] == NOT_HASHED) {
             contents[slot] = hash(write);
         } else if (contents[slot] != hash(write)) {
@@ -120,7 +129,8 @@ public final class SharedVersionWarning<E> implements RecordConverter<E> {
         return (Long.hashCode(write.contents().getAsLong()) << 1) | 1;
     }
 
-    private boolean tryCountHash() {
+    /** Counts a hash, and returns whether it is within {@link #HASHED_PER_SECOND}. */
+    private boolean mayHashNow() {
         long now = System.currentTimeMillis() / 1_000;
         hashedInSecond = now == second ? hashedInSecond + 1 : 1;
         second = now;

@@ -91,6 +91,7 @@ public final class VersionExtractor {
                         && LogicalType.of(found.schema()).isTimestamp();
     }
 
+    /** Converts a time to microseconds since 1970. */
     private BigInteger micros(SelectedValue time) {
         try {
             Instant at = TimeValues.instant(time.schema(), time.value());

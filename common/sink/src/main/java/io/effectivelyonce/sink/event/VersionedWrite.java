@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * @param contents computes the fingerprint of the written data, which takes much longer than that of the key
  */
 public record VersionedWrite(long rowHash, long version, LongSupplier contents) {
-    /** Returns a fingerprint of the target and the version. */
+    /** Returns a hash of the row and the version. */
     public long rowAndVersionHash() {
         return Fingerprint.combine(Fingerprint.combine(rowHash, version), 0);
     }

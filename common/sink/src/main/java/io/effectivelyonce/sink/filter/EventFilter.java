@@ -12,7 +12,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Passes only the records that {@code when.in} chooses to a sink's converter. */
+/** Hands only the records that {@code when.in} chooses to a sink's converter. */
 public final class EventFilter<E> implements RecordConverter<E> {
     public static final String FROM = "when.from";
     public static final String IN = "when.in";
@@ -67,7 +67,7 @@ public final class EventFilter<E> implements RecordConverter<E> {
 
     @Override
     public Conversion<E> convert(SinkRecord record) {
-        // A tombstone without a type always passes, or the data that it deletes would stay forever.
+        // A tombstone without a type is never filtered, or the data that it deletes would stay forever.
         if (matcher.matches(record)
                 || (record.value() == null && condition.typeOf(record).isEmpty())) {
             return converter.convert(record);

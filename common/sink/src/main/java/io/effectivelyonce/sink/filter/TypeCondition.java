@@ -22,7 +22,7 @@ public record TypeCondition(Selector from, Optional<Selector> fallback, Set<Stri
     }
 
     /**
-     * Reads the condition of a statement or of deletes. Without a selector of its own, it uses the connector's
+     * Reads the condition of a statement or of deletes. If that has no selector, it uses the connector's
      * {@code when.from} for records that lack the default header. That header comes first, because a connector may
      * choose its records by something else, such as a region, and its statements by the header.
      */

@@ -26,7 +26,9 @@ public final class TypeMatcher {
     /** This set has the listed types that no record has had so far, and about which no warning was logged. */
     private final Set<String> unseen;
 
+    /** The unlisted types that have been compared with the unseen ones already. */
     private final Set<String> compared = new HashSet<>();
+
     private boolean warnedOfMissingType;
 
     /** @param option the name of the option that lists the types */

@@ -30,6 +30,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * connects only when it needs the server, and throws a {@code ConnectException} without secrets if that fails. Not
  * thread-safe.
  *
+ * <p>The evidence for a record says whether the target has its effect. A sink implements the protected methods, which
+ * get records that are converted already. The CLI calls the final methods, which convert each record as the task does.
+ *
  * @param <E> the type to which the sink converts a record
  */
 public abstract class SinkInspector<E> implements AutoCloseable {
@@ -55,11 +58,13 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return metadata;
     }
 
+    /** Returns the statements, rows, documents or requests that the sink would write for the record. */
     protected abstract List<Effect> effects(ConvertedRecord<E> read);
 
     /** Returns the evidence for each of these records, none of which has a row in the {@link #table}. */
     protected abstract List<Evidence> examine(List<ConvertedRecord<E>> events);
 
+    /** See {@link #writeSet}. */
     protected abstract WriteSet writeSetOf(ConvertedRecord<E> read);
 
     protected abstract DetachedTask newTask(Map<String, String> props, TaskPurpose purpose);
@@ -234,6 +239,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
             SinkRecord record = records.get(i);
             known.add(eventIds.get(i).map(stored::get).or(() -> readInto(others, record)));
         }
+        // Each gap in known stands for the next record of others, and examine() keeps their order.
         Iterator<Evidence> examined =
                 others.isEmpty() ? Collections.emptyIterator() : examine(others).iterator();
         return known.stream()
@@ -268,6 +274,11 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         }
     }
 
+    /**
+     * Converts a record, or returns empty if it is filtered.
+     *
+     * @throws RecordException if the record is invalid
+     */
     private Optional<ConvertedRecord<E>> read(SinkRecord delivered) {
         SinkRecord record = original(delivered);
         transformUsingTimestamp.ifPresent(option -> RestampedRecord.refuseIfRestamped(record, option));
@@ -279,6 +290,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return Optional.of(read);
     }
 
+    /** Gives a dead letter the coordinates of its record, if the connector re-drives dead letters. */
     private SinkRecord original(SinkRecord record) {
         return RedriveOptions.isEnabled(props) ? DeadLetterConverter.original(record) : record;
     }

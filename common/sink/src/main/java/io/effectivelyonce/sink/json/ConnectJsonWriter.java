@@ -43,7 +43,10 @@ public final class ConnectJsonWriter {
 
     private final JsonGenerator json;
     private final ValueFormat format;
+
+    /** Returns what to write for a value that is not null, such as the text of a date. That may be the value itself. */
     private final BiFunction<Schema, Object, Object> forms;
+
     private final int maxDepth;
 
     private ConnectJsonWriter(
@@ -78,9 +81,8 @@ public final class ConnectJsonWriter {
         try {
             ConnectJsonWriter writer = new ConnectJsonWriter(json, format, forms, maxDepth);
             if (value instanceof Map<?, ?> document) {
-                writer.object(
-                        schema,
-                        document); // The top-level value is always an object, even if nested maps are written as lists.
+                // The top-level value is always an object, even if nested maps are written as lists.
+                writer.object(schema, document);
             } else {
                 writer.value(schema, value);
             }
@@ -116,11 +118,13 @@ public final class ConnectJsonWriter {
      * don't overflow the stack.
      */
     private void value(Schema schema, Object given) throws IOException {
-        if (given instanceof SchemaAndValue own) { // An element of a map or list can carry its own schema.
-            value(own.schema(), own.value());
+        if (given instanceof SchemaAndValue typed) { // An element of a map or list can carry its own schema.
+            value(typed.schema(), typed.value());
             return;
         }
         Object value = given == null ? null : converted(schema, given);
+        // If the conversion has replaced the value, the schema no longer describes it.
+        Schema valueSchema = value == given ? schema : null;
         if (value == null) {
             json.writeNull();
         } else if (value instanceof String text) {
@@ -132,13 +136,13 @@ public final class ConnectJsonWriter {
         } else if (value instanceof Struct struct) {
             struct(struct);
         } else if (value instanceof Map<?, ?> map) {
-            map(value == given ? schema : null, map);
+            map(valueSchema, map);
         } else if (value instanceof Iterable<?> list) {
-            list(value == given ? schema : null, list);
+            list(valueSchema, list);
         } else if (ConnectValues.isBytes(value)) {
             json.writeBinary(ConnectValues.bytes(value));
         } else if (value instanceof LogicalValueFormatter.Json text) {
-            json(text.text());
+            rawJson(text.text());
         } else {
             throw invalid("is of type " + value.getClass().getSimpleName() + ", which has no form in JSON");
         }
@@ -161,7 +165,8 @@ public final class ConnectJsonWriter {
         }
     }
 
-    private void json(String text) throws IOException {
+    /** Writes text that is JSON already, on one line. */
+    private void rawJson(String text) throws IOException {
         byte[] line = text.getBytes(StandardCharsets.UTF_8);
         if (format.unavailable().occursInJson(line)) {
             throw format.unavailable().fault(pointer());
@@ -263,6 +268,7 @@ public final class ConnectJsonWriter {
         json.writeEndObject();
     }
 
+    /** Sorts the entries by their keys if the format must give the same bytes each time. */
     private Collection<? extends Map.Entry<?, ?>> inOrder(Schema schema, Map<?, ?> map) {
         if (!format.repeatable() || map.size() < 2) {
             return map.entrySet();

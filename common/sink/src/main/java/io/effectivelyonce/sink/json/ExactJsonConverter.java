@@ -81,9 +81,9 @@ public final class ExactJsonConverter implements Converter, Versioned {
                     .build())
             .build();
 
-    private final SchemaCache known = new SchemaCache();
-    private Decimals chosen = Decimals.PRECISE;
-    private boolean schemas;
+    private final SchemaCache schemaCache = new SchemaCache();
+    private Decimals configuredDecimals = Decimals.PRECISE;
+    private boolean schemasEnabled;
     private boolean expandsRecord;
     private List<String> expandedFields = List.of();
 
@@ -100,8 +100,8 @@ public final class ExactJsonConverter implements Converter, Versioned {
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
         Map<String, Object> options = OPTIONS.parse(configs);
-        schemas = (Boolean) options.get(SCHEMAS);
-        chosen = Decimals.valueOf(options.get(DECIMALS).toString().toUpperCase(Locale.ROOT));
+        schemasEnabled = (Boolean) options.get(SCHEMAS);
+        configuredDecimals = Decimals.valueOf(options.get(DECIMALS).toString().toUpperCase(Locale.ROOT));
         List<?> listed = (List<?>) Objects.requireNonNullElse(options.get(EXPAND), List.of());
         expandsRecord = listed.contains(WHOLE_RECORD);
         expandedFields = listed.stream()
@@ -109,7 +109,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
                 .filter(name -> !name.equals(WHOLE_RECORD))
                 .distinct()
                 .toList();
-        if (schemas && !expandedFields.isEmpty()) {
+        if (schemasEnabled && !expandedFields.isEmpty()) {
             throw new ConfigException(
                     EXPAND,
                     listed,
@@ -130,7 +130,8 @@ public final class ExactJsonConverter implements Converter, Versioned {
         if (value == null) {
             return SchemaAndValue.NULL;
         }
-        SchemaAndValue record = schemas ? withSchema(topic, value) : new SchemaAndValue(null, read(value, chosen));
+        SchemaAndValue record =
+                schemasEnabled ? withSchema(topic, value) : new SchemaAndValue(null, read(value, configuredDecimals));
         if (expandsRecord && record.value() instanceof String text) {
             record = new SchemaAndValue(null, expandRecord(text));
         }
@@ -142,7 +143,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
     /** A sink would take a null for a tombstone, and delete a row or a document. */
     private Object expandRecord(String text) {
         String subject = "the record's text, which " + EXPAND + " names,";
-        Object expanded = read(() -> json.createParser(text), chosen, subject);
+        Object expanded = read(() -> json.createParser(text), configuredDecimals, subject);
         if (expanded == null) {
             throw new DataException(subject + " is the word null; for a tombstone let the producer send no value");
         }
@@ -154,14 +155,18 @@ public final class ExactJsonConverter implements Converter, Versioned {
         for (String name : expandedFields) {
             if (fields.get(name) instanceof String text) {
                 String subject = "the field '" + name + "', which " + EXPAND + " names,";
-                expanded.put(name, read(() -> jsonInField.createParser(text), chosen, subject));
+                expanded.put(name, read(() -> jsonInField.createParser(text), configuredDecimals, subject));
             }
         }
         return expanded;
     }
 
+    /**
+     * Reads a record of the form <code>{"schema": ..., "payload": ...}</code>. If the record begins with the bytes of a
+     * cached schema, only the rest is parsed.
+     */
     private SchemaAndValue withSchema(String topic, byte[] record) {
-        Optional<SchemaCache.Known> recognised = known.find(topic, record);
+        Optional<SchemaCache.Known> recognised = schemaCache.find(topic, record);
         if (recognised.isPresent()
                 && rest(recognised.get(), record) instanceof Map<?, ?> rest
                 && rest.size() == 1
@@ -175,10 +180,10 @@ public final class ExactJsonConverter implements Converter, Versioned {
                             + SCHEMAS + " to false");
         }
         if (envelope.get(SCHEMA) == null) {
-            return new SchemaAndValue(null, ((Map<?, ?>) read(record, chosen)).get(PAYLOAD));
+            return new SchemaAndValue(null, ((Map<?, ?>) read(record, configuredDecimals)).get(PAYLOAD));
         }
         Schema schema = JsonSchemas.parse(envelope.get(SCHEMA));
-        known.add(topic, record, schema);
+        schemaCache.add(topic, record, schema);
         return typed(schema, envelope.get(PAYLOAD));
     }
 

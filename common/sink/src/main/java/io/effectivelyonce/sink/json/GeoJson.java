@@ -22,6 +22,7 @@ final class GeoJson {
     /** The maximum depth of collections in collections. */
     private static final int MAX_DEPTH = 32;
 
+    /** The names of the shapes, by their type code. No shape has the code 0. */
     private static final List<String> TYPES = List.of(
             "",
             "Point",
@@ -58,11 +59,15 @@ final class GeoJson {
         return shape;
     }
 
+    /**
+     * Reads the next shape, or returns null if GeoJSON doesn't have it. A shape consists of a byte for the byte order,
+     * a header with the type code and the flags, an optional SRID, and the coordinates or parts.
+     */
     private Map<String, Object> shape(int depth) {
         binary.order(binary.get() == 0 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
         int header = binary.getInt();
         if ((header & HAS_SRID) != 0) {
-            binary.getInt();
+            binary.getInt(); // GeoJSON has no SRID.
         }
         int iso = (header & ~FLAGS) / ISO_DIMENSION;
         int type = (header & ~FLAGS) % ISO_DIMENSION;

@@ -137,6 +137,10 @@ public final class JsonObjects {
         return ConnectJsonWriter.text(null, value, FORMAT, (schema, part) -> form(part));
     }
 
+    /**
+     * Returns what is written for a value: a decimal keeps its exponent, and a type that JSON lacks becomes text. Of
+     * the numbers, only the types that this class reads stay numbers.
+     */
     private static Object form(Object value) {
         if (value instanceof BigDecimal) {
             return new LogicalValueFormatter.Json(value.toString());

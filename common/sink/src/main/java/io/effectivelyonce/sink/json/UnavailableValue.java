@@ -36,7 +36,10 @@ public final class UnavailableValue {
 
     private static final String HEX = "hex:";
 
+    /** The placeholder itself; empty if there is none. */
     private final byte[] bytes;
+
+    /** The placeholder's forms as the text of a field. */
     private final List<String> strings;
 
     /** The placeholder's forms in JSON, with one character for each byte of their UTF-8. */

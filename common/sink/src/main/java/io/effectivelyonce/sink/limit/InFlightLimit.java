@@ -41,6 +41,8 @@ public final class InFlightLimit {
 
     private int recordsInFlight;
     private int requestsInFlight;
+
+    /** The number of all records that the server has confirmed. */
     private long confirmed;
 
     /**
@@ -102,7 +104,7 @@ public final class InFlightLimit {
     private enum End {
         SUCCESS,
         TIMEOUT,
-        REFUSAL,
+        TOO_BUSY,
         OTHER
     }
 
@@ -125,6 +127,7 @@ public final class InFlightLimit {
         confirmed += accepted;
         rules.accepted(accepted, now);
         if (work.changesBefore != rules.changes()) {
+            // Failures have changed the limit since the request began, so its end says nothing about this limit.
             return;
         }
         int before = current();
@@ -132,12 +135,12 @@ public final class InFlightLimit {
                 work.records, now - work.began, confirmed - work.confirmedBefore, requestsInFlight, recordsInFlight);
         switch (end) {
             case TIMEOUT -> rules.timedOut(request);
-            case REFUSAL -> rules.refused(request);
+            case TOO_BUSY -> rules.tooBusy(request);
             default -> rules.succeeded(request);
         }
         if (LOG.isDebugEnabled() && current() != before) {
             LOG.debug(
-                    "The in-flight limit goes from {} to {} records after a {}",
+                    "The in-flight limit goes from {} to {} records ({})",
                     before,
                     current(),
                     end.name().toLowerCase(Locale.ROOT));
@@ -146,7 +149,7 @@ public final class InFlightLimit {
             LOG.warn(
                     "The server {}, so it gets less work: at most {} records at once instead of {}. Successes raise this limit again;"
                             + " the metric {} shows it.",
-                    end == End.REFUSAL
+                    end == End.TOO_BUSY
                             ? "is too busy"
                             : "has not responded within " + request.took() / 1_000_000 + " ms",
                     current(),
@@ -190,7 +193,7 @@ public final class InFlightLimit {
 
         /** Ends a request that the server has refused as a whole because it is too busy. */
         public void tooBusy() {
-            end(this, End.REFUSAL);
+            end(this, End.TOO_BUSY);
         }
 
         /** Ends the request in a way that says nothing about the server's speed. */

@@ -4,17 +4,25 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Computes the in-flight limit from how requests end. The limit begins at its ceiling, and follows three rules:
+ * Computes the in-flight limit from how requests end. The limit counts the records in all requests that are in flight.
+ * It begins at its ceiling, and follows three rules:
  *
  * <ol>
- *   <li>It falls only after failures in a row: more than half as many as requests are in flight, and more than twice as
- *       many as have ended by themselves before. Time-outs make all requests smaller. Refusals make them fewer, but no
- *       smaller than the server has accepted.
- *   <li>It goes back if requests take as long as before it fell, since the rate of successes has then fallen with it.
- *   <li>Successes raise it, the more slowly the closer they come to the time-out.
+ *   <li>The limit falls only after failures in a row: more than half as many as requests are in flight, and more than
+ *       twice as many as an earlier row had that ended without a lower limit. Timeouts make all requests smaller: if
+ *       the server confirmed 400 records while the failed request was in flight, the limit becomes 200. A server that
+ *       is too busy gets fewer requests, but no smaller ones than it has accepted: if 300 other records are in flight,
+ *       the limit becomes 300.
+ *   <li>The limit goes back if requests take as long as before it fell, since the lower limit has then only lowered the
+ *       throughput. If requests took 100 ms before and take 50 ms now, the limit goes back to half of the earlier one.
+ *   <li>Successes raise the limit, the more slowly the closer they come to the timeout. With a timeout of 32 s, a
+ *       request of 128 records adds 128 if it takes less than a second, 1 if the server's load has slowed it down, and
+ *       otherwise 32.
  * </ol>
  *
- * <p>All times are nanoseconds. Not thread-safe.
+ * <p>For each request that has ended, the caller calls {@link #accepted}, and then {@link #succeeded},
+ * {@link #timedOut} or {@link #tooBusy} unless {@link #changes} has risen since the request began. All times are
+ * nanoseconds. This class is not thread-safe.
  */
 final class InFlightLimitRules {
     /**
@@ -24,10 +32,10 @@ final class InFlightLimitRules {
     private static final int MOST_TOLERATED = 16;
 
     /**
-     * After this many consecutive refusals, lowering the limit has evidently not helped, so the earlier limit is
-     * restored.
+     * After this many consecutive responses that the server is too busy, lowering the limit has evidently not helped,
+     * so the earlier limit is restored.
      */
-    private static final int REFUSALS_TO_GO_BACK = 8;
+    private static final int TOO_BUSY_TO_GO_BACK = 8;
 
     /**
      * For this long, an accepted request proves that requests of its size are not too large. The time exceeds the wait
@@ -38,24 +46,43 @@ final class InFlightLimitRules {
     /**
      * A request that has ended.
      *
-     * @param confirmedMeanwhile the records that were confirmed while it was in flight, including its own
+     * @param confirmedMeanwhile the records that were confirmed while it was in flight, including this request's
      * @param otherRequests the requests that are still in flight
      * @param otherRecords the records in the requests that are still in flight
      */
     record Ended(int records, long took, long confirmedMeanwhile, int otherRequests, int otherRecords) {}
 
+    /** How many requests the options allow at once. */
     private final int requests;
+
     private final int ceiling;
+
+    /** The limit in records. It has a fraction, because a slow success raises it by less than one record. */
     private double limit;
+
+    /**
+     * Whether one request may use the whole limit. After a timeout, the limit is divided among the requests instead.
+     */
     private boolean keepsRequestsWhole = true;
+
     private long changes;
 
     private int failuresInRow;
+
+    /**
+     * This many failures in a row leave the limit unchanged, because earlier failures have ended without a lower one.
+     */
     private int toleratedFailures;
+
+    /** Whether the limit has fallen since the last success. */
     private boolean hasFallen;
 
+    /** How long the last request took that timed out, or the maximum if no timeout is known. */
     private long timeout = Long.MAX_VALUE;
+
+    /** How long the fastest successful request took since the limit last began to fall. */
     private long fastest = Long.MAX_VALUE;
+
     private double limitAtLastSuccess;
     private Optional<Ended> lastSuccess = Optional.empty();
 
@@ -65,7 +92,9 @@ final class InFlightLimitRules {
      */
     private Optional<Ended> beforeFall = Optional.empty();
 
+    /** The records in the largest request that the server has recently accepted. The next field says when it did. */
     private int acceptedSize;
+
     private long acceptedAt;
 
     InFlightLimitRules(int requests, int requestSize) {
@@ -92,7 +121,7 @@ final class InFlightLimitRules {
         return changes;
     }
 
-    /** Notes how many records of an ended request the server has accepted, which is 0 if the request has failed. */
+    /** Stores how many records of an ended request the server has accepted, which is 0 if the request has failed. */
     void accepted(int records, long now) {
         if (records >= acceptedSize || now - acceptedAt > ACCEPTED_FOR) {
             acceptedSize = records;
@@ -157,7 +186,7 @@ final class InFlightLimitRules {
         }
     }
 
-    void refused(Ended request) {
+    void tooBusy(Ended request) {
         boolean mayBeTooLarge = acceptedSize > 0 && request.records() > acceptedSize;
         if (++failuresInRow <= failuresToTolerate(request) && !mayBeTooLarge) {
             return;
@@ -165,7 +194,7 @@ final class InFlightLimitRules {
         if (limit() > Math.max(1, acceptedSize)) {
             keepsRequestsWhole = true;
             fallTo(Math.max(acceptedSize, Math.max(request.otherRecords(), request.records() / 2)));
-        } else if (failuresInRow > REFUSALS_TO_GO_BACK) {
+        } else if (failuresInRow > TOO_BUSY_TO_GO_BACK) {
             limit = limitAtLastSuccess;
             changes++;
         }

@@ -34,7 +34,7 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
         try {
             return converter.convert(original);
         } catch (RecordException e) {
-            throw original instanceof RestampedRecord ? RestampedRecord.noteIn(e) : e;
+            throw original instanceof RestampedRecord ? RestampedRecord.mentionTimestampIn(e) : e;
         }
     }
 

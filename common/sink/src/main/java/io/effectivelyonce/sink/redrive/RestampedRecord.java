@@ -14,11 +14,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * record's timestamp must therefore call {@link #refuseIfRestamped} first.
  */
 public final class RestampedRecord extends SinkRecord {
-    /** The {@linkplain RecordException#reason reason code} of a refusal. */
+    /** The {@linkplain RecordException#reason reason code} of {@link #timestampError}. */
     public static final String REASON = "queue-timestamp";
 
     /** Dead letters keep these words in their messages, so later versions must still recognise them. */
-    private static final String NOTE = "re-driven with a queue's timestamp";
+    private static final String RESTAMPED_TEXT = "re-driven with a queue's timestamp";
 
     public RestampedRecord(SinkRecord record) {
         super(
@@ -37,9 +37,9 @@ public final class RestampedRecord extends SinkRecord {
                 record.originalKafkaOffset());
     }
 
-    /** Notes the lost timestamp in a rejection, which can come before the sink has asked for the timestamp. */
-    static RecordException noteIn(RecordException error) {
-        return error.reaction() == Reaction.REJECT ? error.withContext(NOTE) : error;
+    /** Mentions the lost timestamp in a rejection, which can come before the sink has asked for the timestamp. */
+    static RecordException mentionTimestampIn(RecordException error) {
+        return error.reaction() == Reaction.REJECT ? error.withContext(RESTAMPED_TEXT) : error;
     }
 
     /**
@@ -51,7 +51,7 @@ public final class RestampedRecord extends SinkRecord {
      */
     public static boolean mayBeFromEarlierQueue(List<String> stages, List<String> messages) {
         return stages.stream().skip(1).anyMatch(stage -> !stage.equals("TASK_PUT"))
-                || messages.stream().anyMatch(message -> message.contains(NOTE));
+                || messages.stream().anyMatch(message -> message.contains(RESTAMPED_TEXT));
     }
 
     /**
@@ -65,7 +65,7 @@ public final class RestampedRecord extends SinkRecord {
         }
     }
 
-    /** The error stops the task, because a rejection would only pass the dead letter on to a further queue. */
+    /** The error stops the task, because a rejection would only hand the dead letter on to a further queue. */
     public RecordException timestampError(String use) {
         String position = originalTopic() + ":" + originalKafkaPartition() + ":" + originalKafkaOffset();
         return new RecordException(
@@ -82,7 +82,8 @@ public final class RestampedRecord extends SinkRecord {
 
     /**
      * Returns the option of the first transform that copies the timestamp into a field or into the topic's name. The
-     * transforms run before the sink gets a record, so only the configuration shows that, and only for Kafka's own.
+     * transforms run before the sink gets a record, so only the configuration shows that, and only for Kafka's
+     * transforms.
      */
     public static Optional<String> transformUsingTimestamp(Map<String, String> props) {
         return RawOptions.list(props, "transforms").stream()

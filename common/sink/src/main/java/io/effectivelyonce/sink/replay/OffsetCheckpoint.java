@@ -4,22 +4,22 @@ import io.effectivelyonce.sink.ReadPosition;
 import java.time.Instant;
 
 /**
- * What a sink remembers of a partition, and the one rule by which all sinks recognise another log: a recreated topic,
- * or the topic of the same name on another cluster. A Kafka record never changes, so <b>a record at an offset that the
- * sink has passed can't be newer than the newest record that the sink had read by then.</b>
+ * What a sink remembers of a partition, and the one rule by which all sinks recognise another topic of the same name: a
+ * recreated topic, or one on another cluster. A Kafka record never changes, so <b>a record at an offset that the sink
+ * has read past can't be newer than the newest record that the sink had read by then.</b>
  *
  * <p>The exception is a record that the sink never saw, because it began later, an operator skipped the record, or a
  * transform dropped it. Its producer's clock may have been ahead. So where the sink may have missed records, a newer
- * record is evidence only if it was also made after the sink had passed its offset. Before such a record stops a task,
- * the task checks the mark: it reads ahead to see whether an old record is still at its end.
+ * record is evidence only if it was also made after the sink had read past its offset. Before such a record stops a
+ * task, the task checks the checkpoint: it reads ahead to see whether an old record is still at its end.
  *
  * <p>All times are milliseconds since 1970.
  *
  * @param from the offset from which the sink has seen every record; higher than {@code to} if that is unknown
- * @param to the offset of the last record that the mark covers
+ * @param to the offset of the last record that the checkpoint covers
  * @param oldest no record from the offset {@code from} on had a lower timestamp
  * @param newest the highest timestamp that the sink has seen up to the offset {@code to}
- * @param readAt a time by which the sink had passed the offset {@code to}
+ * @param readAt a time by which the sink had read past the offset {@code to}
  */
 public record OffsetCheckpoint(long from, long to, long oldest, long newest, long readAt) {
 
@@ -28,30 +28,32 @@ public record OffsetCheckpoint(long from, long to, long oldest, long newest, lon
 
     private static final long UNKNOWN = Long.MAX_VALUE;
 
-    /** Returns the mark of one record, whose stored timestamp may have been rounded by up to {@code tolerance}. */
+    /**
+     * Returns the checkpoint of one record, whose stored timestamp may have been rounded by up to {@code tolerance}.
+     */
     public static OffsetCheckpoint ofRecord(long offset, long timestamp, long tolerance) {
         return new OffsetCheckpoint(offset, offset, timestamp - tolerance, timestamp + tolerance, UNKNOWN);
     }
 
-    /** Returns the mark of a range in which the sink has seen every record. */
+    /** Returns the checkpoint of a range in which the sink has seen every record. */
     public static OffsetCheckpoint ofRange(long from, long to, long newest) {
         return new OffsetCheckpoint(from, to, Long.MIN_VALUE, newest, UNKNOWN);
     }
 
-    /** Returns the mark of a sink that had read up to this position at the given time. */
+    /** Returns the checkpoint of a sink that had read up to this position at the given time. */
     public static OffsetCheckpoint upTo(ReadPosition position, long readAt) {
         return new OffsetCheckpoint(UNKNOWN, position.offset(), Long.MIN_VALUE, position.newest(), readAt);
     }
 
     /**
-     * Returns the mark of an offset that was stored without the records' timestamps. The time at which it was stored
-     * takes their place. That time is from another clock, so this mark can only cause doubt.
+     * Returns the checkpoint of an offset that was stored without the records' timestamps. The time at which it was
+     * stored takes their place. That time is from another clock, so this checkpoint can only cause a suspicion.
      */
     public static OffsetCheckpoint withoutTimestamps(long to, long readAt) {
         return new OffsetCheckpoint(UNKNOWN, to, Long.MIN_VALUE, readAt + CLOCK_SKEW_MILLIS, UNKNOWN);
     }
 
-    /** Returns whether the sink is known to have seen the record at an offset that the mark covers. */
+    /** Returns whether the sink is known to have seen the record at an offset that the checkpoint covers. */
     boolean hasSeen(long offset) {
         return offset >= from;
     }
@@ -66,7 +68,7 @@ public record OffsetCheckpoint(long from, long to, long oldest, long newest, lon
         return timestamp > readAt && timestamp - Math.max(0, newest - readAt) <= now + CLOCK_SKEW_MILLIS;
     }
 
-    /** Says how a record with this timestamp contradicts the mark. */
+    /** Says how a record with this timestamp contradicts the checkpoint. */
     public String describe(long timestamp) {
         return "the record has the timestamp " + Instant.ofEpochMilli(timestamp)
                 + ", but the records that the sink has read "

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Judges and reports the records of a sink whose ids or versions consist of offsets, and that would mistake the events
- * of another log for old ones. Each task has one detector, which is thread-safe.
+ * of another topic of the same name for old ones. Each task has one detector, which is thread-safe.
  */
 public final class ReusedOffsetDetector {
     public static final Metric METRIC = Metric.of(
@@ -40,6 +40,8 @@ public final class ReusedOffsetDetector {
     private final InstantSource clock;
     private final long startedAt;
     private final LongAdder count = new LongAdder();
+
+    /** Limits all warnings of this class together. A warning with another reason than the last one is due sooner. */
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
     public ReusedOffsetDetector(TaskMetrics metrics, InstantSource clock) {
@@ -49,8 +51,8 @@ public final class ReusedOffsetDetector {
     }
 
     /** Returns the {@linkplain TopicVerdict#of verdict} at the present time. */
-    public TopicVerdict judge(PendingRecord<?> record, List<OffsetCheckpoint> marks) {
-        return TopicVerdict.of(record, marks, clock.millis());
+    public TopicVerdict judge(PendingRecord<?> record, List<OffsetCheckpoint> checkpoints) {
+        return TopicVerdict.of(record, checkpoints, clock.millis());
     }
 
     /** Warns once a minute of a record that the sink may apply although it is a little too new for its offset. */
@@ -66,7 +68,7 @@ public final class ReusedOffsetDetector {
         }
     }
 
-    /** Returns the error that stops the task when the sink has evidence of another log. */
+    /** Returns the error that stops the task when the sink has evidence of another topic of the same name. */
     public static RecordException error(String evidence) {
         return new RecordException(RecordException.Reaction.FAIL, evidence + ". " + CONSEQUENCE + ". " + REMEDY);
     }
@@ -139,15 +141,18 @@ public final class ReusedOffsetDetector {
                 LOG.warn(
                         "{}: the record is new, but was not applied, because the target has a higher offset as its version. {}. {}.",
                         Coordinates.of(record),
-                        textKey.get()
-                                .filter(key -> !newPartition)
-                                .map(ReusedOffsetDetector::otherSpelling)
-                                .orElse(
-                                        "That offset is probably of another topic or partition, as after a change of topic.prefix"
-                                                + " or of the key's type, and can't be compared"),
+                        reasonForHigherOffset(newPartition, textKey.get()),
                         REMEDY);
             }
         }
+    }
+
+    private static String reasonForHigherOffset(boolean newPartition, Optional<String> textKey) {
+        if (!newPartition && textKey.isPresent()) {
+            return otherSpelling(textKey.get());
+        }
+        return "That offset is probably of another topic or partition, as after a change of topic.prefix"
+                + " or of the key's type, and can't be compared";
     }
 
     private static String otherSpelling(String key) {

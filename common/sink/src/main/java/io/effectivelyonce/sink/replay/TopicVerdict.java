@@ -6,41 +6,48 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says whether a record is from another log than the one that a sink has read, by the rule of {@link OffsetCheckpoint}.
- * {@link #of} decides that for all sinks whose ids or versions are offsets, and each sink chooses its reaction.
+ * Says whether a record is from another topic of the same name than the one that a sink has read, by the rule of
+ * {@link OffsetCheckpoint}. {@link #of} decides that for all sinks whose ids or versions are offsets, and each sink
+ * chooses its reaction.
  */
 public sealed interface TopicVerdict {
 
-    /** Nothing speaks against the log that the sink has read. */
+    /** Nothing speaks against the topic that the sink has read. */
     record SameTopic() implements TopicVerdict {}
 
-    /** The record is from another log, unless the sink has never seen it and its producer's clock was ahead. */
+    /**
+     * The record is from another topic of the same name, unless the sink has never seen it and its producer's clock was
+     * ahead.
+     */
     record Suspected(String evidence) implements TopicVerdict {}
 
-    /** The record was made after the sink had passed its offset, unless its timestamp is wrong. A check will tell. */
+    /**
+     * The record was made after the sink had read past its offset, unless its timestamp is wrong. A check will tell.
+     */
     record NeedsCheck(String evidence, ReadPosition checkpoint) implements TopicVerdict {}
 
-    /** The record is from another log. */
+    /** The record is from another topic of the same name. */
     record AnotherTopic(String evidence) implements TopicVerdict {}
 
-    /** Returns the most certain verdict that one of the partition's marks gives. */
-    static TopicVerdict of(PendingRecord<?> record, List<OffsetCheckpoint> marks, long now) {
+    /** Returns the most certain verdict that one of the partition's checkpoints gives. */
+    static TopicVerdict of(PendingRecord<?> record, List<OffsetCheckpoint> checkpoints, long now) {
         Long timestamp = record.record().timestamp();
         TopicVerdict verdict = new SameTopic();
-        for (OffsetCheckpoint mark : marks) {
-            if (timestamp == null || !mark.isContradictedBy(record.offset(), timestamp)) {
+        for (OffsetCheckpoint checkpoint : checkpoints) {
+            if (timestamp == null || !checkpoint.isContradictedBy(record.offset(), timestamp)) {
                 continue;
             }
-            String evidence = mark.describe(timestamp);
-            boolean madeSince = mark.wasReadBefore(timestamp, now);
-            Optional<Boolean> confirmed = record.assignment().confirmsCheckpointAt(mark.to());
-            if (mark.hasSeen(record.offset()) || (madeSince && confirmed.equals(Optional.of(false)))) {
+            String evidence = checkpoint.describe(timestamp);
+            boolean madeSince = checkpoint.wasReadBefore(timestamp, now);
+            Optional<Boolean> confirmed = record.assignment().confirmsCheckpointAt(checkpoint.to());
+            if (checkpoint.hasSeen(record.offset()) || (madeSince && confirmed.equals(Optional.of(false)))) {
                 return new AnotherTopic(evidence);
             }
             if (madeSince && confirmed.isEmpty() && !(verdict instanceof NeedsCheck)) {
-                verdict = new NeedsCheck(evidence, new ReadPosition(mark.to(), mark.newest()));
+                verdict = new NeedsCheck(evidence, new ReadPosition(checkpoint.to(), checkpoint.newest()));
             } else if (verdict instanceof SameTopic) {
-                // Doubt remains even if the mark is confirmed: a producer may have written between a mirror's records.
+                // The suspicion remains even if the checkpoint is confirmed: a producer may have written between a
+                // mirror's records.
                 verdict = new Suspected(evidence);
             }
         }

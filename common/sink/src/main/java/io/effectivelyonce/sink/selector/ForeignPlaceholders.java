@@ -22,22 +22,43 @@ public enum ForeignPlaceholders {
 
     /** Each of these regular expressions has the placeholder's name as its only group. */
     private static final class Forms {
+        /** Matches a name such as {@code order.id} or {@code order-id}. */
         private static final String NAME = "([\\p{L}_](?:[.-]?[\\p{L}\\p{N}_]){0,100}+)";
+
+        /** Matches a selector of ours, such as {@code value.id}. */
         private static final String SELECTOR = "((?:key|value|header)\\.[\\w.]++)";
 
+        /** Matches <code>${name}</code> and <code>${name:-default}</code>. */
         static final String DOLLAR_BRACES = "\\$\\{ *" + NAME + "[^{}]*}";
+
+        /** Matches <code>{{name}}</code> and <code>{{ .name | filter }}</code>. */
         static final String DOUBLE_BRACES = "\\{\\{[ #.$]*" + NAME + " *(?:\\|[^{}]*)?}}";
+
+        /** Matches <code>{name}</code>. */
         static final String BRACES = "(?<![${])\\{" + NAME + "}";
+
+        /** Matches {@code $name} where a value begins, but not a name in JSON such as {@code "$ref":}. */
         static final String DOLLAR = "(?<=[\"'=: >])\\$" + NAME + "(?![$=]|\"\\s*:)";
+
+        /** Matches {@code :name} as a whole value or part of a path, as in {@code /orders/:name}. */
         static final String COLON_AS_VALUE = "(?<=[\"/=]):" + NAME + "(?=[\"/&?]|$)";
+
+        /** Matches {@code $.name} at the beginning of a value. */
         static final String JSON_PATH = "(?<=[\"=])\\$\\." + NAME;
 
+        /** These forms are foreign in every kind of template. */
         static final List<String> EVERYWHERE = List.of(
+                // #{name}, %{[name]} and @{name}
                 "[#%@]\\{[ \\[]*" + NAME + "[ \\]]*}",
+                // $(name) and %(name)
                 "[$%]\\(" + NAME + "\\)",
+                // <%= name %>
                 "<%= *" + NAME + " *%>",
+                // {value.id}
                 "(?<![${])\\{" + SELECTOR + "}",
+                // $value.id
                 "\\$" + SELECTOR,
+                // $key and $topic, as in orders-$topic
                 "(?<=^|[/_-])\\$(key|topic)\\b");
     }
 
@@ -46,9 +67,13 @@ public enum ForeignPlaceholders {
     private final String syntax;
     private final Pattern forms;
 
-    ForeignPlaceholders(String syntax, String... own) {
+    /**
+     * @param syntax the right form of a placeholder in this kind of template, with {@code %s} for its name
+     * @param ofThisKind the forms that are foreign in this kind, beside those that are foreign in all
+     */
+    ForeignPlaceholders(String syntax, String... ofThisKind) {
         this.syntax = syntax;
-        this.forms = Pattern.compile(String.join("|", Forms.EVERYWHERE) + "|" + String.join("|", own));
+        this.forms = Pattern.compile(String.join("|", Forms.EVERYWHERE) + "|" + String.join("|", ofThisKind));
     }
 
     public boolean occurIn(String text) {
@@ -72,17 +97,21 @@ public enum ForeignPlaceholders {
         return occurIn(text) ? Optional.of(message(option, "a placeholder of another tool", "name")) : Optional.empty();
     }
 
-    /** Beside working placeholders, a word such as $pageview or $oid is probably the receiver's or the data's own. */
+    /**
+     * Beside working placeholders, a word such as $pageview or $oid is probably meant for the receiver, or is part of
+     * the data.
+     */
     private Optional<MatchResult> find(String text) {
-        boolean hasOwn = switch (this) {
+        boolean hasWorkingPlaceholders = switch (this) {
             case SQL -> SQL_PARAMETER.matcher(text).find();
             case MUSTACHE -> text.contains("{{");
             case TEXT, GRAPHQL -> text.contains("${");
         };
         return forms.matcher(text)
                 .results()
-                .filter(found ->
-                        !hasOwn || hasRoot(nameOf(found)) || !found.group().equals("$" + nameOf(found)))
+                .filter(found -> !hasWorkingPlaceholders
+                        || hasRoot(nameOf(found))
+                        || !found.group().equals("$" + nameOf(found)))
                 .findFirst();
     }
 
@@ -94,6 +123,10 @@ public enum ForeignPlaceholders {
                 .orElseThrow();
     }
 
+    /**
+     * Returns whether the name is a complete selector, such as {@code key.id}, and so needs no {@code value.} before
+     * it.
+     */
     private static boolean hasRoot(String name) {
         return name.equals("event.id")
                 || SelectorRoot.of(Misspellings.firstWord(name)).isPresent();

@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Refuses text as an identity if a converter has lost bytes of it, because different keys may then have the same text.
+ * Refuses text as an id or a key if a converter has lost bytes of it, because different keys may then have the same
+ * text.
  *
  * <p>StringConverter and the default header converter replace all bytes that aren't UTF-8 with the character U+FFFD.
  * That character is refused only in text that they may have decoded. In JSON or Avro it is what the producer wrote, so
@@ -27,6 +28,11 @@ public final class LostBytes {
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t\\r\\n]]");
     private static final Pattern FILE_EXTENSION = Pattern.compile("\\.([A-Za-z][A-Za-z0-9]{1,4}|7z)\\z");
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[ ,.:;!?()/'_-]");
+
+    /**
+     * Matches a word in which U+FFFD stands for letters with accents: in lower case, capitalised or in capitals. It
+     * also matches a number and an ampersand.
+     */
     private static final Pattern WORD =
             Pattern.compile("[A-Z]?[a-z" + REPLACEMENT + "]*|(?:[A-Z]" + REPLACEMENT + "?)++|\\d+|&");
 
@@ -83,7 +89,10 @@ public final class LostBytes {
                 || BETWEEN_WORDS.splitAsStream(text).allMatch(WORD.asMatchPredicate());
     }
 
-    /** Returns whether a value that identifies nothing is text with U+FFFD. Only headers are likely to be binary. */
+    /**
+     * Returns whether a value that is used as neither an id nor a key is text with U+FFFD, which may be written. Only
+     * headers are likely to be binary, so only they must also pass {@link #looksLikeDamagedText}.
+     */
     public static boolean isDamagedTextOutsideOfIds(Selector from, SelectedValue found) {
         return from.root() == SelectorRoot.HEADER
                 ? looksLikeDamagedText(found)
@@ -100,7 +109,10 @@ public final class LostBytes {
         return found.schema() == Schema.OPTIONAL_STRING_SCHEMA;
     }
 
-    /** A transform such as HoistField puts a decoded key into a field, which keeps the converter's optional schema. */
+    /**
+     * Returns whether a converter may have decoded the value from raw bytes. A transform such as HoistField puts a
+     * decoded key into a field, which keeps the converter's optional schema.
+     */
     private static boolean mayBeDecoded(Selector from, SelectedValue found) {
         return switch (from.root()) {
             case HEADER -> true;

@@ -42,13 +42,13 @@ public final class Placeholder implements RecordTemplate.Part {
      * @throws IllegalArgumentException if it isn't a placeholder
      */
     public static Placeholder parse(String text) {
-        int marks = text.indexOf(" ??", text.lastIndexOf('`'));
+        int defaultAt = text.indexOf(" ??", text.lastIndexOf('`'));
         // Two question marks without a preceding space, or at the very end, are part of a field's name.
-        if (marks >= 0 && marks + 3 < text.length()) {
+        if (defaultAt >= 0 && defaultAt + 3 < text.length()) {
             return new Placeholder(
-                    text.substring(0, marks).strip(),
+                    text.substring(0, defaultAt).strip(),
                     false,
-                    Optional.of(text.substring(marks + 3).strip()));
+                    Optional.of(text.substring(defaultAt + 3).strip()));
         }
         boolean optional = text.endsWith("?");
         return new Placeholder(optional ? text.substring(0, text.length() - 1) : text, optional, Optional.empty());

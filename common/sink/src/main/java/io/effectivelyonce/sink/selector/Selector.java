@@ -26,7 +26,10 @@ public final class Selector {
     private static final Logger LOG = LoggerFactory.getLogger(Selector.class);
 
     private final SelectorRoot root;
+
+    /** The names after the root. For a header, the first one is the header's name. */
     private final List<String> path;
+
     private final String text;
     private volatile boolean warned;
 
@@ -147,6 +150,7 @@ public final class Selector {
         return UnparsedJson.is(found) ? " (" + unparsedHint(path.size(), found).orElseThrow() + ")" : "";
     }
 
+    /** Returns a hint if the value after this many names of the path is text or bytes that nobody has parsed. */
     private Optional<String> unparsedHint(int depth, Object found) {
         if (depth == 0 && root != SelectorRoot.ITEM && (found instanceof String || found instanceof byte[])) {
             return Optional.of(UnparsedJson.hintForWhole(root, found instanceof String));
@@ -176,6 +180,7 @@ public final class Selector {
                 : List.of();
     }
 
+    /** Follows the path from the name with the index {@code from} on. */
     private SelectedValue walk(SelectedValue start, int from) {
         SelectedValue here = start;
         for (int i = from; i < path.size(); i++) {

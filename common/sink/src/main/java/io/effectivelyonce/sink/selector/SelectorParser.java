@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads {@code root.name.`odd.name`}. Dots separate names; backticks enclose a name that has dots of its own, and
- * inside them a backslash makes the next backtick or backslash part of the name (as in KIP-821).
+ * Reads {@code root.name.`odd.name`}. Dots separate names; backticks enclose a name that contains dots, and inside them
+ * a backslash makes the next backtick or backslash part of the name (as in KIP-821).
  */
 final class SelectorParser {
     private final String text;

@@ -34,8 +34,13 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     public record Parts<E>(RecordConverter<E> converter, SinkWriter<E> writer, Limits limits) {}
 
     private final SinkOptions options;
+
+    /** The partitions for which {@link #open} has been called; see {@link #openForgotten}. */
     private final Set<TopicPartition> opened = new HashSet<>();
+
+    /** This field and the next three are null until {@link #startWith} has set them. */
     private TaskPurpose purpose;
+
     private StartedSinkTask<E> started;
     private ReadMonitor monitor;
     private FetchedRecordSize fetchedSize;
@@ -71,6 +76,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         startWith(values.configured(), TaskPurpose.CONNECTOR, TaskMetrics.of(context), new OutcomeMetrics());
     }
 
+    /** Starts the task, for a worker through {@link #start}, and for the CLI through {@link DetachedTask}. */
     final StartedSinkTask<E> startWith(
             Map<String, String> props, TaskPurpose purpose, TaskMetrics metrics, OutcomeMetrics outcomes) {
         this.purpose = purpose;
@@ -84,10 +90,10 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
             converter = new DeadLetterConverter<>(props, converter);
         }
         started = new StartedSinkTask<>(context, converter, parts.writer(), tolerance, parts.limits(), outcomes);
-        boolean withNotes = Boolean.parseBoolean(props.getOrDefault(CommitMetadata.OPTION, "true"));
+        boolean withMetadata = Boolean.parseBoolean(props.getOrDefault(CommitMetadata.OPTION, "true"));
         monitor = new ReadMonitor(
                 lost,
-                withNotes
+                withMetadata
                         ? Optional.of(new CommitMetadataWriter(outcomes, metrics.waiting(), lost))
                         : Optional.empty());
         monitor.started();
@@ -137,7 +143,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     @Override
     public final Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
-        return monitor.withNotes(started.preCommit(delivered), delivered);
+        return monitor.withMetadata(started.preCommit(delivered), delivered);
     }
 
     @Override

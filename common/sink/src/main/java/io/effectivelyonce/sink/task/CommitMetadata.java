@@ -14,12 +14,17 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * A status note that a task writes into the metadata of a committed offset, such as {@code eo1 WAITING LOCK 1798178400
- * 1798178460}. It can be read from anywhere, also while the sink's server is down. It never contains anything of a
- * record.
+ * What a task writes about its state into the metadata of a committed offset, such as {@code eo1 WAITING LOCK
+ * 1798178400 1798178460}. It can be read from anywhere, also while the sink's server is down. It never contains
+ * anything of a record.
  *
+ * <p>The words are the format, the state, the cause, and the two times in seconds since 1970. The details follow. The
+ * CLI of any release may read the text, so its words must not change.
+ *
+ * @param cause why the task waits, if it does
  * @param since when the task began to wait, or else when it started
- * @param written when the note was written, rounded down to minutes, because Connect commits whenever the text changes
+ * @param written when the metadata was written, rounded down to minutes, because Connect commits whenever the text
+ *     changes
  * @param reading the details about this partition, as in {@code rate=12.50 lost=17-20}
  */
 public record CommitMetadata(State state, WaitCause cause, Instant since, Instant written, Reading reading) {
@@ -27,8 +32,8 @@ public record CommitMetadata(State state, WaitCause cause, Instant since, Instan
     private static final String FORMAT = "eo1";
 
     /**
-     * The state of the task. A partition without pending records gets a note only if there is a {@link Reading} for it,
-     * or if the task has filtered or rejected all of its records.
+     * The state of the task. A partition without pending records gets metadata only if there is a {@link Reading} for
+     * it, or if the task has filtered or rejected all of its records.
      */
     public enum State {
         WORKING,
@@ -48,7 +53,7 @@ public record CommitMetadata(State state, WaitCause cause, Instant since, Instan
     }
 
     /**
-     * The details of a note about one partition.
+     * The details about one partition.
      *
      * @param rate the number of offsets that the task commits in a second; 0 if none
      * @param consumerPosition an offset such that only transaction markers and aborted records lie between the
@@ -62,16 +67,16 @@ public record CommitMetadata(State state, WaitCause cause, Instant since, Instan
 
         private static Reading parse(String metadata) {
             double rate = 0;
-            long passed = 0;
+            long consumerPosition = 0;
             List<Gap> lost = new ArrayList<>();
             for (Matcher word = WORD.matcher(metadata); word.find(); ) {
                 switch (word.group(1)) {
                     case "rate" -> rate = Double.parseDouble(word.group(2));
-                    case "passed" -> passed = Long.parseLong(word.group(2));
+                    case "passed" -> consumerPosition = Long.parseLong(word.group(2));
                     default -> lost.add(new Gap(Long.parseLong(word.group(2)), Long.parseLong(word.group(3))));
                 }
             }
-            return new Reading(rate, passed, List.copyOf(lost));
+            return new Reading(rate, consumerPosition, List.copyOf(lost));
         }
 
         private String text() {
@@ -92,7 +97,7 @@ public record CommitMetadata(State state, WaitCause cause, Instant since, Instan
                         + " removed before the task read them. The CLI reads these notes for effectively-once status.");
     }
 
-    /** Parses the metadata of a committed offset. Returns empty if the metadata is not a note in this format. */
+    /** Parses the metadata of a committed offset. Returns empty if the metadata has another format. */
     public static Optional<CommitMetadata> parse(String metadata) {
         String[] words = metadata.split(" ", -1);
         if (words.length < 5 || !words[0].equals(FORMAT)) {

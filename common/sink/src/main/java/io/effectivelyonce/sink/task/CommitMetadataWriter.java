@@ -14,8 +14,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Adds the task's notes to the offsets that it commits. It neither changes an offset nor adds a partition to the
- * commit.
+ * Adds the task's {@link CommitMetadata} to the offsets that it commits. It neither changes an offset nor adds a
+ * partition to the commit.
  */
 final class CommitMetadataWriter {
     private final OutcomeMetrics outcomes;
@@ -40,21 +40,21 @@ final class CommitMetadataWriter {
 
     Map<TopicPartition, OffsetAndMetadata> addTo(
             Map<TopicPartition, OffsetAndMetadata> safe, Map<TopicPartition, OffsetAndMetadata> delivered) {
-        Map<TopicPartition, OffsetAndMetadata> noted = new HashMap<>(safe);
-        safe.forEach((partition, next) -> note(
+        Map<TopicPartition, OffsetAndMetadata> withMetadata = new HashMap<>(safe);
+        safe.forEach((partition, next) -> metadataOf(
                         partition,
                         next.offset(),
                         next.offset() < delivered.get(partition).offset())
-                .ifPresent(note ->
-                        noted.put(partition, new OffsetAndMetadata(next.offset(), next.leaderEpoch(), note.text()))));
-        return noted;
+                .ifPresent(metadata -> withMetadata.put(
+                        partition, new OffsetAndMetadata(next.offset(), next.leaderEpoch(), metadata.text()))));
+        return withMetadata;
     }
 
-    private Optional<CommitMetadata> note(TopicPartition partition, long offset, boolean pending) {
-        long passed = lost.passed(partition);
+    private Optional<CommitMetadata> metadataOf(TopicPartition partition, long offset, boolean pending) {
+        long consumerPosition = lost.consumerPosition(partition);
         CommitMetadata.Reading reading = new CommitMetadata.Reading(
                 rates.committed(partition, offset, pending),
-                !pending && passed > offset ? passed : 0,
+                !pending && consumerPosition > offset ? consumerPosition : 0,
                 lost.gaps(partition));
         Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
         if (pending) {

@@ -16,7 +16,7 @@ final class CommitRates {
 
     private final Map<TopicPartition, Deque<Sample>> samples = new HashMap<>();
 
-    /** Notes the first delivered offset, so that a rate can be computed at the first commit. */
+    /** Stores the first delivered offset, so that a rate can be computed at the first commit. */
     void delivered(TopicPartition partition, long offset) {
         if (!samples.containsKey(partition)) {
             committed(partition, offset, false);

@@ -56,11 +56,11 @@ final class ConsumerLead implements Function<TopicPartition, OptionalLong> {
     private Optional<ObjectName> find(MBeanServer server, TopicPartition partition) throws JMException {
         ObjectName pattern = new ObjectName(
                 "kafka.consumer:type=consumer-fetch-manager-metrics,partition=" + partition.partition() + ",*");
-        List<ObjectName> own = server.queryNames(pattern, null).stream()
+        List<ObjectName> ofConsumer = server.queryNames(pattern, null).stream()
                 .filter(name -> has(name, "client-id", clientId))
                 .toList();
         return Stream.of(partition.topic(), partition.topic().replace('.', '_'))
-                .flatMap(topic -> own.stream().filter(name -> has(name, "topic", topic)))
+                .flatMap(topic -> ofConsumer.stream().filter(name -> has(name, "topic", topic)))
                 .findFirst();
     }
 

@@ -46,27 +46,38 @@ public final class LostRecordDetector {
      */
     private static final int MAX_SHORT_POLLS = 30_000;
 
-    private static final int MOST_NOTED = 3;
+    private static final int MOST_GAPS_KEPT = 3;
 
     private static final class Position {
         /** The offset after the last delivered record. */
         long next = UNKNOWN;
-        /** The consumer has passed everything below this offset, markers and aborted records too. */
-        long passed = UNKNOWN;
+        /**
+         * The consumer's position at the last empty poll since the last record. Only transaction markers and aborted
+         * records lie between {@code next} and this offset.
+         */
+        long consumerPosition = UNKNOWN;
         /** The oldest offset that Kafka still has in the partition is at least this offset. */
         long beginning = UNKNOWN;
     }
 
     private final SinkTaskContext context;
-    private final Function<TopicPartition, OptionalLong> lead;
+
+    /**
+     * Gives a partition's lead, which is the distance from its oldest offset to the consumer's position. The result is
+     * empty if the consumer doesn't show it.
+     */
+    private final Function<TopicPartition, OptionalLong> leadOf;
+
     private final Map<TopicPartition, Position> positions = new HashMap<>();
     private final Map<TopicPartition, List<CommitMetadata.Gap>> gaps = new HashMap<>();
     private final LongAdder count = new LongAdder();
+
+    /** How many short polls the task has asked for since it started or last got partitions. */
     private int shortPolls;
 
-    LostRecordDetector(SinkTaskContext context, Function<TopicPartition, OptionalLong> lead, TaskMetrics metrics) {
+    LostRecordDetector(SinkTaskContext context, Function<TopicPartition, OptionalLong> leadOf, TaskMetrics metrics) {
         this.context = context;
-        this.lead = lead;
+        this.leadOf = leadOf;
         metrics.register(METRIC, count::sum);
     }
 
@@ -100,7 +111,7 @@ public final class LostRecordDetector {
         delivered.forEach((partition, next) -> {
             Position position = positions.get(partition);
             if (position != null) {
-                position.passed = next.offset() < position.next ? UNKNOWN : position.passed;
+                position.consumerPosition = next.offset() < position.next ? UNKNOWN : position.consumerPosition;
                 position.next = next.offset();
             }
         });
@@ -117,24 +128,26 @@ public final class LostRecordDetector {
     }
 
     private void check(TopicPartition partition, OffsetSpan span, Position position) {
-        if (span.first() != position.next || position.beginning == UNKNOWN) {
+        boolean mayHaveSkipped = span.first() != position.next;
+        // The first batch is also examined without a gap, because idle() needs the beginning.
+        if (mayHaveSkipped || position.beginning == UNKNOWN) {
             position.beginning = beginning(partition, span);
-            long expected = Math.max(position.next, position.passed);
+            long expected = Math.max(position.next, position.consumerPosition);
             if (position.next <= 0) {
-                noteUnknownStart(partition, span, position);
+                logUnknownStart(partition, span, position);
             } else if (position.beginning > expected && span.first() > expected) {
                 report(partition, new CommitMetadata.Gap(expected, span.first()));
             }
         }
         position.next = span.last() + 1;
-        position.passed = UNKNOWN;
+        position.consumerPosition = UNKNOWN;
     }
 
     /**
      * Logs that the task cannot tell whether records were lost. A committed offset of 0 is treated like a missing
      * offset, because an operator sets 0 to replay from the beginning.
      */
-    private static void noteUnknownStart(TopicPartition partition, OffsetSpan span, Position position) {
+    private static void logUnknownStart(TopicPartition partition, OffsetSpan span, Position position) {
         if (position.beginning > 0 && span.first() <= position.beginning) {
             LOG.info(
                     "topic {}, partition {}: the task starts at offset {}, the oldest that Kafka has, and can't tell whether"
@@ -148,22 +161,22 @@ public final class LostRecordDetector {
 
     /**
      * Estimates the oldest offset of the partition. The estimate is never too high, because the consumer's position is
-     * after the last record of the batch, or further on.
+     * after the last record of the batch, or further on. Without a lead the estimate is 0.
      */
     private long beginning(TopicPartition partition, OffsetSpan span) {
-        return Math.max(0, span.last() + 1 - lead.apply(partition).orElse(Long.MAX_VALUE));
+        return Math.max(0, span.last() + 1 - leadOf.apply(partition).orElse(Long.MAX_VALUE));
     }
 
     /**
-     * Notes the consumer's position after an empty poll. The offsets that the consumer has passed since the last
-     * delivered record contained no records.
+     * Stores the consumer's position after an empty poll. The offsets between the last delivered record and that
+     * position contained no records.
      */
     void idle() {
         positions.forEach((partition, position) -> {
             if (position.beginning != UNKNOWN) {
-                lead.apply(partition)
-                        .ifPresent(
-                                offsets -> position.passed = Math.max(position.passed, position.beginning + offsets));
+                leadOf.apply(partition)
+                        .ifPresent(offsets -> position.consumerPosition =
+                                Math.max(position.consumerPosition, position.beginning + offsets));
             }
         });
     }
@@ -174,7 +187,7 @@ public final class LostRecordDetector {
                 Stream.concat(gaps(partition).stream(), Stream.of(gap))
                         .sorted(Comparator.comparingLong(CommitMetadata.Gap::size)
                                 .reversed())
-                        .limit(MOST_NOTED)
+                        .limit(MOST_GAPS_KEPT)
                         .toList());
         if (gap.size() == 1) {
             LOG.info(
@@ -203,10 +216,10 @@ public final class LostRecordDetector {
     }
 
     /**
-     * Returns the offset below which the consumer is known to have passed everything; negative if nothing is known
-     * beyond the delivered records.
+     * Returns the offset below which the consumer is known to have read everything; negative if nothing is known beyond
+     * the delivered records.
      */
-    long passed(TopicPartition partition) {
-        return positions.containsKey(partition) ? positions.get(partition).passed : UNKNOWN;
+    long consumerPosition(TopicPartition partition) {
+        return positions.containsKey(partition) ? positions.get(partition).consumerPosition : UNKNOWN;
     }
 }

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards Connect's calls to the parts of a task that only observe: the detection of lost records, and the notes in
+ * Forwards Connect's calls to the parts of a task that only observe: the detection of lost records, and the metadata of
  * committed offsets.
  *
  * <p>Monitoring must never affect the delivery of records, so no exception leaves this class. After an exception, the
@@ -23,12 +23,12 @@ final class ReadMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ReadMonitor.class);
 
     private final LostRecordDetector lost;
-    private final Optional<CommitMetadataWriter> notes;
+    private final Optional<CommitMetadataWriter> metadata;
     private boolean failed;
 
-    ReadMonitor(LostRecordDetector lost, Optional<CommitMetadataWriter> notes) {
+    ReadMonitor(LostRecordDetector lost, Optional<CommitMetadataWriter> metadata) {
         this.lost = lost;
-        this.notes = notes;
+        this.metadata = metadata;
     }
 
     void started() {
@@ -44,7 +44,7 @@ final class ReadMonitor {
         observe(() -> {
             Map<TopicPartition, OffsetSpan> batch = OffsetSpan.of(records);
             lost.check(batch);
-            notes.ifPresent(task -> task.delivered(batch));
+            metadata.ifPresent(writer -> writer.delivered(batch));
             if (records.isEmpty() && !anyPending) {
                 lost.idle();
             }
@@ -52,21 +52,21 @@ final class ReadMonitor {
         });
     }
 
-    /** Returns the offsets that are safe to commit, with a note in their metadata where there is one. */
-    Map<TopicPartition, OffsetAndMetadata> withNotes(
+    /** Returns the offsets that are safe to commit, with metadata where there is any. */
+    Map<TopicPartition, OffsetAndMetadata> withMetadata(
             Map<TopicPartition, OffsetAndMetadata> safe, Map<TopicPartition, OffsetAndMetadata> delivered) {
-        Map<TopicPartition, OffsetAndMetadata> noted = new HashMap<>(safe);
+        Map<TopicPartition, OffsetAndMetadata> result = new HashMap<>(safe);
         observe(() -> {
             lost.committing(delivered);
-            notes.ifPresent(task -> noted.putAll(task.addTo(safe, delivered)));
+            metadata.ifPresent(writer -> result.putAll(writer.addTo(safe, delivered)));
         });
-        return noted;
+        return result;
     }
 
     void closed(Collection<TopicPartition> partitions) {
         observe(() -> {
             lost.close(partitions);
-            notes.ifPresent(task -> task.close(partitions));
+            metadata.ifPresent(writer -> writer.close(partitions));
         });
     }
 
@@ -79,7 +79,7 @@ final class ReadMonitor {
         } catch (RuntimeException e) {
             failed = true;
             LOG.warn(
-                    "The task has stopped looking for lost records and noting its state in its offsets, because that failed"
+                    "The task has stopped looking for lost records and storing its state with its offsets, because that failed"
                             + " unexpectedly. Records are still delivered. Restart the task to turn it on again, and please report this.",
                     RedactedException.of(e));
         }

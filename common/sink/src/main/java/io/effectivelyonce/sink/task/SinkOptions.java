@@ -30,8 +30,8 @@ public abstract class SinkOptions extends ConnectorOptions {
     private final ConfigDef definitions = new ConfigDef();
 
     /** Defines the sink's own options, and then the options that every sink has. */
-    protected SinkOptions(Consumer<ConfigDef> own) {
-        own.accept(definitions);
+    protected SinkOptions(Consumer<ConfigDef> defineSinkOptions) {
+        defineSinkOptions.accept(definitions);
         EventFilter.define(new OptionGroup(definitions, "Choosing events"));
         RetryConfig.define(new OptionGroup(definitions, "Retries"));
         RedriveOptions.define(new OptionGroup(definitions, "Dead letters"));
@@ -51,10 +51,12 @@ public abstract class SinkOptions extends ConnectorOptions {
     /** States the rules between the sink's own options. */
     protected abstract void checkSinkOptions(OptionValues values, OptionRules rules);
 
-    /** States the sink's own part of {@link #checkOnlyInValidation}. */
+    /**
+     * States the sink's rules that only validation checks, and that stop no task; see {@link #checkOnlyInValidation}.
+     */
     protected void checkSinkOptionsOnlyInValidation(OptionValues values, OptionRules rules) {}
 
-    /** States the sink's own part of {@link #checkIfRefused}. */
+    /** States the sink's rules for a configuration that is refused anyway; see {@link #checkIfRefused}. */
     protected void checkSinkOptionsIfRefused(OptionValues values, OptionRules rules) {}
 
     /** Returns the options by which the sink makes ids or versions from offsets. Some of the values may be invalid. */

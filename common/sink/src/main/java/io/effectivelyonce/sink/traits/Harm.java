@@ -15,7 +15,7 @@ public enum Harm {
             Section.EVENT_ID),
     KEYS_FOR_UNKNOWN_REQUESTS(
             "the sink repeats its unknown requests under keys that the service has never seen, so each can have a"
-                    + " second effect; settle them before this edit",
+                    + " second effect; resolve them before this edit",
             Section.UNKNOWN),
     OTHER_VERSIONS(
             "the stored versions can't be compared with the new ones, so updates can be dropped as stale, or old ones"

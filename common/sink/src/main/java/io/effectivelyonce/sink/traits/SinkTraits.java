@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * What one configuration of a sink means. No method contacts a server. The configuration may be invalid, and its
- * references may be unresolved. A result that has a value of an option can hold a secret.
+ * references may be unresolved. Results may contain secrets.
  */
 public abstract class SinkTraits {
     protected final OptionValues values;
@@ -123,7 +123,7 @@ public abstract class SinkTraits {
         return RawOptions.list(values.configured(), EventIdOptions.FROM).contains("offset");
     }
 
-    /** Returns the options that let the sink create the tables of its own that it uses. */
+    /** Returns the options that let the sink create the tables for its state. */
     public abstract List<String> tableCreationOptions();
 
     /** Returns the server on which the sink stores something. */

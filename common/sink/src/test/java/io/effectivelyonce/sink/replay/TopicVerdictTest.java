@@ -40,7 +40,7 @@ class TopicVerdictTest {
     }
 
     @Test
-    void onlyDoubtsWithoutTimestamps() {
+    void onlySuspectsWithoutTimestamps() {
         OffsetCheckpoint mark = OffsetCheckpoint.withoutTimestamps(9, PASSED_AT);
 
         assertThat(judge(mark, 9, PASSED_AT + 5_000, NOW)).isEqualTo("SameTopic");

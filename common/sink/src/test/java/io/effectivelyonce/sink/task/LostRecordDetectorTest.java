@@ -62,7 +62,7 @@ class LostRecordDetectorTest {
     }
 
     @Test
-    void oneOffsetIsNotedButRaisesNoAlert() {
+    void oneOffsetIsReportedButRaisesNoAlert() {
         deliver(0, 3, 0);
         deliver(5, 5, 5);
 
@@ -122,7 +122,7 @@ class LostRecordDetectorTest {
 
         assertThat(LogCapture.during(() -> monitor.delivered(List.of(record), true)))
                 .contains("stopped looking for lost records");
-        assertThat(monitor.withNotes(safe, Map.of(PARTITION, new OffsetAndMetadata(6))))
+        assertThat(monitor.withMetadata(safe, Map.of(PARTITION, new OffsetAndMetadata(6))))
                 .isEqualTo(safe);
     }
 
