@@ -79,7 +79,12 @@ public final class ParameterPlace {
      */
     public boolean isPlain() {
         Span value = asResult();
-        return hasCast() || isInserted(value) || followsColumn(value) || precedesColumn(value) || isListedAfterColumn();
+        return hasCast()
+                || isInserted(value)
+                || isAssignedInRow(value)
+                || followsColumn(value)
+                || precedesColumn(value)
+                || isListedAfterColumn();
     }
 
     /** Returns the type to which the parameter's value is cast later, as in {@code nullif(:at, '')::timestamp}. */
@@ -235,6 +240,14 @@ public final class ParameterPlace {
         return isElement(span)
                 && statement.has(opening - 1, "VALUES", "VALUE", ",")
                 && contentOf(opener(opening)).contains("INSERT", "REPLACE");
+    }
+
+    /** Returns whether the expression is a whole element on the right of {@code SET (a, b) = (...)}. */
+    private boolean isAssignedInRow(Span span) {
+        int opening = opener(span.from());
+        return isElement(span)
+                && statement.has(opening - 2, ")")
+                && isAssigned(new Span(opening, statement.after(opening)));
     }
 
     /** Returns whether the expression is a call of a JSON function, or is cast to JSON. */

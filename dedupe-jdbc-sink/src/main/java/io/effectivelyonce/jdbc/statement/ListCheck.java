@@ -19,6 +19,9 @@ public final class ListCheck {
     private static final Set<String> VARIADIC_FUNCTIONS =
             Set.of("greatest", "least", "concat", "concat_ws", "field", "find_in_set", "elt", "make_set", "json_array");
 
+    /** PostgreSQL demands a cast for each argument of these, so a cast to text doesn't say that one value is meant. */
+    private static final Set<String> UNTYPED_FUNCTIONS = Set.of("concat_ws", "json_build_array", "jsonb_build_array");
+
     /** Tells whether a parameter's type can hold a list as one value. */
     public enum Holds {
         /** The type is JSON, an array or a set. */
@@ -48,11 +51,14 @@ public final class ListCheck {
     private static boolean isAmongValues(ParameterPlace place) {
         boolean isArgument =
                 VARIADIC_FUNCTIONS.contains(place.list()) || (place.list().equals("coalesce") && place.isAloneInList());
-        return (isArgument && !place.hasCast()) || place.isWithinComparedValues();
+        boolean isCastToText = place.laterCast().orElse("").matches("text|varchar");
+        return (isArgument && !place.hasCast())
+                || (UNTYPED_FUNCTIONS.contains(place.list()) && isCastToText)
+                || place.isWithinComparedValues();
     }
 
     public static void warn(StatementParameter parameter, String advice) {
-        String remedy = parameter.place().isWithinComparedValues()
+        String remedy = parameter.place().hasCast() || parameter.place().isWithinComparedValues()
                 ? "cast the parameter to JSON or pass it through a JSON function."
                 : "give the parameter a cast.";
         parameter.warn(PROBLEM + advice + ". If one value is meant, such as a JSON document, " + remedy);
