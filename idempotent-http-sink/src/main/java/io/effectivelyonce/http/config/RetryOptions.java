@@ -56,7 +56,8 @@ public final class RetryOptions {
                                 + " request at the moment, so all records wait. delay: only the records with this key wait, as"
                                 + " for a rate limit of one channel. unknown: it is unknown whether the request was processed."
                                 + " Only the first 64 KiB of a response are searched. If its body breaks off or stalls, and"
-                                + " may have had the text of a rule, it is unknown whether the request was processed.")
+                                + " may have had the text of a rule, the request is unknown. It is simply sent again if"
+                                + " neither the status nor a rule for it can mean that it was processed.")
                 .add(
                         DeliveryOptions.ERROR_LENGTH,
                         ConfigDef.Type.INT,

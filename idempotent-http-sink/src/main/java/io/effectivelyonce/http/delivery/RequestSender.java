@@ -191,13 +191,17 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         Function<String, Optional<String>> header = response.headers()::firstValue;
         Supplier<String> body = () -> new String(response.body(), StandardCharsets.UTF_8);
         String cause = Integer.toString(status);
+        ResponseClassifier.Meaning meaning = classifier.classify(request.method(), status, header, body);
         if (ReceiverClient.hasBrokenOff(response) && rules.lacksTextOfFirstRule(status, body.get())) {
             String message = "status " + status + ", with a body that broke off or stalled before "
                     + DeliveryOptions.RULES + " could judge it";
-            return AttemptResult.inDoubt(ResponseClassifier.whenRetried(status), cause, message)
-                    .withPause(RequestedPause.in(header, clock.instant()));
+            boolean mayBeDone = meaning.outcome().isSuccess() || meaning.mayBeDone() || rules.mayMeanProcessed(status);
+            AttemptOutcome retried = ResponseClassifier.whenRetried(status);
+            AttemptResult unjudged = mayBeDone
+                    ? AttemptResult.inDoubt(retried, cause, message)
+                    : AttemptResult.of(retried, cause, message);
+            return unjudged.withPause(RequestedPause.in(header, clock.instant()));
         }
-        ResponseClassifier.Meaning meaning = classifier.classify(request.method(), status, header, body);
         if (meaning.outcome() == AttemptOutcome.DELIVERED) {
             return AttemptResult.delivered(cause)
                     .withPause(RequestedPause.afterSuccess(header, clock.instant()))

@@ -50,6 +50,14 @@ public record ResponseRules(List<Rule> rules, StatusCodes success, StatusCodes r
         return first.isPresent() && !body.contains(first.get().text());
     }
 
+    /** Whether a rule for this status says that the request was or may have been processed. */
+    public boolean mayMeanProcessed(int status) {
+        return rules.stream()
+                .filter(rule -> rule.statuses().contains(status))
+                .map(Rule::meaning)
+                .anyMatch(meaning -> meaning == ResponseMeaning.SUCCESS || meaning == ResponseMeaning.UNKNOWN);
+    }
+
     /** Leaves out the rules that match any body. */
     public ResponseRules onlyWithText() {
         return new ResponseRules(

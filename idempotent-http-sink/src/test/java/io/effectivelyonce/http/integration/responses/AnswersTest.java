@@ -86,6 +86,29 @@ class AnswersTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "429, reject:429:quota, 0",
+        "503, delay:503:channel, 0",
+        "400, retry:400:busy, 0",
+        "429, reject:429:quota|unknown:429:late, 1",
+        "409, success:409:exists, 1",
+        "500, retry:500:busy, 1"
+    })
+    void doubtsStalledRefusalOnlyIfItMayMeanProcessed(int status, String rules, int unknown) {
+        Map<String, String> options =
+                Map.of("idempotency.key.header", "", "http.request.timeout.ms", "1000", "response.rules", rules);
+        Reply refusal = Reply.refused(status).with("Retry-After", "0").stalling();
+        AtomicBoolean first = new AtomicBoolean(true);
+
+        try (Receiver receiver = Receiver.start().treating(mail -> first.getAndSet(false) ? refusal : Reply.ok());
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            assertThat(task.write(mails.mails(1)).count("unknown-total", "resend"))
+                    .isEqualTo(unknown);
+            assertThat(receiver.arrivals()).hasSize(2);
+        }
+    }
+
     @Test
     void acceptsLongSuccessThatNoRuleMatches() {
         try (Receiver receiver = Receiver.start().treating(mail -> Reply.ok().saying(" ".repeat(70_000)));
