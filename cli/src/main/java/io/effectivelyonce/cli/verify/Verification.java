@@ -76,11 +76,15 @@ public final class Verification {
                 unnamedConnectors.add(other.name());
             }
         }
+        boolean isAnyLeftOut = false;
         for (Connector connector : chosen) {
             Optional<Sink> sink = cluster.asSink(connector);
             if (sink.isPresent() || connector.readsOutbox()) {
-                connectors.add(
-                        tally(connector.name(), connector.name(), tally -> check(connector, sink, since, tally)));
+                int earlierTables = tables.size();
+                Tally records =
+                        tally(connector.name(), connector.name(), tally -> check(connector, sink, since, tally));
+                connectors.add(records);
+                isAnyLeftOut |= isLeftOut(List.of(records), tables.subList(earlierTables, tables.size()));
             } else if (names.isEmpty()) {
                 uncheckedConnectors.add(new Omission(connector.name(), omissions(connector)));
             } else {
@@ -90,10 +94,9 @@ public final class Verification {
         }
         report.table("connectors", rows(connectors, "connector", RECORD_COUNTS));
         // Each named connector must be checkable. In a whole pipeline, one that leaves no evidence is only listed.
-        boolean uncheckable = names.isEmpty() ? isUncheckable(connectors) : isAnyUncheckable(connectors);
-        uncheckable |= !tables.isEmpty()
-                && tables.stream().allMatch(Tally::isWhollyLeftOut)
-                && sum(connectors, Grade.values()) == 0;
+        boolean uncheckable = names.isEmpty()
+                ? isUncheckable(connectors) || isLeftOut(connectors, tables)
+                : isAnyUncheckable(connectors) || isAnyLeftOut;
         String period = since.equals(Instant.EPOCH) ? "" : " since " + since.truncatedTo(ChronoUnit.SECONDS);
         return conclude(uncheckable || !hasSeenEvents, period, "Everything is accounted for.");
     }
@@ -189,6 +192,13 @@ public final class Verification {
     /** Returns whether there were records or rows, and none of them could be checked. */
     private static boolean isUncheckable(List<Tally> tallies) {
         return sum(tallies, Grade.CORRECT, Grade.WRONG) == 0 && sum(tallies, Grade.UNCHECKABLE) > 0;
+    }
+
+    /** Returns whether these connectors had nothing to check but tables that can't be compared. */
+    private static boolean isLeftOut(List<Tally> connectors, List<Tally> tables) {
+        return !tables.isEmpty()
+                && tables.stream().allMatch(Tally::isWhollyLeftOut)
+                && sum(connectors, Grade.values()) == 0;
     }
 
     private static boolean isAnyUncheckable(List<Tally> tallies) {

@@ -20,6 +20,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.DayOfWeek;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -131,6 +132,18 @@ class VerifyRowsIT extends AbstractVerifyIT {
         sql("alter table NAME_copy alter id type real");
 
         run("verify NAME").exits(1).prints("Nothing was checked.", "all of it, because a key of the type");
+
+        String second = name + "-second";
+        Map<String, String> other = new HashMap<>(config);
+        other.putAll(Map.of("name", second, "table.name.format", name + "_second"));
+        connect().put(second, other);
+        try {
+            awaitCommand().untilAsserted(() -> verify(second + " --rows", 0, "equal=3"));
+
+            run("verify NAME " + second).exits(1).prints("all of it, because a key of the type");
+        } finally {
+            connect().delete(second);
+        }
 
         Map<String, String> source = debezium();
         source.putAll(WITH_SCHEMAS);
