@@ -46,6 +46,18 @@ public record TableAddress(String url, String instance, List<String> searchPath,
         return url.equals(other.url) && instance.equals(other.instance) && table.equals(other.table) && mayShareSchema;
     }
 
+    /**
+     * Returns whether one search path has the schema in which the other creates its table. Unless each already has a
+     * table of its own, both then find the same one.
+     */
+    public boolean probablyIs(TableAddress other) {
+        return equals(other) || (mayBe(other) && (searchesFirstSchemaOf(other) || other.searchesFirstSchemaOf(this)));
+    }
+
+    private boolean searchesFirstSchemaOf(TableAddress other) {
+        return other.searchPath.stream().limit(1).anyMatch(searchPath::contains);
+    }
+
     @Override
     public String toString() {
         return "the address of a table";

@@ -45,7 +45,7 @@ public final class SharedConsumerCheck {
         }
         TableAddress own = sink.claimsAddress();
         TableAddress others = other.get().claimsAddress();
-        boolean isSame = own.equals(others);
+        boolean isSame = own.probablyIs(others);
         if (!(isSame || own.mayBe(others))
                 || consumer(sink).isEmpty()
                 || !consumer(sink).equals(consumer(other.get()))) {

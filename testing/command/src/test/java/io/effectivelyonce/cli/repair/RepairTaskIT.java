@@ -161,6 +161,11 @@ class RepairTaskIT extends AbstractOffsetsIT {
             run("status NAME")
                     .prints("also has the dead letters of " + second, "differ in currentSchema")
                     .hides("give the newer one");
+
+            other.put("connection.currentSchema", "second_" + name + ",public");
+            connect().put(second, other);
+
+            run("status NAME").exits(1).prints("give the newer one");
         } finally {
             connect().delete(second);
         }
