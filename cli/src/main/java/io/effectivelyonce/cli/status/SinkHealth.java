@@ -261,16 +261,17 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
         List<String> missing = sink.topics().stream()
                 .filter(topic -> !existing.contains(topic))
                 .toList();
-        Optional<String> misspelt = withGuess(missing, topic -> "topic " + topic + " doesn't exist");
-        if (misspelt.isPresent()) {
-            return Optional.of(Health.stuck(misspelt.get(), MISSING_TOPIC_REMEDY));
-        }
-        Optional<String> absent = missing.stream().findFirst().map(topic -> "topic " + topic + " doesn't exist");
+        UnaryOperator<String> absence = topic -> "topic " + topic + " doesn't exist";
+        // A similar name proves nothing, because tables such as orders_2026 and orders_2027 have similar topics.
+        Optional<String> absent = withGuess(missing, absence)
+                .or(() -> missing.stream().findFirst().map(absence));
         if (absent.isPresent() && !leavesTopicsToSource()) {
             return Optional.of(Health.stuck(absent.get(), MISSING_TOPIC_REMEDY));
         }
         // The name may be misspelt although the topic exists, because brokers can create topics on demand.
-        Optional<String> empty = withGuess(neverWritten(), topic -> "nothing was ever written to " + topic);
+        Optional<String> empty = withGuess(
+                neverWritten().stream().filter(existing::contains).toList(),
+                topic -> "nothing was ever written to " + topic);
         String why = Stream.concat(absent.stream(), empty.stream()).collect(Collectors.joining(", and "));
         return why.isEmpty() ? Optional.empty() : Optional.of(new Health(progress(), why, "", Optional.empty(), true));
     }

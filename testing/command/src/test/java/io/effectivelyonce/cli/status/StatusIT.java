@@ -127,7 +127,7 @@ class StatusIT extends AbstractCommandIT {
                 .get();
         String guess = "did you mean " + name + ".invoices?";
         set("consumer.override.allow.auto.create.topics=false", "topics=NAME,NAME.empty,NAME.invoice");
-        run("status " + configFile()).exits(1).prints("stuck", guess, "create the topic");
+        run("status " + configFile()).exits(0).prints("doesn't exist", guess);
 
         set("topics=NAME,NAME.invoice,NAME.invoices");
         run("status " + configFile()).hides("did you mean", "stuck");
