@@ -48,10 +48,10 @@ public final class CopiedSinkCheck {
 
     /** One server can have several host names, so only the names of two databases prove that they differ. */
     private static boolean mayShareDatabase(Sink file, Sink other) {
-        String own = file.traits().address().database();
+        String ofFile = file.traits().address().database();
         String others = other.traits().address().database();
-        boolean unresolved = (own + others).contains("}");
-        return unresolved || own.equals(others);
+        boolean unresolved = (ofFile + others).contains("}");
+        return unresolved || ofFile.equals(others);
     }
 
     /** The table's name is without its schema, which can depend on the login. */

@@ -18,13 +18,12 @@ public final class RefusedOptions {
 
     /** Returns a sentence for each refused option. A server that this machine can't use now only causes a warning. */
     public static List<String> of(Sink file) {
-        Map<String, Sink.Problem> problems = file.problems(false);
+        Map<String, Sink.Problem> problems = file.problems(/* withServers= */ false);
         if (file.cluster().usesOperatorsLogin()) {
-            // An operator's own login has other privileges than the sink's, so it would find problems that the sink
-            // doesn't have.
+            // The operator's login has other privileges than the sink's, so it would find problems that the sink lacks.
             file.skipped("the server", "with --command-config, the login may not be the sink's");
         } else if (mayAskServer(file)) {
-            file.problems(true).forEach((option, problem) -> {
+            file.problems(/* withServers= */ true).forEach((option, problem) -> {
                 if ((problem.mayBeTemporary() || option.matches(ACCESS)) && !problems.containsKey(option)) {
                     file.cluster().report().warn("the server can't be checked from this machine: " + problem.message());
                 } else {

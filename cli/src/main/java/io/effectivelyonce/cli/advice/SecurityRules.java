@@ -9,7 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The {@link Rule rules} for secrets, and for TLS to PostgreSQL and to mail servers. */
+/**
+ * The {@link Rule rules} for secrets, and for TLS to PostgreSQL and to mail servers. Each returns its advice, or empty
+ * if the setting is safe. {@link Settings#is} matches an option's value against a regular expression.
+ */
 final class SecurityRules {
     private static final String SECRET_OPTION =
             "(?i)(?!template\\.).*(password|\\.secrets?|bearer\\.token|api\\.key(\\.value)?"
@@ -19,9 +22,16 @@ final class SecurityRules {
     private static final String MIXED_OPTION = ".*sasl\\.jaas\\.config|headers|oauth2\\.client\\.(fields|headers)";
 
     private static final String NAMES_SECRET = "(?is).*(password|secret|token|authorization|api-key)\\s*[=:].*";
+    /** Group 1 is the hosts with their ports, and group 2 is the database with the parameters. */
     private static final Pattern POSTGRES_URL =
             Pattern.compile("(?s)(?:jdbc:(?:[\\w-]+:)?)?postgres(?:ql)?://([^/?]+)(.*)");
+    /** Matches a list of loopback addresses, which need no TLS, and also an empty text. */
     private static final String SAME_MACHINE = "(?i)((localhost|127(\\.\\d+){3}|\\[?::1]?)(:\\d+)?(,|$))*";
+    /** Matches a URL that asks for full verification, or that has a factory which may verify the server. */
+    private static final String URL_VERIFIES = "(?is).*[?&](sslmode=verify-full|socketFactory=|sslfactory=).*";
+
+    private static final String URL_ENABLES_SSL = ".*[?&]ssl=true.*";
+
     private static final String RISK =
             "another server could pose as the database; once the database has a certificate for"
                     + " its host name and the workers' owner has installed the authority's FILE, ";
@@ -74,25 +84,26 @@ final class SecurityRules {
         if (!url.matches() || url.group(1).matches(SAME_MACHINE)) {
             return Optional.empty();
         }
-        String rest = url.group(2);
-        boolean hasMode = rest.contains("sslmode=");
-        String remedy = hasMode || prefix.startsWith("delivery.")
+        String parameters = url.group(2);
+        boolean urlHasMode = parameters.contains("sslmode=");
+        boolean onlyUrlCounts = urlHasMode || prefix.startsWith("delivery.");
+        String remedy = onlyUrlCounts
                 ? "give " + prefix + "url the parameters sslmode=verify-full&sslrootcert=FILE"
                 : setOptions(prefix);
-        if (rest.contains(TRUSTS_ALL) || trustsAll(settings, prefix)) {
+        if (parameters.contains(TRUSTS_ALL) || trustsAll(settings, prefix)) {
             return Optional.of(RISK + REMOVE_FACTORY + remedy);
         }
-        if (hasFactory(settings, prefix)
-                || rest.matches("(?is).*[?&](sslmode=verify-full|socketFactory=|sslfactory=).*")) {
-            return Optional.empty();
-        }
-        if (!hasMode
-                && !settings.has(prefix + "sslmode")
-                && (rest.matches(".*[?&]ssl=true.*") || settings.is(prefix + "ssl", "true"))) {
-            // The driver takes this for verify-full.
-            return Optional.empty();
-        }
-        return adviseIf(hasMode || prefix.startsWith("delivery.") || !isVerified(settings, prefix), RISK + remedy);
+        boolean hasMode = urlHasMode || settings.has(prefix + "sslmode");
+        boolean verifiesServer = hasFactory(settings, prefix)
+                || parameters.matches(URL_VERIFIES)
+                || (!hasMode && enablesSsl(parameters, settings, prefix))
+                || (!onlyUrlCounts && isVerified(settings, prefix));
+        return adviseIf(!verifiesServer, RISK + remedy);
+    }
+
+    /** Without an sslmode, the driver takes ssl=true for verify-full. */
+    private static boolean enablesSsl(String urlParameters, Settings settings, String prefix) {
+        return urlParameters.matches(URL_ENABLES_SSL) || settings.is(prefix + "ssl", "true");
     }
 
     private static String setOptions(String prefix) {

@@ -14,31 +14,39 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.storage.StringConverter;
 
-/** The {@link Rule rules} for sinks. */
+/**
+ * The {@link Rule rules} for sinks. Each returns its advice, or empty if the setting is safe. {@link Settings#is}
+ * matches an option's value against a regular expression.
+ */
 final class SinkRules {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
     private static final String DELIVERY_TABLE = "delivery.table";
 
+    /** Matches a list of selectors of which none reads the record's value. */
     private static final String OUTSIDE_VALUE =
             "((header\\.[^,]+|key(\\.[^,]+)?|topic|partition|offset)\\s*(,\\s*|$))*";
 
     private static final String KAFKAS_JSON_CONVERTER = "(org\\.apache\\.kafka\\.connect\\.json\\.)?Json(Converter)?";
     private static final String NULL_AS_DEFAULT = "replace.null.with.default";
+    /** Matches Kafka's transforms that rebuild a value field by field, and so can put a default in place of a null. */
     private static final String COPYING_TRANSFORMS =
             "org\\.apache\\.kafka\\..*\\.(ReplaceField|Cast|TimestampConverter|InsertField|MaskField)\\$Value";
 
     private SinkRules() {}
 
     static Optional<String> isolation(Settings sink) {
-        String own = "consumer.override.isolation.level";
-        String level = sink.has(own) ? sink.value(own) : sink.ofWorker("consumer.isolation.level");
-        String remedy = sink.mayOverride(own) ? "set " + own : Rule.ASK_OWNER + "consumer.isolation.level";
+        String override = "consumer.override.isolation.level";
+        String level = sink.has(override) ? sink.value(override) : sink.ofWorker("consumer.isolation.level");
+        String remedy = sink.mayOverride(override) ? "set " + override : Rule.ASK_OWNER + "consumer.isolation.level";
         return adviseIf(
                 !level.equalsIgnoreCase("read_committed"),
                 "the sink applies the records of aborted Kafka transactions; " + remedy + "=read_committed");
     }
 
-    /** A connector that re-drives dead letters needs the consumer name of another connector, not its own name. */
+    /**
+     * A connector that re-drives dead letters needs the consumer name of another connector, so it gets no advice. The
+     * deployed connector is the sink itself, or the one that its file is to replace.
+     */
     static Optional<String> consumer(Settings sink, Connector deployed) {
         Optional<IdTable> table = sink.traits().idTable();
         String option = table.map(IdTable::consumerOption).orElse("");
@@ -61,7 +69,7 @@ final class SinkRules {
                                 + inUse);
     }
 
-    static Optional<String> ownTables(Settings sink) {
+    static Optional<String> tableCreation(Settings sink) {
         List<String> missing = sink.traits().tableCreationOptions().stream()
                 .filter(option -> sink.is(option, "true"))
                 .map(option -> option + "=false")
@@ -78,6 +86,7 @@ final class SinkRules {
      * could have other digits under the same idempotency key.
      */
     static Optional<String> converter(Settings sink) {
+        // A connector that names a converter inherits none of the worker's options for it.
         UnaryOperator<String> inEffect = sink.has("value.converter") ? sink::value : sink::ofWorker;
         boolean losesDigits = inEffect.apply("value.converter").matches(KAFKAS_JSON_CONVERTER)
                 && inEffect.apply("value.converter.schemas.enable").equalsIgnoreCase("false");

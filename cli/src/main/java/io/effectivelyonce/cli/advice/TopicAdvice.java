@@ -33,7 +33,7 @@ public final class TopicAdvice {
     private static final long DEFAULT_REQUEST_BYTES = 1_048_576;
 
     /** By default, a topic's limit is higher than a producer's by this much, which a record can't use. */
-    private static final long LOG_OVERHEAD_BYTES = 12;
+    private static final long BATCH_OVERHEAD_BYTES = 12;
 
     private final List<TopicSettings> topics;
     private final List<TopicSettings> queues;
@@ -78,8 +78,9 @@ public final class TopicAdvice {
     }
 
     /**
-     * A topic that only compacts has a limit on age too, which would begin to act under the other policy. Without
-     * compaction, any topic would reach a limit on its size sooner.
+     * Advises a sink that needs every event to turn compaction off. Compaction alone ignores the retention limits,
+     * which would act after a switch to {@code delete}, so the commands lift them. A topic that already deletes keeps
+     * its limit on age, but not that on size, which it would reach sooner without compaction.
      */
     private Optional<String> compaction(Settings sink) {
         List<TopicSettings> compacted =
@@ -106,8 +107,12 @@ public final class TopicAdvice {
                         + " without notice; run " + command);
     }
 
-    /** A connector that re-drives dead letters reads a queue, which is meant to keep them forever. */
+    /**
+     * Advises a sink that forgets event ids while its topics still have the records. A connector that re-drives dead
+     * letters gets no advice, because it reads a queue, which is meant to keep them forever.
+     */
     private Optional<String> retentionOfIds(Settings sink) {
+        // Only a delivery table takes -1 for "forever". The JDBC sink's claims need a number.
         boolean claims = sink.connector().kind() == JDBC_SINK;
         String option = sink.traits().idTable().map(IdTable::retentionOption).orElse("");
         Duration ids = Duration.ofMillis(sink.has(option) ? sink.number(option) : -1);
@@ -153,17 +158,17 @@ public final class TopicAdvice {
                         + " drops such a record if it is unreadable; run " + command);
     }
 
-    /** A larger queue alone doesn't help, because the producer of the dead letters has a limit of its own. */
+    /** A larger queue alone doesn't help, because the producer of the dead letters has a separate limit. */
     private Optional<String> requestSize(Settings sink) {
         if (queues.isEmpty()) {
             return Optional.empty();
         }
-        String own = "producer.override.max.request.size";
-        String configured = sink.has(own) ? sink.value(own) : sink.ofWorker("producer.max.request.size");
+        String override = "producer.override.max.request.size";
+        String configured = sink.has(override) ? sink.value(override) : sink.ofWorker("producer.max.request.size");
         long limit = configured.matches("\\d{1,10}") ? Long.parseLong(configured) : DEFAULT_REQUEST_BYTES;
-        String remedy = sink.mayOverride(own) ? "set " + own : Rule.ASK_OWNER + "producer.max.request.size";
+        String remedy = sink.mayOverride(override) ? "set " + override : Rule.ASK_OWNER + "producer.max.request.size";
         return adviseIf(
-                limit + LOG_OVERHEAD_BYTES < largestRecord(),
+                limit + BATCH_OVERHEAD_BYTES < largestRecord(),
                 "the producer of dead letters refuses large records that the sink's topics accept, and Connect drops"
                         + " such a record if it is unreadable; " + remedy + "=" + largestDeadLetter());
     }

@@ -117,15 +117,17 @@ public final class ConnectClient {
      * Stops a connector for some work, and leaves it stopped if the work succeeds. After a failure the connector
      * returns to its earlier state, and the error says in which state it is.
      *
-     * @param mayGoBack returns false once the work has done something that the connector's tasks would do again
+     * @param mayResumeAfterFailure returns false once the work has done something that the connector's tasks would do
+     *     again
      */
-    public void stopFor(Connector before, Runnable work, BooleanSupplier mayGoBack) {
+    public void stopFor(Connector before, Runnable work, BooleanSupplier mayResumeAfterFailure) {
         try {
             stop(before.name());
             work.run();
         } catch (RuntimeException e) {
-            String state =
-                    before.is("STOPPED") || !mayGoBack.getAsBoolean() ? before + " stays stopped" : goBack(before);
+            String state = before.is("STOPPED") || !mayResumeAfterFailure.getAsBoolean()
+                    ? before + " stays stopped"
+                    : restoreAndDescribe(before);
             if (e instanceof KafkaException failure) {
                 throw new CommandException(Texts.reasonOf(failure)).followedBy(state);
             }
@@ -133,7 +135,7 @@ public final class ConnectClient {
         }
     }
 
-    private String goBack(Connector before) {
+    private String restoreAndDescribe(Connector before) {
         try {
             return before + (restore(before) ? " was resumed" : " is paused again");
         } catch (CommandException e) {
@@ -207,6 +209,12 @@ public final class ConnectClient {
         }
     }
 
+    /**
+     * Requests a change of state, and waits until Connect reports it.
+     *
+     * @param action the REST resource, such as "stop"
+     * @param done the action's participle for the error message, such as "stopped"
+     */
     private void changeState(String name, String action, String done, Predicate<Connector> condition) {
         http.send("PUT", path(name, action), null);
         Supplier<Optional<Connector>> reached = () -> connectors().stream()

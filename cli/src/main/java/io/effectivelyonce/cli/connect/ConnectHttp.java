@@ -22,7 +22,7 @@ import javax.net.ssl.SSLException;
 
 /** Sends requests to Connect's REST API, and repeats them while the workers rebalance. */
 public final class ConnectHttp {
-    /** Connect's text for a request that a worker could not pass on to the leader. It doesn't name the address. */
+    /** Connect's text for a request that a worker could not forward to the leader. It doesn't name the address. */
     public static final String LEADER_UNREACHABLE = "IO Error trying to forward REST request";
 
     public static final String LEADER_REMEDY =
@@ -34,10 +34,10 @@ public final class ConnectHttp {
      * The timeout for connecting includes the TLS handshake, which can take a new JVM on a busy machine more than five
      * seconds.
      */
-    private static final Duration CONNECTING = Duration.ofSeconds(20);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Duration READING = Duration.ofSeconds(30);
-    private static final Duration CHANGING = Duration.ofMinutes(2);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration CHANGE_TIMEOUT = Duration.ofMinutes(2);
     private static final Pattern TRANSIENT_ERROR = Pattern.compile("(?i)rebalanc|timed out|haven't stopped completely");
     private static final String SILENT = "doesn't respond in time; check the brokers, because a worker waits for them."
             + " If they are healthy, check --connect, and see the worker's log";
@@ -56,7 +56,7 @@ public final class ConnectHttp {
         this.address = address.replaceFirst("/+$", "");
         this.authorization = login.map(text -> "Basic " + Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
         HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECTING);
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         if (address.startsWith("https")) {
             builder.sslContext(ConnectTls.of(worker, authorities));
         }
@@ -69,7 +69,7 @@ public final class ConnectHttp {
 
     /** @param body the object to send as JSON, or null for a request without a body */
     JsonNode send(String method, String path, Object body) {
-        Duration limit = method.equals("GET") ? READING : CHANGING;
+        Duration limit = method.equals("GET") ? READ_TIMEOUT : CHANGE_TIMEOUT;
         String json = body == null ? "" : JSON.valueToTree(body).toString();
         HttpRequest request = request(path, limit)
                 .header("Content-Type", "application/json")
@@ -84,12 +84,12 @@ public final class ConnectHttp {
      * request for a single connector unanswered until then, whether that connector exists or not.
      */
     void requireStarted() {
-        int health = exchange(request("/health", READING).build(), SILENT).statusCode();
+        int health = exchange(request("/health", READ_TIMEOUT).build(), SILENT).statusCode();
         if (health == 503) {
             throw failure(STARTING);
         }
         if (health == 404) {
-            exchange(request("/connectors/any", READING).build(), STARTING);
+            exchange(request("/connectors/any", READ_TIMEOUT).build(), STARTING);
         }
     }
 
@@ -118,6 +118,7 @@ public final class ConnectHttp {
         }
     }
 
+    /** Returns empty if the request should be repeated, and throws for any other error. */
     private Optional<JsonNode> bodyUnlessBusy(HttpResponse<String> response) {
         int status = response.statusCode();
         if (status == 401 || status == 403) {

@@ -46,15 +46,15 @@ final class ConnectTls {
     }
 
     /** Returns null if the worker has no such store, which makes Java use its default. */
-    private static KeyStore store(Map<String, String> own) throws GeneralSecurityException, IOException {
-        if (!own.containsKey("location")) {
+    private static KeyStore store(Map<String, String> options) throws GeneralSecurityException, IOException {
+        if (!options.containsKey("location")) {
             return null;
         }
-        KeyStore store = KeyStore.getInstance(own.getOrDefault("type", "JKS"));
+        KeyStore store = KeyStore.getInstance(options.getOrDefault("type", "JKS"));
         store.load(
                 new ByteArrayInputStream(ConfigFiles.bytes(
-                        ConfigFiles.path("a location in listeners.https.ssl.*", own.get("location")))),
-                own.containsKey("password") ? own.get("password").toCharArray() : null);
+                        ConfigFiles.path("a location in listeners.https.ssl.*", options.get("location")))),
+                options.containsKey("password") ? options.get("password").toCharArray() : null);
         return store;
     }
 

@@ -28,12 +28,16 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     private static final Pattern WITHOUT_VALUES = Pattern.compile(
             "(?m)^(?:Caused by: )?(?:io\\.effectivelyonce\\.[\\w.]+|[\\w.]+\\.(?:Connect|Config|Debezium))Exception: (.*)");
 
-    /** Matches Kafka's refusal of a login or of access. Its message names at most a topic, a group or a producer. */
-    private static final Pattern REFUSAL = Pattern.compile(
+    /**
+     * Matches the exception with which Kafka denies a login or access. Its message names at most a topic, a group or a
+     * producer.
+     */
+    private static final Pattern DENIAL = Pattern.compile(
             "(?m)^(?:Caused by: )?org\\.apache\\.kafka\\.common\\.errors\\.(\\w*Auth(?:orization|entication)Exception: .*)");
 
     public static final String GROUP = "consumer.override.group.id";
 
+    /** Connect's message for a task that a converter or a transform has failed. */
     private static final String BEFORE_THE_SINK = "Tolerance exceeded in error handler";
 
     public String name() {
@@ -84,10 +88,11 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
 
     /** Returns the name of a sink's consumer group, in which references to config providers are not resolved. */
     public String group() {
-        String own = written(GROUP);
-        return own.isEmpty() ? "connect-" + name() : own;
+        String override = written(GROUP);
+        return override.isEmpty() ? "connect-" + name() : override;
     }
 
+    /** Returns whether Connect reports this state, such as RUNNING, for the connector itself. A file has no state. */
     public boolean is(String state) {
         return status.filter(node -> node.at("/connector/state").asText().equals(state))
                 .isPresent();
@@ -150,6 +155,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     }
 
     private static String failureIn(String trace) {
+        // A sink puts whatever may quote the record after this separator.
         String why = reasonIn(trace).split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0];
         String cause =
                 StackTraces.rootCause(trace).map(name -> " (" + name + ")").orElse("");
@@ -157,23 +163,27 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
                 .replace(BEFORE_THE_SINK, "a converter or transform can't read a record" + cause);
     }
 
+    /**
+     * Returns the innermost message that is safe to print, unless an outer one names a record. Without any such message
+     * it returns the class of the exception.
+     */
     private static String reasonIn(String trace) {
         Optional<String> reason = WITHOUT_VALUES
                 .matcher(trace)
                 .results()
                 .map(found -> found.group(1))
                 .reduce((outer, inner) -> RecordPosition.namedIn(outer).isPresent() ? outer : inner);
-        Matcher refusal = REFUSAL.matcher(trace);
-        if (refusal.find()) {
+        Matcher denial = DENIAL.matcher(trace);
+        if (denial.find()) {
             // For some requests, only Connect's own exception names the topic.
-            return reason.map(outer -> outer.replaceFirst("[.:\\s]*$", ": ")).orElse("") + refusal.group(1);
+            return reason.map(outer -> outer.replaceFirst("[.:\\s]*$", ": ")).orElse("") + denial.group(1);
         }
         return reason.orElseGet(() -> trace.split("[:\n]", 2)[0]);
     }
 
     /** Returns whether the connector or a task has failed because Kafka refuses its login or one of its requests. */
     public boolean isDeniedByKafka() {
-        return traces().anyMatch(REFUSAL.asPredicate());
+        return traces().anyMatch(DENIAL.asPredicate());
     }
 
     /** Returns the positions of the records at which tasks have failed, each with the reason for the failure. */

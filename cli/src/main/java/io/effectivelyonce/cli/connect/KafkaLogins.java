@@ -37,22 +37,23 @@ public final class KafkaLogins {
 
     private final WorkerConfig worker;
     private final Optional<String> bootstrap;
-    private final Map<String, String> own;
+    /** The settings of {@code --command-config} that the CLI uses. */
+    private final Map<String, String> ofOperator;
 
     public KafkaLogins(WorkerConfig worker, Optional<String> bootstrap, Map<String, String> commandConfig) {
         this.worker = worker;
         this.bootstrap = bootstrap;
-        this.own = new HashMap<>(commandConfig);
-        own.keySet().removeIf(IS_FOR_CONNECTING.negate());
+        this.ofOperator = new HashMap<>(commandConfig);
+        ofOperator.keySet().removeIf(IS_FOR_CONNECTING.negate());
         if (!commandConfig.isEmpty()) {
             // As in Kafka's tools, the address on the command line replaces that in the file.
-            bootstrap.ifPresent(address -> own.put(ADDRESS, address));
+            bootstrap.ifPresent(address -> ofOperator.put(ADDRESS, address));
         }
     }
 
     /** Returns whether every client gets the operator's address, even if its connector names other brokers. */
     public boolean replacesAddresses() {
-        return own.containsKey(ADDRESS);
+        return ofOperator.containsKey(ADDRESS);
     }
 
     public ClientSettings consumer(Connector connector) {
@@ -68,11 +69,12 @@ public final class KafkaLogins {
         return client("consumer.", Map.of());
     }
 
-    /** Returns the settings with which the worker reads its own topics. */
+    /** Returns the settings with which the worker reads Connect's internal topics. */
     public ClientSettings worker() {
         return client("", Map.of()).with(ISOLATION, "read_committed");
     }
 
+    /** @param prefix "consumer." or "producer.", or empty for the worker's own clients */
     private ClientSettings client(String prefix, Map<String, String> connector) {
         Map<String, String> overrides = ConfigFiles.under(prefix + "override.", connector);
         Map<String, String> chosen = worker.unresolved("");
@@ -81,19 +83,19 @@ public final class KafkaLogins {
         bootstrap.ifPresent(address -> chosen.put(ADDRESS, address));
         chosen.putAll(overrides);
         chosen.keySet().removeIf(IS_INHERITED.negate());
-        if (own.containsKey("security.protocol")) {
+        if (ofOperator.containsKey("security.protocol")) {
             // Such a file is complete, as Kafka's tools need it. The worker's key store or login handler would spoil
             // it.
             chosen.keySet().removeIf(IS_SECURITY);
         }
-        chosen.putAll(own);
+        chosen.putAll(ofOperator);
         if (!chosen.containsKey(ADDRESS)) {
             throw CommandException.usage("Kafka's address is missing; give --worker-config or --bootstrap-server");
         }
         Map<String, Object> settings = new HashMap<>(worker.resolve(chosen));
         settings.putIfAbsent("request.timeout.ms", REQUEST_TIMEOUT_MS);
-        if (!own.containsKey("request.timeout.ms")) {
-            // Kafka refuses a call timeout below the request timeout, but adjusts its own default.
+        if (!ofOperator.containsKey("request.timeout.ms")) {
+            // Kafka refuses a call timeout below the request timeout, but adjusts its default.
             settings.putIfAbsent("default.api.timeout.ms", CALL_TIMEOUT_MS);
         }
         settings.put("enable.metrics.push", false);
@@ -101,8 +103,9 @@ public final class KafkaLogins {
         return new ClientSettings(settings, origin(prefix, overrides));
     }
 
+    /** Returns where the login comes from, for error messages. */
     private String origin(String prefix, Map<String, String> overrides) {
-        if (own.keySet().stream().anyMatch(IS_SECURITY)) {
+        if (ofOperator.keySet().stream().anyMatch(IS_SECURITY)) {
             return "--command-config";
         }
         return overrides.keySet().stream().anyMatch(IS_LOGIN)

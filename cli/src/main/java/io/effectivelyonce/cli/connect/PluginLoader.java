@@ -17,16 +17,16 @@ final class PluginLoader extends URLClassLoader {
 
     private static final Pattern SHARED = Pattern.compile("(javax?|org\\.slf4j|org\\.apache\\.kafka)\\..*");
 
-    private final Predicate<String> own;
+    private final Predicate<String> isPreferred;
 
     PluginLoader(List<Path> jars) {
         this(jars, SHARED.asMatchPredicate().negate());
     }
 
-    /** @param own selects the names of the classes that are loaded from the plugin's jars first */
-    PluginLoader(List<Path> jars, Predicate<String> own) {
+    /** @param isPreferred selects the names of the classes that are loaded from the plugin's jars first */
+    PluginLoader(List<Path> jars, Predicate<String> isPreferred) {
         super(jars.stream().map(PluginLoader::url).toArray(URL[]::new), PluginLoader.class.getClassLoader());
-        this.own = own;
+        this.isPreferred = isPreferred;
     }
 
     private static URL url(Path jar) {
@@ -40,7 +40,7 @@ final class PluginLoader extends URLClassLoader {
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
-            if (own.test(name)
+            if (isPreferred.test(name)
                     && findLoadedClass(name) == null
                     && findResource(name.replace('.', '/') + ".class") != null) {
                 return findClass(name);

@@ -35,7 +35,9 @@ public final class Plugins {
     public record Loaded<T>(T plugin, String type, String version, boolean bundled) {}
 
     private final List<Path> path;
+    /** Empty if the worker's Kafka jars were not found. */
     private final Optional<WorkerKafkaJars> ofWorker;
+    /** Null until {@link #installed()} has searched the plugin path. */
     private List<ClassLoader> installed;
 
     /** @param libs the folders besides the plugin path that may contain the worker's own Kafka jars */
@@ -78,6 +80,7 @@ public final class Plugins {
                 inContextOf(type, () -> jars.load(kind, type.getName()).plugin()));
     }
 
+    /** Configures the plugin in the context of its class loader, and returns it. */
     public static <T> T configured(T plugin, Consumer<T> configure) {
         return inContextOf(plugin.getClass(), () -> {
             try {
@@ -111,6 +114,7 @@ public final class Plugins {
         T run() throws ReflectiveOperationException;
     }
 
+    /** Runs the work with the class's loader as the thread's context class loader, as a worker does for a plugin. */
     private static <T> T inContextOf(Class<?> type, Loading<T> loading) {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(type.getClassLoader());

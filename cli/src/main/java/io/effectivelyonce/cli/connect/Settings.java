@@ -19,6 +19,7 @@ public final class Settings {
     /** These traits come from the unresolved options, so their texts can be printed. Only our sinks have traits. */
     private final Optional<SinkTraits> asWritten;
 
+    /** These traits come from the resolved options. The field is null until {@link #traits()} is called. */
     private SinkTraits traits;
 
     public Settings(Connector connector, WorkerConfig worker) {
@@ -87,6 +88,11 @@ public final class Settings {
         return CommandException.valueOr(() -> (Long) ConfigDef.parseType(option, value, ConfigDef.Type.LONG), 0L);
     }
 
+    /**
+     * Returns a property of the worker, or an empty text if it isn't set.
+     *
+     * @throws CommandException if the worker's properties were not given
+     */
     public String ofWorker(String option) {
         return requireResolved(
                 option, worker.option(option).orElseThrow(() -> new CommandException("--worker-config is missing")));

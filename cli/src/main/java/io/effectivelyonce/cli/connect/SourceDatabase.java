@@ -33,7 +33,7 @@ public final class SourceDatabase {
 
     private static final String CONNECTION_FACTORY = "connection.factory.class";
 
-    /** These options of Debezium become the URL and the credentials, and so aren't passed on as properties. */
+    /** These options of Debezium become the URL and the credentials, and so aren't handed on as properties. */
     private static final Set<String> NOT_FOR_DRIVER =
             Set.of("hostname", "port", "dbname", "user", "password", CONNECTION_FACTORY);
 
@@ -75,12 +75,12 @@ public final class SourceDatabase {
         String url = RawOptions.text(options, CONNECTION_FACTORY).endsWith(".PostgresAwsIamConnectionFactory")
                 ? "jdbc:aws-wrapper:postgresql://" + address + "?wrapperPlugins=iam"
                 : "jdbc:postgresql://" + address;
-        Map<String, String> passed = new HashMap<>(options);
-        passed.keySet().removeIf(name -> !name.startsWith("ssl") && !isForPlugin(name, url, options));
-        return login(url, passed, debezium);
+        Map<String, String> forDriver = new HashMap<>(options);
+        forDriver.keySet().removeIf(name -> !name.startsWith("ssl") && !isForPlugin(name, url, options));
+        return login(url, forDriver, debezium);
     }
 
-    /** A plugin may read any property, so it gets all that our own connectors would accept. */
+    /** A plugin may read any property, so it gets all that this project's connectors would accept. */
     private static boolean isForPlugin(String name, String url, Map<String, String> options) {
         return DriverPlugins.areNamedBy(url, options.keySet())
                 && !NOT_FOR_DRIVER.contains(name)

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.config.provider.ConfigProvider;
@@ -28,10 +29,13 @@ public final class WorkerConfig {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w-]+):[^}]*}");
 
     private final Map<String, String> props = new HashMap<>();
+    /** Those of the {@link #providerNames} that have been loaded so far. */
     private final Map<String, ConfigProvider> providers = new HashMap<>();
+
     private final Set<String> providerNames = new HashSet<>();
     private final Plugins plugins;
-    private final boolean given;
+    /** True if the operator has given {@code --worker-config}. */
+    private final boolean hasFile;
 
     /**
      * @param commandConfig the operator's own properties, whose config providers are added to the worker's
@@ -45,7 +49,7 @@ public final class WorkerConfig {
             // The worker's isolation level is unknown, and the CLI must not give a sink a record that was aborted.
             props.put("consumer.isolation.level", "read_committed");
         }
-        this.given = file.isPresent();
+        this.hasFile = file.isPresent();
         List<Path> configured = RawOptions.list(props, "plugin.path").stream()
                 .map(folder -> ConfigFiles.path("plugin.path", folder))
                 .toList();
@@ -63,9 +67,11 @@ public final class WorkerConfig {
     }
 
     private ConfigProvider provider(String name) {
-        Map<String, String> own = ConfigFiles.under("config.providers." + name + ".", props);
-        Plugins.Loaded<ConfigProvider> loaded = plugins.load(ConfigProvider.class, RawOptions.text(own, "class"), "");
-        return Plugins.configured(loaded.plugin(), provider -> provider.configure(ConfigFiles.under("param.", own)));
+        Map<String, String> options = ConfigFiles.under("config.providers." + name + ".", props);
+        Plugins.Loaded<ConfigProvider> loaded =
+                plugins.load(ConfigProvider.class, RawOptions.text(options, "class"), "");
+        return Plugins.configured(
+                loaded.plugin(), provider -> provider.configure(ConfigFiles.under("param.", options)));
     }
 
     public Plugins plugins() {
@@ -87,12 +93,14 @@ public final class WorkerConfig {
      * Returns the {@code auto.offset.reset} of the worker's consumers; empty if the worker's properties were not given.
      */
     public Optional<String> offsetReset(String byDefault) {
-        return given ? Optional.of(under("consumer.auto.offset.").getOrDefault("reset", byDefault)) : Optional.empty();
+        return hasFile
+                ? Optional.of(under("consumer.auto.offset.").getOrDefault("reset", byDefault))
+                : Optional.empty();
     }
 
     /** Returns a property, or an empty text if it isn't set; empty if the worker's properties were not given. */
     public Optional<String> option(String name) {
-        return given ? Optional.of(resolve(name, RawOptions.text(props, name))) : Optional.empty();
+        return hasFile ? Optional.of(resolve(name, RawOptions.text(props, name))) : Optional.empty();
     }
 
     public Optional<String> configTopic() {
@@ -128,29 +136,33 @@ public final class WorkerConfig {
         }
         Map<String, String> resolved =
                 new ConfigTransformer(providers).transform(needed).data();
-        resolved.forEach((key, value) -> REFERENCE
-                .matcher(config.get(key))
-                .results()
-                .filter(reference -> value.contains(reference.group()) && mayBeProvider(reference.group(1)))
-                .findFirst()
-                .ifPresent(reference -> {
-                    throw new CommandException(reference.group() + " in " + key + " has no value here; " + remedy());
-                }));
+        resolved.forEach((key, value) -> requireResolved(key, config.get(key), value));
         return resolved;
     }
 
+    /** Kafka leaves a reference in place if no provider has a value for it. */
+    private void requireResolved(String option, String written, String resolved) {
+        Matcher reference = REFERENCE.matcher(written);
+        while (reference.find()) {
+            if (resolved.contains(reference.group()) && mayBeProvider(reference.group(1))) {
+                throw new CommandException(reference.group() + " in " + option + " has no value here; " + remedy());
+            }
+        }
+    }
+
     private String remedy() {
-        if (given && providerNames.isEmpty()) {
+        if (hasFile && providerNames.isEmpty()) {
             return "--worker-config has no config.providers, and a worker without them takes the reference for the"
                     + " value. Ask the worker's owner to add the provider, or write the value itself";
         }
-        return (given ? "" : "give --worker-config, and ")
+        return (hasFile ? "" : "give --worker-config, and ")
                 + "export all variables that the worker has, or run this where its files are, or see"
                 + " docs/operating/cli.md#use-your-own-login";
     }
 
+    /** A sink's templates look like references too, so a name counts only if it may be that of a config provider. */
     private boolean mayBeProvider(String name) {
-        return !given || providerNames.isEmpty() || providerNames.contains(name);
+        return !hasFile || providerNames.isEmpty() || providerNames.contains(name);
     }
 
     /** Replaces the references in the value of one option. */

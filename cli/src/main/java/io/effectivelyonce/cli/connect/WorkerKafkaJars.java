@@ -18,14 +18,14 @@ final class WorkerKafkaJars {
 
     private static final Pattern JAR =
             Pattern.compile("(connect-api|connect-json|connect-transforms|kafka-clients)-(\\d.*)\\.jar");
-    private static final Pattern OWN = Pattern.compile(
+    private static final Pattern FROM_WORKER = Pattern.compile(
             "org\\.apache\\.kafka\\.(connect\\.(transforms|json|storage)|common\\.config|common\\.utils)\\..*");
 
     private final ClassLoader loader;
     private final String version;
 
     private WorkerKafkaJars(List<Path> jars) {
-        this.loader = new PluginLoader(jars, OWN.asMatchPredicate());
+        this.loader = new PluginLoader(jars, FROM_WORKER.asMatchPredicate());
         // The version is taken from the file's name, because the classes would report the CLI's Kafka version.
         this.version = JAR.matcher(jars.get(0).getFileName().toString()).replaceFirst("$2");
     }

@@ -33,11 +33,11 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
     /** Prints the outcomes, and returns whether all were as expected. */
     public boolean run(Path file, boolean withRetries) {
         // Reading the lines needs the converters and the sink, which an invalid configuration can't supply.
-        if (!isValid(false)) {
+        if (!isValid(/* withServers= */ false)) {
             return false;
         }
         List<TestRecord> records = RecordsFile.read(file, sink);
-        if (!isValid(true)) {
+        if (!isValid(/* withServers= */ true)) {
             return false;
         }
         List<InspectedRecord> before =
@@ -67,16 +67,21 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
         return problems.isEmpty();
     }
 
+    /**
+     * @param before what the target showed of each record before the test
+     * @param results gets each result at once, so that it is printed even if a later record stops the task
+     */
     private void deliverAll(
             DetachedTask task, List<TestRecord> records, List<InspectedRecord> before, List<RecordResult> results) {
-        SharedIdCheck identities = new SharedIdCheck(sink);
+        SharedIdCheck sharedIds = new SharedIdCheck(sink);
         for (int i = 0; i < records.size(); i++) {
             report.progress("delivering records", i, records.size());
             TestRecord record = records.get(i);
             Optional<String> id = sink.records().id(record.record());
             Result first = deliver(task, record, record.record());
-            Optional<String> fault = identities.check(record.line(), before.get(i), first.outcome());
-            results.add(new RecordResult(record, id, fault, first, Optional.empty(), Optional.empty()));
+            Optional<String> fault = sharedIds.check(record.line(), before.get(i), first.outcome());
+            results.add(new RecordResult(
+                    record, id, fault, first, /* retry= */ Optional.empty(), /* repetition= */ Optional.empty()));
         }
         if (results.stream().noneMatch(result -> result.first().outcome() == Outcome.APPLIED)) {
             results.replaceAll(RecordResult::inTestWithoutEffect);

@@ -36,6 +36,7 @@ final class RecordLine {
 
     private final String text;
     private final JsonParser parser;
+    /** The fields that have been read so far, without the ending {@code -base64}. */
     private final Set<String> given = new HashSet<>();
 
     Optional<String> topic = Optional.empty();

@@ -45,6 +45,7 @@ final class RecordsFile {
         if (lines.isEmpty()) {
             throw CommandException.usage(file + " has no records; write one JSON object on each line");
         }
+        // All first deliveries get their offsets before any retry does.
         Map<Integer, ConsumerRecord<byte[], byte[]>> first = new HashMap<>();
         lines.forEach((number, line) -> first.put(number, atNextOffset(line)));
         List<TestRecord> records = new ArrayList<>();

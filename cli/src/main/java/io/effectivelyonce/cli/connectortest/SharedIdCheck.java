@@ -14,7 +14,7 @@ import java.util.Optional;
  * Finds the records of a test that lose their effect because another event has their id, version or idempotency key.
  */
 final class SharedIdCheck {
-    private static final String OWN_ID = "; set event.id.from to an id that each event has for itself";
+    private static final String ID_REMEDY = "; set event.id.from to an id that each event has for itself";
 
     private record Line(int number, InspectedRecord record) {}
 
@@ -35,23 +35,23 @@ final class SharedIdCheck {
         if (outcome == Outcome.REJECTED || outcome == Outcome.FILTERED) {
             return Optional.empty();
         }
-        Line own = new Line(line, record);
-        Optional<Line> sameId = record.id().map(id -> firstLines.putIfAbsent(id, own));
+        Line current = new Line(line, record);
+        Optional<Line> sameId = record.id().map(id -> firstLines.putIfAbsent(id, current));
         Optional<Line> sameVersion = sink.records()
                 .writeSet(record.raw())
                 .filter(writes -> writes.version().isPresent())
-                .map(writes -> firstLines.putIfAbsent(writes, own));
+                .map(writes -> firstLines.putIfAbsent(writes, current));
         if (outcome != Outcome.DUPLICATE) {
             return sameId.filter(first -> sendsKey(record) && writesOtherData(first.record(), record))
                     .map(first -> "its request has the idempotency key of line " + first.number()
-                            + " but other contents, so the service would ignore or refuse it" + OWN_ID);
+                            + " but other contents, so the service would ignore or refuse it" + ID_REMEDY);
         }
         if (record.isKnownToTarget()) {
             return Optional.of(RecordResult.ALREADY_THERE);
         }
         return sameId.filter(first -> hasOtherValue(first.record(), record) || writesOtherData(first.record(), record))
                 .map(first -> "it has the event id of line " + first.number()
-                        + " but another value or key, so it was dropped" + OWN_ID)
+                        + " but another value or key, so it was dropped" + ID_REMEDY)
                 .or(() -> sameVersion
                         .filter(first -> writesOtherData(first.record(), record))
                         .map(first -> "it has the key and the version of line " + first.number()

@@ -30,7 +30,7 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
         NOT_DUE,
         PUBLISHED,
         QUARANTINED,
-        /** The polling source has marked the row as published, but no record of the row was found. */
+        /** The polling source has set the row as published, but no record of the row was found. */
         MARKED,
         /** Debezium has read past the row, but no record of the row was found. */
         MISSING,

@@ -31,7 +31,7 @@ import org.apache.kafka.connect.data.Struct;
 
 /**
  * Traces chosen events through the outbox of one polling source. A row counts as published only if Kafka has its
- * record, whatever its mark says.
+ * record, whatever its published column says.
  */
 public final class OutboxTrace {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -66,7 +66,7 @@ public final class OutboxTrace {
     }
 
     private void trace(OutboxInspector outbox) throws SQLException {
-        // The table is read before Kafka, because a row is marked only after its record has been written.
+        // The table is read before Kafka, because a row is set as published only after its record has been written.
         Map<String, OutboxRowState> inTable = inTable(outbox);
         OutboxTopics outboxTopics = new OutboxTopics(connector, cluster);
         Set<String> topics = outboxTopics.names();
@@ -77,12 +77,12 @@ public final class OutboxTrace {
                 record -> search.keys().contains(Texts.of(record.key()))
                         || outboxTopics.idOf(record).filter(ids::contains).isPresent();
         for (ConsumerRecord<byte[], byte[]> record :
-                search.matching(topics, cluster.reader(connector, topics, true), chosen)) {
+                search.matching(topics, cluster.reader(connector, topics, /* committedOnly= */ true), chosen)) {
             Optional<String> id = outboxTopics.idOf(record);
             Optional<String> fault = OutboxTopics.faultOf(record);
             boolean pending = id.isPresent() && inTable.get(id.get()) == OutboxRowState.WAITING;
             RowOutcome outcome = fault.isPresent() ? RowOutcome.QUARANTINED : RowOutcome.PUBLISHED;
-            String why = fault.orElse(pending ? "its row is not marked yet" : "");
+            String why = fault.orElse(pending ? "its row is not set as published yet" : "");
             add(id, outcome, Optional.of(RecordPosition.of(record)), why);
             id.ifPresent(withoutRecord::remove);
         }
@@ -96,12 +96,13 @@ public final class OutboxTrace {
             case WAITING -> "see: effectively-once status " + connector;
             case NOT_DUE -> "the time in due.column has not come";
             case MARKED ->
-                "its row is marked" + noRecord + ": a transform has dropped it, another relay has sent it"
+                "its row is set as published" + noRecord + ": a transform has dropped it, another relay has sent it"
                         + " elsewhere, or the record has expired or is older than --since";
             case EXCLUDED ->
-                "its row doesn't meet pending.condition, or is pending but has a mark" + noRecord
+                "its row doesn't meet pending.condition, or is pending although its published column is set" + noRecord
                         + "; look at the row's status";
         };
+        // The other states have the same names as their outcomes.
         RowOutcome outcome =
                 state == OutboxRowState.EXCLUDED ? RowOutcome.NOT_PENDING : RowOutcome.valueOf(state.name());
         add(Optional.of(id), outcome, Optional.empty(), why);
@@ -114,6 +115,7 @@ public final class OutboxTrace {
                 outbox.router().map(router -> router.column(RouterOptions.KEY)).orElse("");
         for (String wanted : search.keys()) {
             outbox.withKey(wanted, entry -> {
+                // The source's record has the form of Debezium's change event, whose field "after" is the row.
                 if (hasKey(((Struct) entry.record().value()).getStruct("after"), key, wanted)) {
                     states.put(EventSearch.canonical(entry.id()), entry.state());
                 }

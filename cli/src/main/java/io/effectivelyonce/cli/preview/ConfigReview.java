@@ -19,7 +19,7 @@ import org.apache.kafka.common.KafkaException;
  * a record, which the topic of a new pipeline lacks.
  *
  * @param shared a warning for each deployed sink whose events the file would take
- * @param changed the harmful edits; empty unless a file was compared, so that no outage passes for a harmless file
+ * @param changed the harmful edits; empty unless a file was compared, so that no outage is taken for a harmless file
  */
 public record ConfigReview(List<String> shared, Optional<List<String>> changed, List<String> advice) {
 

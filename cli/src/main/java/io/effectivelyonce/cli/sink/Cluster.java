@@ -33,7 +33,9 @@ public final class Cluster implements AutoCloseable {
     private final KafkaLogins logins;
     private final Map<ClientSettings, KafkaAdmin> admins = new ConcurrentHashMap<>();
     private final Map<ClientSettings, TopicReader> readers = new ConcurrentHashMap<>();
+    /** All sinks that {@link #asSink} has created, so that they can be closed. */
     private final List<Sink> sinks = new CopyOnWriteArrayList<>();
+
     private ConnectClient connect;
 
     public Cluster(ClusterOptions options, Report report) {
@@ -50,7 +52,7 @@ public final class Cluster implements AutoCloseable {
         return logins;
     }
 
-    /** Returns whether the operator has their own Kafka login, and so isn't expected to have the worker's secrets. */
+    /** Returns whether the operator has given a Kafka login, and so isn't expected to have the worker's secrets. */
     public boolean usesOperatorsLogin() {
         return options.commandConfig.isPresent();
     }
@@ -132,7 +134,10 @@ public final class Cluster implements AutoCloseable {
         return admins.computeIfAbsent(settings, absent -> new KafkaAdmin(settings, report));
     }
 
-    /** Returns a login that may read a source's topics. A source only writes them, so its own login may not do. */
+    /**
+     * Returns a login that may read a source's topics. A source only writes them, so the source's login may lack that
+     * right.
+     */
     public ClientSettings loginToRead(Connector source, Collection<String> topics) {
         return firstThatMayRead(
                 topics, List.of(() -> logins.consumer(source), () -> logins.producer(source), logins::defaultConsumer));

@@ -9,10 +9,10 @@ public enum DeliveryKind {
     private final String answer;
     private final String possibleEffect;
 
-    DeliveryKind(String noun, String answer, String doubt) {
+    DeliveryKind(String noun, String answer, String possibleEffect) {
         this.noun = noun;
         this.answer = answer;
-        this.possibleEffect = doubt;
+        this.possibleEffect = possibleEffect;
     }
 
     public String noun() {

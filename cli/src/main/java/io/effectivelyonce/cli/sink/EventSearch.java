@@ -24,6 +24,7 @@ import picocli.CommandLine.Option;
 
 /** The options that select events by key, id or position, and the search of a topic for those events. */
 public final class EventSearch {
+    /** A search fails if more records than this match. */
     public static final int MOST = 1_000;
 
     @Option(
@@ -51,6 +52,7 @@ public final class EventSearch {
             description = "Search only from this time on, such as 2h, 3d or 2026-12-01T08:00:00Z.")
     Instant since = Instant.EPOCH;
 
+    /** Caches the results of {@link #ids(RecordInspector)}. */
     private final Map<RecordInspector, Set<String>> storedIds = new HashMap<>();
 
     /** Returns the ids as the operator typed them. */
@@ -89,6 +91,7 @@ public final class EventSearch {
         if (isEmpty()) {
             throw CommandException.usage("choose events with --key, --id or --record");
         }
+        // Java puts this character in place of the bytes of an argument that it can't decode.
         if ((keys.toString() + ids).contains("\uFFFD")) {
             throw CommandException.usage("a key or id has characters that the locale lacks; set LC_ALL=C.UTF-8");
         }

@@ -13,26 +13,27 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
 /**
- * Moves the offsets of a stopped sink, and writes the time of the move into their commit metadata. That note tells
+ * Moves the offsets of a stopped sink, and writes the time of the move into their commit metadata. That time tells
  * {@code status} that a replay is the reason for the lag, and the tasks' next commit replaces it.
  *
  * <p>Connect changes the JDBC sink's offsets table before Kafka's offsets, so that sink may read records again even if
  * Kafka has refused the move.
  */
 public final class OffsetMover {
-    private static final String NOTE = "eo1 MOVED ";
-    private static final Pattern NOTED = Pattern.compile(NOTE + "(\\d{1,12})");
+    private static final String PREFIX = "eo1 MOVED ";
+    private static final Pattern MOVED = Pattern.compile(PREFIX + "(\\d{1,12})");
 
     private OffsetMover() {}
 
-    public static void to(List<RecordPosition> targets, Sink sink) {
-        sink.connect().moveOffsets(sink.connector(), targets);
-        String note = NOTE + Instant.now().getEpochSecond();
-        Function<RecordPosition, OffsetAndMetadata> noted = target -> new OffsetAndMetadata(target.offset(), note);
+    public static void to(List<RecordPosition> newOffsets, Sink sink) {
+        sink.connect().moveOffsets(sink.connector(), newOffsets);
+        String metadata = PREFIX + Instant.now().getEpochSecond();
+        Function<RecordPosition, OffsetAndMetadata> commitOf =
+                position -> new OffsetAndMetadata(position.offset(), metadata);
         try {
-            sink.admin().commit(sink.group(), targets.stream().collect(toMap(RecordPosition::partition, noted)));
+            sink.admin().commit(sink.group(), newOffsets.stream().collect(toMap(RecordPosition::partition, commitOf)));
         } catch (CommandException e) {
-            // The sink must be resumed even without the note.
+            // The sink must be resumed even without the metadata.
             sink.cluster()
                     .report()
                     .warn("status may call " + sink.name() + " behind before its next commit: " + e.getMessage());
@@ -41,7 +42,7 @@ public final class OffsetMover {
 
     /** Returns when the CLI moved the sink to this offset, or empty if a task committed the offset. */
     public static Optional<Instant> timeOf(OffsetAndMetadata commit) {
-        return Optional.of(NOTED.matcher(commit.metadata()))
+        return Optional.of(MOVED.matcher(commit.metadata()))
                 .filter(Matcher::matches)
                 .map(found -> Instant.ofEpochSecond(Long.parseLong(found.group(1))));
     }

@@ -76,15 +76,18 @@ final class RecordDecoder {
      * @throws RecordException if a converter or a transform fails
      */
     Optional<SinkRecord> decode(ConsumerRecord<byte[], byte[]> raw) {
-        Optional<SinkRecord> record = Optional.of(with(raw, value(raw)));
+        Optional<SinkRecord> record = Optional.of(sinkRecord(raw, value(raw)));
         for (UnaryOperator<SinkRecord> transform : transforms) {
             record = record.map(transform);
         }
-        return record.map(decoded -> marked(raw, decoded));
+        return record.map(decoded -> flagIfRestamped(raw, decoded));
     }
 
-    /** The mark is added after the transforms, because they return records of the plain class. */
-    private static SinkRecord marked(ConsumerRecord<byte[], byte[]> raw, SinkRecord decoded) {
+    /**
+     * Wraps a record whose timestamp a dead letter queue has replaced, so that the sink can tell. This comes after the
+     * transforms, because they return records of the plain class.
+     */
+    private static SinkRecord flagIfRestamped(ConsumerRecord<byte[], byte[]> raw, SinkRecord decoded) {
         return RecordPosition.isRestamped(raw) ? new RestampedRecord(decoded) : decoded;
     }
 
@@ -94,7 +97,7 @@ final class RecordDecoder {
      */
     Optional<SinkRecord> withoutValue(ConsumerRecord<byte[], byte[]> raw) {
         return transforms.isEmpty()
-                ? unlessInvalid(() -> Optional.of(marked(raw, with(raw, SchemaAndValue.NULL))))
+                ? unlessInvalid(() -> Optional.of(flagIfRestamped(raw, sinkRecord(raw, SchemaAndValue.NULL))))
                 : Optional.empty();
     }
 
@@ -129,7 +132,7 @@ final class RecordDecoder {
         return stage(RecordInspector.KEY_STAGE, () -> keys.toConnectData(raw.topic(), raw.headers(), raw.key()));
     }
 
-    private SinkRecord with(ConsumerRecord<byte[], byte[]> raw, SchemaAndValue value) {
+    private SinkRecord sinkRecord(ConsumerRecord<byte[], byte[]> raw, SchemaAndValue value) {
         SchemaAndValue key = key(raw);
         ConnectHeaders converted = new ConnectHeaders();
         for (Header header : raw.headers()) {
@@ -179,20 +182,22 @@ final class RecordDecoder {
      * column are.
      */
     private static Optional<String> detailOf(RuntimeException failure) {
-        boolean own = failure instanceof DataException
+        boolean isFromExactConverter = failure instanceof DataException
                 && Arrays.stream(failure.getStackTrace())
                         .limit(1)
                         .anyMatch(frame -> frame.getClassName().equals(ExactJsonConverter.class.getName()));
-        return own ? Optional.of(failure.getMessage()) : ConfigFiles.positionIn(failure);
+        return isFromExactConverter ? Optional.of(failure.getMessage()) : ConfigFiles.positionIn(failure);
     }
 
     private Converter converter(String option, boolean isKey) {
-        return converter(Converter.class, option, Converter::config, (plugin, own) -> plugin.configure(own, isKey));
+        return converter(
+                Converter.class, option, Converter::config, (plugin, options) -> plugin.configure(options, isKey));
     }
 
     /**
-     * Returns a converter's class under the empty name, and its options. A connector that names a converter inherits
-     * none of the worker's options for it.
+     * Returns a converter's options by the rest of their names: its class under the empty name, and the others under
+     * names such as {@code .schemas.enable}. A connector that names a converter inherits none of the worker's options
+     * for it.
      */
     private Map<String, String> converterOptions(String option) {
         return config.containsKey(option) ? ConfigFiles.under(option, config) : worker.under(option);
@@ -203,11 +208,11 @@ final class RecordDecoder {
             String option,
             Function<T, ConfigDef> definition,
             BiConsumer<T, Map<String, String>> configure) {
-        Map<String, String> own = converterOptions(option);
-        if (!own.containsKey("")) {
+        Map<String, String> options = converterOptions(option);
+        if (!options.containsKey("")) {
             throw CommandException.usage("the connector uses the worker's " + option + "; give --worker-config");
         }
-        return plugins.create(kind, own.get("").trim(), ConfigFiles.under(".", own), definition, configure);
+        return plugins.create(kind, options.get("").trim(), ConfigFiles.under(".", options), definition, configure);
     }
 
     @SuppressWarnings("unchecked") // A transform returns the kind of record that it is given.

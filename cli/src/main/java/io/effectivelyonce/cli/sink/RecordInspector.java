@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -43,6 +42,20 @@ public final class RecordInspector {
 
     private static final int BATCH = 2_000;
     private static final ValueFormat PRINTED = new ValueFormat(true, false, UnavailableValue.NONE);
+
+    /**
+     * The result of decoding one record.
+     *
+     * @param record empty if a transform drops the record, or if there is a failure
+     */
+    private record Decoded(
+            ConsumerRecord<byte[], byte[]> raw,
+            Optional<SinkRecord> record,
+            Optional<String> id,
+            Optional<Failure> failure) {}
+
+    /** Why a converter or a transform fails on a record, and what the target shows of that record. */
+    private record Failure(String message, Evidence evidence) {}
 
     private final RecordDecoder decoder;
     private final SinkInspector<?> inspector;
@@ -166,13 +179,16 @@ public final class RecordInspector {
     public List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
         List<InspectedRecord> events = new ArrayList<>();
         for (int from = 0; from < records.size(); from += BATCH) {
-            List<SinkRecord> decoded = new ArrayList<>();
-            List<Function<Iterator<Evidence>, InspectedRecord>> waiting =
-                    records.subList(from, Math.min(records.size(), from + BATCH)).stream()
-                            .map(raw -> decodeInto(decoded, raw))
-                            .toList();
-            Iterator<Evidence> found = inspector.lookUp(decoded).iterator();
-            waiting.forEach(event -> events.add(event.apply(found)));
+            List<Decoded> batch = records.subList(from, Math.min(records.size(), from + BATCH)).stream()
+                    .map(this::tryDecode)
+                    .toList();
+            List<SinkRecord> reachingSink =
+                    batch.stream().flatMap(each -> each.record().stream()).toList();
+            // The result has one element for each record that reaches the sink, in their order.
+            Iterator<Evidence> found = inspector.lookUp(reachingSink).iterator();
+            for (Decoded each : batch) {
+                events.add(each.record().isPresent() ? withEvidence(each, found.next()) : withoutRecord(each));
+            }
         }
         return events;
     }
@@ -243,22 +259,23 @@ public final class RecordInspector {
             return new UnrecognisedRetry(
                     "the event id comes from the offset, or a transform makes a new one each time; set event.id.from to"
                             + " an id that the producer gives each event, such as header.id",
-                    false);
+                    /* withSameKey= */ false);
         }
         Optional<WriteSet> first = writeSet(record);
         Optional<WriteSet> second = writeSet(retry);
         if (!first.map(WriteSet::touches).equals(second.map(WriteSet::touches))) {
             return new UnrecognisedRetry(
                     "the key of its row or document comes from the offset, or is new each time; take the key from the record",
-                    false);
+                    /* withSameKey= */ false);
         }
         Evidence evidence = lookUp(List.of(retry)).get(0).evidence();
+        // REPEATABLE means that the target keeps no id of the record. Only an idempotency key has an end of protection.
         if (evidence.finding() == Finding.REPEATABLE
                 && evidence.protectedUntil().isPresent()) {
             return new UnrecognisedRetry(
                     "the request was sent again with the same idempotency key, because there is no delivery.table; only"
                             + " the service prevents a second effect",
-                    true);
+                    /* withSameKey= */ true);
         }
         boolean versioned = evidence.finding() == Finding.REPEATABLE
                 || !first.map(WriteSet::version).equals(second.map(WriteSet::version));
@@ -267,32 +284,37 @@ public final class RecordInspector {
                         ? "the version comes from the offset, so a late retry replaces newer data; set version.from to"
                                 + " a version that the producer gives each event"
                         : evidence.reason(),
-                false);
+                /* withSameKey= */ false);
     }
 
-    /**
-     * Adds the decoded record to the list if it reaches the sink. The returned function takes the record's evidence
-     * from the lookup of that list.
-     */
-    private Function<Iterator<Evidence>, InspectedRecord> decodeInto(
-            List<SinkRecord> decoded, ConsumerRecord<byte[], byte[]> raw) {
+    private Decoded tryDecode(ConsumerRecord<byte[], byte[]> raw) {
         try {
             Optional<SinkRecord> record = decoder.decode(raw);
-            record.ifPresent(decoded::add);
-            Optional<String> id = record.flatMap(inspector::eventId);
-            return found -> new InspectedRecord(
-                    raw,
-                    id,
-                    record.isPresent() ? found.next() : new Evidence(Finding.FILTERED, "a transform drops it"),
-                    Optional.empty(),
-                    record.map(read -> EventContent.of(read, inspector.metadata()))
-                            .orElse(new EventContent(0, 0)),
-                    id.isPresent() && inspector.filters(record.orElseThrow()));
+            return new Decoded(raw, record, record.flatMap(inspector::eventId), Optional.empty());
         } catch (RecordException e) {
+            // The id of such a record may still be readable, and stored.
             Optional<String> id = id(raw);
             Evidence evidence = id.flatMap(this::stored).orElseGet(() -> new Evidence(Finding.INVALID, e.getMessage()));
-            return found -> new InspectedRecord(
-                    raw, id, evidence, Optional.of(e.getMessage()), InspectedRecord.writtenContent(raw), false);
+            return new Decoded(raw, Optional.empty(), id, Optional.of(new Failure(e.getMessage(), evidence)));
         }
+    }
+
+    private InspectedRecord withEvidence(Decoded decoded, Evidence evidence) {
+        SinkRecord record = decoded.record().orElseThrow();
+        EventContent content = EventContent.of(record, inspector.metadata());
+        boolean filtered = decoded.id().isPresent() && inspector.filters(record);
+        return new InspectedRecord(decoded.raw(), decoded.id(), evidence, Optional.empty(), content, filtered);
+    }
+
+    /** Describes a record that can't be decoded, or that a transform drops. */
+    private static InspectedRecord withoutRecord(Decoded decoded) {
+        Optional<Failure> failure = decoded.failure();
+        return new InspectedRecord(
+                decoded.raw(),
+                decoded.id(),
+                failure.isPresent() ? failure.get().evidence() : new Evidence(Finding.FILTERED, "a transform drops it"),
+                failure.map(Failure::message),
+                failure.isPresent() ? InspectedRecord.writtenContent(decoded.raw()) : new EventContent(0, 0),
+                /* filtered= */ false);
     }
 }

@@ -37,6 +37,7 @@ public final class SecretMasker {
             Set.of(ConfigDef.Type.INT, ConfigDef.Type.LONG, ConfigDef.Type.DOUBLE, ConfigDef.Type.BOOLEAN);
 
     private final Map<String, String> config;
+    /** Sorted with the longest first. A secret appears once for each reference to it. */
     private final List<ResolvedSecret> secrets = new ArrayList<>();
 
     SecretMasker(Map<String, String> config, ConfigDef definitions, WorkerConfig worker) {
@@ -68,6 +69,7 @@ public final class SecretMasker {
                 : maskPart(
                         value,
                         option -> name.equals("URL") && OF_URL.matcher(option).matches()));
+        // The action of a statement has its name, from which the name of the option with its SQL follows.
         String statement = effect.action().replaceFirst("^" + Effect.STATEMENT, "statements.") + ".sql";
         return new Effect(
                 maskPart(effect.action(), option -> false),
@@ -78,32 +80,48 @@ public final class SecretMasker {
     }
 
     /**
-     * Masks a text that is made from certain options. A secret that occurs too seldom in it was expanded as a template
-     * or has changed. A secret that occurs too often is also part of other text, from which a reader could guess it.
-     * Both cases hide the whole text.
+     * Masks one part of the output, such as a URL or a statement. It replaces the secrets if they can be located
+     * exactly, and otherwise hides the whole text.
+     *
+     * @param isMadeFrom selects the options from which the sink has made this text
      */
     private String maskPart(String text, Predicate<String> isMadeFrom) {
-        List<ResolvedSecret> own = secrets.stream()
+        List<ResolvedSecret> ofPart = secrets.stream()
                 .filter(secret -> isMadeFrom.test(secret.option()))
                 .toList();
-        List<String> references = own.stream().map(ResolvedSecret::reference).toList();
-        if (text.isEmpty()
-                || own.stream()
-                        .allMatch(secret ->
-                                secret.countIn(text) == Collections.frequency(references, secret.reference()))) {
-            return replaced(
-                    text,
-                    secrets.stream()
-                            .filter(secret -> own.contains(secret) || !isOfOnePart(secret.option()))
-                            .toList());
-        }
-        return own.stream()
+        return text.isEmpty() || allFoundExactly(text, ofPart) ? replaceInPart(text, ofPart) : describeHidden(ofPart);
+    }
+
+    /**
+     * Returns whether each secret occurs in the text as often as the options refer to it. A secret that occurs too
+     * seldom was expanded as a template or has changed. A secret that occurs too often is also part of other text, from
+     * which a reader could guess it.
+     */
+    private static boolean allFoundExactly(String text, List<ResolvedSecret> ofPart) {
+        List<String> references = ofPart.stream().map(ResolvedSecret::reference).toList();
+        return ofPart.stream()
+                .allMatch(secret -> secret.countIn(text) == Collections.frequency(references, secret.reference()));
+    }
+
+    /** Replaces the secrets of this part, and those that may appear in any part. */
+    private String replaceInPart(String text, List<ResolvedSecret> ofPart) {
+        return replaced(
+                text,
+                secrets.stream()
+                        .filter(secret -> ofPart.contains(secret) || !isOfOnePart(secret.option()))
+                        .toList());
+    }
+
+    /** Returns the options as they are configured, with their references, to be shown in place of the text. */
+    private String describeHidden(List<ResolvedSecret> ofPart) {
+        return ofPart.stream()
                 .map(ResolvedSecret::option)
                 .distinct()
                 .map(option -> option + "=" + config.get(option))
                 .collect(Collectors.joining(", ", "[hidden] made from ", ""));
     }
 
+    /** Returns whether the option's value can appear only in a URL, a body or one statement. */
     private static boolean isOfOnePart(String option) {
         return OF_URL.matcher(option).matches() || OF_BODY.matcher(option).matches() || option.endsWith(".sql");
     }

@@ -47,7 +47,9 @@ public final class Sink implements AutoCloseable {
     private final InspectorProvider provider;
     private final Cluster cluster;
     private final Settings settings;
+    /** This field and the following ones are null until their first use. {@link #records()} also sets the plugins. */
     private SinkInspector<?> inspector;
+
     private WorkersPlugins plugins;
     private SecretMasker secrets;
     private RecordInspector records;
@@ -95,7 +97,7 @@ public final class Sink implements AutoCloseable {
                 .toList();
     }
 
-    /** Runs a check of this sink that {@code --verbose} names if it has to be skipped. */
+    /** Runs a check of this sink. If it fails, the fallback is returned, and {@code --verbose} names the check. */
     public <T> T check(String subject, Supplier<T> check, T fallback) {
         return cluster.report().check(subject + " of " + name(), check, fallback);
     }
@@ -122,6 +124,7 @@ public final class Sink implements AutoCloseable {
         return connector.kind() == ConnectorKind.SMTP_SINK ? DeliveryKind.MAIL : DeliveryKind.REQUEST;
     }
 
+    /** Returns the sink's code for reading its target. This needs the sink's secrets. */
     public SinkInspector<?> inspector() {
         if (inspector == null) {
             inspector = configured(provider::inspect);
@@ -129,6 +132,7 @@ public final class Sink implements AutoCloseable {
         return inspector;
     }
 
+    /** Returns the decoder and inspector of records. This needs the sink's secrets, converters and transforms. */
     public RecordInspector records() {
         if (records == null) {
             plugins = cluster.plugins();
@@ -253,7 +257,7 @@ public final class Sink implements AutoCloseable {
      */
     public Optional<String> offsetReset() {
         return Optional.of(option("consumer.override.auto.offset.reset"))
-                .filter(own -> !own.isEmpty())
+                .filter(override -> !override.isEmpty())
                 .or(() -> worker().offsetReset(SinkOffsets.EARLIEST))
                 .map(word -> word.strip().toLowerCase(Locale.ROOT));
     }
@@ -281,7 +285,7 @@ public final class Sink implements AutoCloseable {
     }
 
     /**
-     * Returns the connector's options, changed so that it writes to the test target and contacts none of its own
+     * Returns the connector's options, changed so that it writes to the test target and contacts none of the configured
      * servers.
      */
     public Map<String, String> optionsFor(TestTarget target) {
@@ -303,12 +307,12 @@ public final class Sink implements AutoCloseable {
      */
     public void requireWorkersVersion() {
         if (connector.isDeployed()) {
-            SinkConnector own = provider.connector();
-            List<String> installed = connect().versions(own.getClass().getName());
+            SinkConnector bundled = provider.connector();
+            List<String> installed = connect().versions(bundled.getClass().getName());
             Optional<String> running = PluginVersions.choose(installed, option("connector.plugin.version"));
-            if (!running.equals(Optional.of(own.version()))) {
+            if (!running.equals(Optional.of(bundled.version()))) {
                 throw CommandException.refused("the workers run the sink in version " + running.orElse("none")
-                        + ", and this CLI is of version " + own.version() + "; use the CLI of their version");
+                        + ", and this CLI is of version " + bundled.version() + "; use the CLI of their version");
             }
         }
     }

@@ -43,7 +43,12 @@ final class WorkersPlugins {
         }
     }
 
-    /** @param definition gives the options that the plugin defines */
+    /**
+     * Loads and configures a plugin. A plugin from the plugin path must have the workers' version. For one of Kafka's
+     * plugins from the CLI's jars, each given option must exist either in both versions or in neither.
+     *
+     * @param definition gives the options that the plugin defines
+     */
     <T> T create(
             Class<T> kind,
             String name,
@@ -58,15 +63,15 @@ final class WorkersPlugins {
         } else if (type.startsWith("org.apache.kafka.")) {
             Set<String> given = new TreeSet<>(options.keySet());
             given.removeAll(Set.of("type", PINNED));
-            Set<String> own = definition.apply(loaded.plugin()).names();
+            Set<String> definedHere = definition.apply(loaded.plugin()).names();
             // An option that the CLI's JsonConverter lacks may exist in the worker's newer version.
-            Optional<T> workers = own.containsAll(given) || !type.endsWith("JsonConverter")
+            Optional<T> workers = definedHere.containsAll(given) || !type.endsWith("JsonConverter")
                     ? Optional.empty()
                     : plugins.ofWorker(kind, loaded.plugin());
             if (workers.isPresent()) {
                 return Plugins.configured(workers.get(), plugin -> configure.accept(plugin, options));
             }
-            requireSameOptions(type, loaded.version(), given, own);
+            requireSameOptions(type, loaded.version(), given, definedHere);
             if (kind == Transformation.class || kind == Predicate.class) {
                 bundledVersions.put(type, loaded.version());
             }
@@ -104,20 +109,21 @@ final class WorkersPlugins {
     /**
      * Refuses an option that only one of the two versions has, because Kafka's plugins silently ignore unknown options.
      */
-    private void requireSameOptions(String type, String version, Set<String> given, Set<String> own) {
+    private void requireSameOptions(String type, String version, Set<String> given, Set<String> definedHere) {
         if (given.isEmpty()) {
             return;
         }
         // If Connect can't be asked, only transforms are checked: converters inherit the worker's options, and often
         // ignore some.
-        Set<String> theirs = ask(workers -> workers.options(type)).orElse(type.contains(".transforms.") ? given : own);
+        Set<String> theirs =
+                ask(workers -> workers.options(type)).orElse(type.contains(".transforms.") ? given : definedHere);
         given.stream()
-                .filter(option -> theirs.contains(option) != own.contains(option))
+                .filter(option -> theirs.contains(option) != definedHere.contains(option))
                 .findFirst()
                 .ifPresent(option -> {
                     throw CommandException.refused(
                             "the CLI has " + type + " of Kafka " + version + ", which "
-                                    + (own.contains(option) ? "has" : "ignores") + " the option " + option
+                                    + (definedHere.contains(option) ? "has" : "ignores") + " the option " + option
                                     + ", unlike the workers' version; set KAFKA_HOME to the workers' Kafka, or change the option");
                 });
     }
