@@ -36,10 +36,10 @@ record CapturedTables(Connector debezium, WorkerConfig worker) {
     }
 
     /**
-     * Returns whether a name passes Debezium's lists for its kind, such as {@code table.include.list} and
+     * Returns whether a name is included by Debezium's lists for its kind, such as {@code table.include.list} and
      * {@code table.exclude.list}.
      */
-    static boolean passes(Map<String, String> options, String kind, Object name) {
+    static boolean isIncluded(Map<String, String> options, String kind, Object name) {
         Predicate<String> matches =
                 pattern -> matches(name, pattern, kind + ".include.list or " + kind + ".exclude.list");
         List<String> included = RawOptions.list(options, kind + ".include.list");
@@ -70,7 +70,8 @@ record CapturedTables(Connector debezium, WorkerConfig worker) {
 
     ConnectionConfig login() {
         return SourceDatabase.login(debezium, worker)
-                .orElseThrow(() -> FollowedTable.refusal(debezium + " reads neither PostgreSQL, MySQL nor MariaDB"));
+                .orElseThrow(
+                        () -> FollowedTable.notComparable(debezium + " reads neither PostgreSQL, MySQL nor MariaDB"));
     }
 
     /**
@@ -80,9 +81,10 @@ record CapturedTables(Connector debezium, WorkerConfig worker) {
         Map<String, String> options = patterns();
         try (OnDemandConnection database = new OnDemandConnection(login())) {
             return SqlTable.names(database, login().database()).stream()
-                    .filter(table -> passes(options, "table", table))
-                    .filter(table -> passes(options, "schema", table.parts().get(0)))
-                    .filter(table -> passes(options, "database", table.parts().get(0)))
+                    .filter(table -> isIncluded(options, "table", table))
+                    .filter(table -> isIncluded(options, "schema", table.parts().get(0)))
+                    .filter(table ->
+                            isIncluded(options, "database", table.parts().get(0)))
                     .map(table -> topicPrefix() + table)
                     .toList();
         }

@@ -15,7 +15,6 @@ import java.sql.SQLSyntaxErrorException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,21 +35,24 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
      */
     private static final Duration QUIET = Duration.ofSeconds(10);
 
+    /** Reads the end of PostgreSQL's write-ahead log, on a primary or on a standby. */
     private static final String POSITION =
             "SELECT (CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END)::text";
+    /** Returns the name of a {@link Stage}. The parameters are the position, the position again, and the slot. */
     private static final String SLOT = """
             SELECT CASE WHEN NOT active THEN 'BEHIND' WHEN confirmed_flush_lsn >= ?::text::pg_lsn THEN 'CONFIRMED'
                 WHEN (SELECT sent_lsn FROM pg_stat_replication WHERE pid = active_pid) >= ?::text::pg_lsn THEN 'SENT'
                 ELSE 'BEHIND' END FROM pg_replication_slots WHERE slot_name = ?""";
+    /** Returns a row if MySQL has sent its whole binary log to a reader with this login. */
     private static final String SENT_ALL = """
             SELECT 1 FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%' AND state LIKE '%has sent all%'
                 AND user = substring_index(user(), '@', 1)""";
 
     /**
-     * The progress of a position in the database's log: not yet sent to Debezium, sent, or confirmed by Debezium as
-     * published.
+     * How far a position in the write-ahead log or binary log has come: not yet sent to Debezium, sent, or confirmed by
+     * Debezium as published.
      */
-    private enum Progress {
+    private enum Stage {
         BEHIND,
         SENT,
         CONFIRMED
@@ -75,17 +77,20 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
      */
     boolean awaitDebezium(Collection<String> topics, BooleanSupplier needed) {
         boolean postgres = debezium.kind() == ConnectorKind.DEBEZIUM_POSTGRES;
-        Supplier<Progress> progress = postgres ? inPostgres() : inMySql();
-        boolean confirms = postgres && debezium.config().containsKey("heartbeat.action.query");
-        Map<List<OffsetRange>, Instant> firstSeen = new HashMap<>();
+        Supplier<Stage> stage = postgres ? inPostgres() : inMySql();
+        // With a heartbeat query, Debezium confirms its position even while the tables don't change.
+        boolean hasHeartbeatQuery = postgres && debezium.config().containsKey("heartbeat.action.query");
+        QuietPeriod quiet = new QuietPeriod();
         return await(debezium, () -> {
-            Progress now = needed.getAsBoolean() ? progress.get() : Progress.CONFIRMED;
-            if (now != Progress.SENT || confirms) {
-                firstSeen.clear();
-                return now == Progress.CONFIRMED;
+            if (!needed.getAsBoolean()) {
+                return true;
             }
-            Instant quietSince = firstSeen.computeIfAbsent(ends(topics), changed -> Instant.now());
-            return quietSince.plus(QUIET).isBefore(Instant.now());
+            Stage now = stage.get();
+            if (now == Stage.SENT && !hasHeartbeatQuery) {
+                return quiet.isOver(ends(topics));
+            }
+            quiet.reset();
+            return now == Stage.CONFIRMED;
         });
     }
 
@@ -107,7 +112,7 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
     }
 
     private List<OffsetRange> ends(Collection<String> topics) {
-        return run.cluster.reader(debezium, topics, false).ranges(topics);
+        return run.cluster.reader(debezium, topics, /* committedOnly= */ false).ranges(topics);
     }
 
     /** Gives up after two offset commits and a minute, or as soon as the connector doesn't run. */
@@ -128,26 +133,26 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
      * Without a replication slot, a running connector is about to create one, and a stopped one will never publish the
      * changes.
      */
-    private Supplier<Progress> inPostgres() {
+    private Supplier<Stage> inPostgres() {
         String slot = new DebeziumOptions(run.cluster.worker().resolve(debezium.config())).slot();
         String position = query(POSITION).orElseThrow();
         return () -> query(SLOT, position, position, slot)
-                .map(Progress::valueOf)
-                .orElse(run.mayRun(debezium) ? Progress.BEHIND : Progress.CONFIRMED);
+                .map(Stage::valueOf)
+                .orElse(run.mayRun(debezium) ? Stage.BEHIND : Stage.CONFIRMED);
     }
 
-    private Supplier<Progress> inMySql() {
+    private Supplier<Stage> inMySql() {
         BinlogPosition position = endOfBinlog();
         return () -> {
             List<JsonNode> offsets =
                     debezium.isDeployed() ? run.cluster.connect().offsets(debezium.name()) : List.of();
-            // An offset beyond the end of this server's log is from a former primary, and proves nothing.
+            // An offset beyond the end of this server's binary log is from a former primary, and proves nothing.
             if (offsets.stream()
                     .anyMatch(offset ->
-                            position.isReachedBy(offset) && !endOfBinlog().isPassedBy(offset))) {
-                return Progress.CONFIRMED;
+                            position.isReachedBy(offset) && !endOfBinlog().isExceededBy(offset))) {
+                return Stage.CONFIRMED;
             }
-            return query(SENT_ALL).isPresent() ? Progress.SENT : Progress.BEHIND;
+            return query(SENT_ALL).isPresent() ? Stage.SENT : Stage.BEHIND;
         };
     }
 
@@ -157,6 +162,26 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
 
     private Optional<String> query(String sql, Object... arguments) {
         return database.run("reading how far " + debezium + " is", connection -> Sql.text(connection, sql, arguments));
+    }
+
+    /** Measures how long the ends of the topics have stayed the same. */
+    private static final class QuietPeriod {
+        /** Null until the first measurement, and after a reset. */
+        private List<OffsetRange> lastEnds;
+
+        private Instant quietSince;
+
+        boolean isOver(List<OffsetRange> ends) {
+            if (!ends.equals(lastEnds)) {
+                lastEnds = ends;
+                quietSince = Instant.now();
+            }
+            return quietSince.plus(QUIET).isBefore(Instant.now());
+        }
+
+        void reset() {
+            lastEnds = null;
+        }
     }
 
     private record BinlogPosition(String file, long offset) {
@@ -170,12 +195,14 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
             }
         }
 
-        boolean isPassedBy(JsonNode stored) {
+        boolean isExceededBy(JsonNode stored) {
             return new BinlogPosition(file, offset + 1).isReachedBy(stored);
         }
 
+        /** Returns whether Debezium's stored offset is at this position or beyond it, and outside of a snapshot. */
         boolean isReachedBy(JsonNode stored) {
             String other = stored.path("file").asText();
+            // The files are numbered, so a longer name is a later file.
             int order = other.length() == file.length() ? other.compareTo(file) : other.length() - file.length();
             boolean inSnapshot = !stored.path("snapshot").asText("false").equals("false")
                     && !stored.path("snapshot_completed").asBoolean();

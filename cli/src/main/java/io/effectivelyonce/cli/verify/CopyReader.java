@@ -41,8 +41,8 @@ interface CopyReader extends AutoCloseable {
     }
 
     /**
-     * Returns whether values pass through an ingest pipeline, which may also change a column in a way that its
-     * definition doesn't show.
+     * Returns whether values go through an ingest pipeline, which may also change a column in a way that its definition
+     * doesn't show.
      */
     default boolean hasIngestPipeline() {
         return false;

@@ -23,7 +23,9 @@ import java.util.stream.Stream;
 /**
  * A source table whose changes Debezium publishes and a sink copies into another table or an index.
  *
+ * @param topic the topic to which Debezium writes the table's changes
  * @param routed the name of the topic after the sink's transforms
+ * @param login Debezium's login to the source's database
  */
 record FollowedTable(
         Sink sink, String topic, String routed, Connector debezium, ConnectionConfig login, TableName source) {
@@ -31,9 +33,11 @@ record FollowedTable(
     static final String MYSQL_PAGE = "docs/guides/change-data-capture.md#copies-from-or-to-mysql";
 
     private static final String UNWRAP = "ExtractNewRecordState";
+    /** Matches the options with which Debezium publishes other rows or topics than the table has. */
     private static final Pattern CHANGES_ROWS =
             Pattern.compile("column\\.(mask|truncate)\\..*|converters|post\\.processors"
                     + "|snapshot\\.select\\.statement\\.overrides|topic\\.(naming\\.strategy|delimiter)");
+    /** With one of these options, a sink doesn't write a plain copy of the table. */
     private static final List<String> CHANGES_COPY =
             List.of("statements", "when.in", "delete.when.in", "routing.from", "pipeline", "http.api.url");
 
@@ -46,6 +50,7 @@ record FollowedTable(
         Pattern pattern = sink.topicPattern();
         for (CapturedTables source : sources(sink, connectors)) {
             Matcher beginning = pattern.matcher(source.topicPrefix());
+            // The database is only asked if a topic that begins with this prefix could match the pattern.
             if (beginning.matches() || beginning.hitEnd()) {
                 source.topics().stream()
                         .filter(pattern.asMatchPredicate())
@@ -78,6 +83,7 @@ record FollowedTable(
             refuseIf(CHANGES_ROWS.matcher(option).matches(), debezium + " has the option " + option);
         }
         String skipped = debezium.written("skipped.operations");
+        // The letters c, u and d stand for inserts, updates and deletes.
         refuseIf(skipped.matches(".*\\b[cud]\\b.*"), debezium + " leaves out changes by skipped.operations");
         boolean unwraps = debezium.transform(UNWRAP).isPresent()
                 || sink.connector().transform(UNWRAP).isPresent();
@@ -93,11 +99,12 @@ record FollowedTable(
         return new FollowedTable(sink, topic, routed, debezium, writer.login(), source);
     }
 
+    /** Returns the one connector that writes the topic. It removes the others from the given list. */
     private static CapturedTables writerOf(String topic, List<CapturedTables> sources) {
         sources.removeIf(each -> !topic.startsWith(each.topicPrefix()));
         if (sources.size() > 1) {
             // The connectors share a topic.prefix, so their lists of tables decide.
-            sources.removeIf(each -> !CapturedTables.passes(
+            sources.removeIf(each -> !CapturedTables.isIncluded(
                     each.patterns(), "table", topic.substring(each.topicPrefix().length())));
         }
         String remedy = "; name its source, or that one's file, after the sink";
@@ -121,7 +128,7 @@ record FollowedTable(
             } else if (!type.endsWith(UNWRAP)
                     || options.keySet().stream().anyMatch(key -> key.matches("route\\..*|drop\\.fields\\..*"))
                     || options.values().stream().anyMatch(value -> value.startsWith("rewrite"))) {
-                throw refusal("the transform " + name + " of " + connector + " may change or drop rows");
+                throw notComparable("the transform " + name + " of " + connector + " may change or drop rows");
             }
         }
         return routed;
@@ -129,19 +136,19 @@ record FollowedTable(
 
     static void refuseIf(boolean condition, String reason) {
         if (condition) {
-            throw refusal(reason);
+            throw notComparable(reason);
         }
     }
 
-    static CommandException refusal(String reason) {
+    static CommandException notComparable(String reason) {
         return CommandException.refused("the copy can't be compared with a source: " + reason);
     }
 
-    /** Returns whether Debezium and the sink both pass on this column, and don't encode its bytes as text. */
+    /** Returns whether Debezium and the sink both hand on this column, and don't encode its bytes as text. */
     boolean carries(SqlTable.Column column) {
         List<String> fields = RawOptions.split(sink.option("fields.whitelist"));
         String binaryMode = debezium.config().getOrDefault("binary.handling.mode", "bytes");
-        return CapturedTables.passes(patterns(), "column", source + "." + column.name())
+        return CapturedTables.isIncluded(patterns(), "column", source + "." + column.name())
                 && (fields.isEmpty() || fields.contains(column.name()))
                 && (column.kind() != ValueKind.BYTES || binaryMode.equals("bytes"));
     }

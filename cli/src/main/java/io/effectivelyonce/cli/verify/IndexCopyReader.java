@@ -36,13 +36,16 @@ final class IndexCopyReader implements CopyReader {
     /** Longer than a page takes at the lowest {@code --rate}, which is one row a second. */
     private static final String SCROLL = "20m";
 
+    /** Matches one part of a composite id. A bar separates the parts, and a backslash escapes a character. */
     private static final Pattern ID_PART = Pattern.compile("(?s)(?:^|\\|)((?:[^|\\\\]|\\\\.)*+)");
 
     private final Sink sink;
     private final SearchCluster cluster;
     private final String index;
     private final List<Column> key;
+    /** True if the index has a synthetic or derived {@code _source}, which may differ from what was sent. */
     private final boolean rebuildsSource;
+
     private final IngestPipelines pipelines;
     /** The columns of the primary key in the order in which a document's id has their values. */
     private final List<Column> idParts;
@@ -51,12 +54,12 @@ final class IndexCopyReader implements CopyReader {
         this.sink = followed.sink();
         this.cluster = cluster;
         this.index = sink.targetOf(followed.routed())
-                .orElseThrow(() -> FollowedTable.refusal("index.name.format depends on the record"))
+                .orElseThrow(() -> FollowedTable.notComparable("index.name.format depends on the record"))
                 .get(0);
         this.key = key;
         this.idParts = key.stream().sorted(Comparator.comparing(Column::name)).toList();
         if (!sink.option("document.id.from").equals("key") || Boolean.parseBoolean(sink.option("key.ignore"))) {
-            throw FollowedTable.refusal("the ids of its documents aren't the records' keys");
+            throw FollowedTable.notComparable("the ids of its documents aren't the records' keys");
         }
         IndexDefinition definition = readDefinition();
         List<String> names = new ArrayList<>(definition.ingestPipelines());
@@ -206,6 +209,7 @@ final class IndexCopyReader implements CopyReader {
         return composite ? reordered(parts, idParts, key) : List.of(id);
     }
 
+    /** Puts values that are in the order of one list of columns into the order of the other. */
     private static List<String> reordered(List<String> values, List<Column> from, List<Column> to) {
         return values.size() == from.size()
                 ? to.stream().map(from::indexOf).map(values::get).toList()

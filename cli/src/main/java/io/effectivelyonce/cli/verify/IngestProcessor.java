@@ -31,7 +31,8 @@ record IngestProcessor(String type, JsonNode options) {
             "urldecode");
 
     /**
-     * Follows a field in a script: any path within the field, and an assignment or a call that changes a collection.
+     * Matches what follows a field's name where a script changes the field: any path within the field, and then an
+     * assignment or a call that changes a collection, as in {@code .city = } or {@code [0].add(}.
      */
     private static final String CHANGE = "(\\??\\.\\w+|\\[[^]]*])*"
             + "(\\s*([-+*/%&|^]?=(?![=~])|\\+\\+|--)|\\??\\.(add|addAll|put\\w*|remove\\w*|clear|sort)\\()";
@@ -74,6 +75,7 @@ record IngestProcessor(String type, JsonNode options) {
         };
     }
 
+    /** Returns a pattern for {@code ctx.name = }, {@code ctx['name'] = }, {@code ctx.remove('name')} and the like. */
     private static String changeInScript(String name) {
         String quoted = "\\s*['\"]" + name + "['\"]\\s*";
         return "\\bctx(\\." + name + "|\\[" + quoted + "])" + CHANGE + "|\\bctx\\.(put|remove)\\(" + quoted;

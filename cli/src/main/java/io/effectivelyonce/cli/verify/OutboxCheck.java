@@ -50,8 +50,11 @@ final class OutboxCheck {
     private final OutboxTopics topics;
     private final OnDemandConnection database;
     private final Tally tally;
+    /** True for the polling source, and false for Debezium. */
     private final boolean polled;
+
     private final TopicSearch search;
+    /** True once a wait for Debezium has failed. It stays true, so that later searches don't wait again. */
     private boolean sourceLags;
 
     private OutboxCheck(Verification run, Connector connector, OnDemandConnection database, Tally tally) {
@@ -102,14 +105,16 @@ final class OutboxCheck {
     }
 
     private List<OutboxReader> polledTable(Database kind) {
-        // If a status says that a row is published, another writer may set that status and leave the mark's time out.
-        Optional<String> mark = SourceConfig.of(config)
+        // If a published value says that a row is published, another writer may assign that value and leave the
+        // published column without a time.
+        Optional<String> publishedColumn = SourceConfig.of(config)
                 .publishedColumn()
                 .filter(column -> !config.containsKey("published.assignments"));
         SqlTable table = new SqlTable(database, kind.tableName(RawOptions.text(config, "table.name")));
-        OutboxReader reader = new OutboxReader(topics.router(), table, mark);
-        if (reader.periodColumn.isPresent() && !reader.periodColumn.get().name().equalsIgnoreCase(mark.orElse(""))) {
-            tally.leaveOut("single rows that were written before the period and marked in it");
+        OutboxReader reader = new OutboxReader(topics.router(), table, publishedColumn);
+        if (reader.periodColumn.isPresent()
+                && !reader.periodColumn.get().name().equalsIgnoreCase(publishedColumn.orElse(""))) {
+            tally.leaveOut("single rows that were written before the period and set as published in it");
         }
         return List.of(reader);
     }
@@ -119,8 +124,8 @@ final class OutboxCheck {
         Map<String, String> router = topics.router();
         List<TableName> names = SqlTable.names(database, kind).stream()
                 .filter(name -> config.containsKey(INCLUDED) || router.containsKey(INCLUDED))
-                .filter(name -> CapturedTables.passes(config, "table", name))
-                .filter(name -> CapturedTables.passes(router, "table", name))
+                .filter(name -> CapturedTables.isIncluded(config, "table", name))
+                .filter(name -> CapturedTables.isIncluded(router, "table", name))
                 .toList();
         if (names.isEmpty()) {
             throw new CommandException(INCLUDED + " names no outbox");
@@ -145,10 +150,13 @@ final class OutboxCheck {
      * Begins with the period's first record in each partition. If the row of such a record is older than the period,
      * the source has worked off a backlog, and the check starts earlier. If the row is gone, the application deletes
      * rows too early for a check.
+     *
+     * @return whether the outbox has a row of the period or before it
      */
     private boolean check(List<OutboxReader> outboxes, Instant since) {
         Set<String> names = topics.names();
-        TopicReader reader = run.cluster.reader(connector, names, true);
+        TopicReader reader = run.cluster.reader(connector, names, /* committedOnly= */ true);
+        // These are the ids of the first records. An id is removed when its row is found.
         Set<String> firstIds = new HashSet<>();
         reader.firstOfEach(reader.ranges(names, since))
                 .forEach(record -> topics.idOf(record).ifPresent(firstIds::add));
@@ -214,23 +222,25 @@ final class OutboxCheck {
             return;
         }
         Set<String> searched = search.begin(outbox.timeTolerance());
-        if (search.searchNew() && polled) {
-            keepMarkedRows();
-        } else if (!search.sought.isEmpty() && !sourceLags) {
+        boolean isAnySought = search.searchNew();
+        if (isAnySought && polled) {
+            keepPublishedRows();
+        } else if (isAnySought && !sourceLags) {
+            // The search goes on during the wait, and ends the wait once it has found all rows.
             sourceLags = !new CatchUpWaiter(run, connector, database).awaitDebezium(searched, search::searchNew);
         }
-        search.searchLast(!sourceLags);
+        search.searchLast(/* alsoOlder= */ !sourceLags);
         if (sourceLags && !run.mayRun(connector)) {
             tally.add(Grade.PENDING, RowOutcome.WAITING, search.sought.size());
         } else {
             search.sought.values().forEach(event -> countAbsent(outbox, event));
-            noteThatDebeziumMayWait();
+            reportThatDebeziumMayWait();
         }
         search.sought.clear();
     }
 
-    /** On MySQL, a Debezium that waits for Kafka looks like one that has passed the rows, and status can't tell. */
-    private void noteThatDebeziumMayWait() {
+    /** On MySQL, a Debezium that waits for Kafka looks like one that has read past the rows, and status can't tell. */
+    private void reportThatDebeziumMayWait() {
         if (connector.kind() == ConnectorKind.DEBEZIUM_MYSQL && tally.count(Grade.WRONG, Grade.DOUBTFUL) > 0) {
             tally.fail(
                     "whether it waits for Kafka",
@@ -240,23 +250,23 @@ final class OutboxCheck {
     }
 
     /**
-     * Stops seeking the rows that the polling source hasn't marked as published, because {@link #countUnpublished}
-     * counts those.
+     * Stops seeking the rows that the polling source hasn't set as published, because {@link #countUnpublished} counts
+     * those.
      */
-    private void keepMarkedRows() {
-        Set<String> marked = new HashSet<>();
+    private void keepPublishedRows() {
+        Set<String> published = new HashSet<>();
         try (OutboxInspector outbox = OutboxInspector.open(config)) {
             for (List<OutboxEvent> page : SqlTable.inPages(List.copyOf(search.sought.values()))) {
                 outbox.withIds(page.stream().map(OutboxEvent::storedId).toList(), row -> {
                     if (row.state() == OutboxRowState.MARKED) {
-                        marked.add(EventSearch.canonical(row.id()));
+                        published.add(EventSearch.canonical(row.id()));
                     }
                 });
             }
         } catch (SQLException e) {
-            throw new CommandException("the marks of its rows can't be read (SQLSTATE " + e.getSQLState() + ")");
+            throw new CommandException("the states of its rows can't be read (SQLSTATE " + e.getSQLState() + ")");
         }
-        search.sought.keySet().retainAll(marked);
+        search.sought.keySet().retainAll(published);
     }
 
     private void countUnpublished(Instant since) {
@@ -267,7 +277,7 @@ final class OutboxCheck {
                 tally.add(Grade.PENDING, RowOutcome.NOT_PENDING, rows.rows().orElse(0));
                 tally.leaveOut("rows that neither wait nor are published, which status explains");
                 if (rows.heldByPublishedColumn() > 0) {
-                    tally.fail("pending rows that have a mark", rows.text());
+                    tally.fail("pending rows whose published column is set", rows.text());
                 }
             });
             if (status.oldest().isPresent() && since.plus(status.oldest().get()).isAfter(Instant.now())) {
@@ -305,13 +315,14 @@ final class OutboxCheck {
                     + " let --since begin after that";
             countUnknown(outbox, event, why, remedy);
         } else {
-            String why = absent + (polled ? ", though it is marked as published" : ", though the source has passed it");
+            String why =
+                    absent + (polled ? ", though it is marked as published" : ", though the source has read past it");
             String first = "look for its effect in the target, because another relay may have sent it."
                     + " If it is there, change nothing. A repair comes too late for the order: the event will follow"
                     + " the later events of its aggregate, and overwrite their values unless the sink compares versions";
             String remedy = "only if the effect is absent and still wanted, "
                     + (polled
-                            ? "clear the row's mark and reset any status"
+                            ? "clear the row's published column and reset any status"
                             : "copy the row, and in one transaction delete it and insert it again, with the same id");
             Example example = new Example(outbox.table.toString(), event.id(), why, first, remedy);
             tally.add(Grade.WRONG, polled ? RowOutcome.MARKED : RowOutcome.MISSING, 1, example);

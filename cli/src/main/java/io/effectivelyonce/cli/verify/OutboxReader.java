@@ -28,17 +28,20 @@ final class OutboxReader {
     /**
      * @param id the event id, in lower case if it is a UUID
      * @param storedId the event id as the table spells it
-     * @param time the time at which the row was marked as published or was written; empty if neither a column nor the
-     *     id has a time
+     * @param time the time at which the row was set as published or was written; empty if neither a column nor the id
+     *     has a time
      */
     record OutboxEvent(String id, String storedId, String topic, Optional<Instant> time) {}
 
     /** A table with fewer rows than this may be searched without an index. */
-    private static final int SMALL = 100_000;
+    private static final int SMALL_TABLE_ROWS = 100_000;
 
     private static final int PAGE = 20_000;
-    private static final Instant FIRST_UUID = Instant.parse("2020-01-01T00:00:00Z");
-    private static final Instant UUID_EPOCH = Instant.parse("1582-10-15T00:00:00Z");
+    /** A UUID whose time is before this is taken for one without a time. */
+    private static final Instant EARLIEST_UUID_TIME = Instant.parse("2020-01-01T00:00:00Z");
+
+    private static final Instant VERSION_1_EPOCH = Instant.parse("1582-10-15T00:00:00Z");
+    /** Matches the names of columns that usually hold the time at which a row was written. */
     private static final Pattern CREATION = Pattern.compile("(?i)(creat|occur|insert).*|timestamp");
 
     final SqlTable table;
@@ -48,17 +51,22 @@ final class OutboxReader {
      */
     final Optional<Column> periodColumn;
 
+    /** The options of the outbox router, without their prefix. */
     private final Map<String, String> router;
+
     private final Column id;
     private final Optional<Column> route;
+    /** The period's column if that is a timestamp; empty if it is the id, or if there is none. */
     private final Optional<Column> time;
+
     private final List<Column> columns;
     private final Pattern routeRegex;
     private final boolean isLookupCheap;
+    /** True if {@link #read} has met a row from before the period. It is only set without a period column. */
     private boolean skippedOlderRow;
 
-    /** @param mark the column in which the polling source stores the time at which it published a row */
-    OutboxReader(Map<String, String> router, SqlTable table, Optional<String> mark) {
+    /** @param publishedColumn the column in which the polling source stores the time at which it published a row */
+    OutboxReader(Map<String, String> router, SqlTable table, Optional<String> publishedColumn) {
         this.table = table;
         this.router = router;
         this.id = table.column(router.getOrDefault("table.field.event.id", "id"))
@@ -66,15 +74,16 @@ final class OutboxReader {
         this.route = routeColumn(router, table);
         this.routeRegex = Pattern.compile(router.getOrDefault("route.topic.regex", "(?<routedByValue>.*)"));
         List<Column> times = new ArrayList<>();
-        mark.flatMap(table::column).ifPresent(times::add);
+        publishedColumn.flatMap(table::column).ifPresent(times::add);
         table.column(router.get("table.field.event.timestamp")).ifPresent(times::add);
         table.columns().stream()
                 .filter(each -> CREATION.matcher(each.name()).matches())
                 .forEach(times::add);
         times.removeIf(column -> column.kind() != ValueKind.TIMESTAMP);
         List<Column> indexed = table.indexedColumns();
-        boolean small = table.estimatedRows() < SMALL;
+        boolean small = table.estimatedRows() < SMALL_TABLE_ROWS;
         this.isLookupCheap = small || indexed.contains(id);
+        // The first choice is a time that needs no scan, the second a time-ordered id, and the last any time.
         this.periodColumn = times.stream()
                 .filter(column -> small || indexed.contains(column))
                 .findFirst()
@@ -95,10 +104,11 @@ final class OutboxReader {
      */
     private boolean idsRiseWithTime() {
         return (id.kind() == ValueKind.UUID || id.kind() == ValueKind.BYTES)
-                && !table.hasRow(id, "<", firstIdAt(FIRST_UUID))
+                && !table.hasRow(id, "<", firstIdAt(EARLIEST_UUID_TIME))
                 && !table.hasRow(id, ">", firstIdAt(Instant.now().plus(Duration.ofDays(1))));
     }
 
+    /** Returns the lowest UUID of version 7 for this time. Its first 48 bits are the milliseconds. */
     private String firstIdAt(Instant time) {
         return stored(new UUID(Math.max(0, time.toEpochMilli()) << 16, 0).toString());
     }
@@ -194,8 +204,8 @@ final class OutboxReader {
         return UuidParser.parse(id)
                 .filter(uuid -> id.contains("-") && (uuid.version() == 1 || uuid.version() == 7))
                 .map(uuid -> uuid.version() == 1
-                        ? UUID_EPOCH.plusMillis(uuid.timestamp() / 10_000)
+                        ? VERSION_1_EPOCH.plusMillis(uuid.timestamp() / 10_000)
                         : Instant.ofEpochMilli(uuid.getMostSignificantBits() >>> 16))
-                .filter(FIRST_UUID::isBefore);
+                .filter(EARLIEST_UUID_TIME::isBefore);
     }
 }

@@ -32,6 +32,7 @@ final class RowCheck {
     /** At most this many differing rows are held in memory before they are compared again. */
     private static final int MOST_SUSPECTS = 100_000;
 
+    /** Differing rows are compared again up to this many times, each after a wait for Debezium and the sink. */
     private static final int ROUNDS = 3;
 
     /**
@@ -70,7 +71,7 @@ final class RowCheck {
      * The hashes of two differing rows when they were last read, and whether the copy has changed since the difference
      * was first seen.
      */
-    private record Suspect(int source, int copy, boolean copyChanged) {
+    private record Suspect(int sourceHash, int copyHash, boolean copyChanged) {
         Suspect(RowPair rows, boolean copyChanged) {
             this(Objects.hashCode(rows.source()), Objects.hashCode(rows.copy()), copyChanged);
         }
@@ -86,7 +87,9 @@ final class RowCheck {
     private final List<ColumnPair> compared = new ArrayList<>();
     private final List<Column> sourceColumns = new ArrayList<>();
     private final List<Column> copyColumns = new ArrayList<>();
+    /** The rows that differed when they were last compared, by their keys. They are not counted yet. */
     private final Map<List<String>, Suspect> suspects = new LinkedHashMap<>();
+    /** The connector that has failed to catch up. Once there is one, differences prove nothing, and waiting ends. */
     private Optional<Connector> lagging = Optional.empty();
 
     private RowCheck(Verification run, FollowedTable followed, OnDemandConnection database, Tally tally) {
@@ -122,7 +125,7 @@ final class RowCheck {
                 }
                 check.chooseColumns();
                 keys.flatMap(check::parseKeys).ifPresentOrElse(check::compareOnly, check::compareAll);
-                check.settleSuspects();
+                check.recheckSuspects();
             }
         }
     }
@@ -151,7 +154,10 @@ final class RowCheck {
         }
     }
 
-    /** A key that is misread would be found in neither table, and count as equal. So any doubt makes all unusable. */
+    /**
+     * A key that is misread would be found in neither table, and count as equal. So the result is empty unless every
+     * key can be read.
+     */
     private Optional<List<List<String>>> parseKeys(Set<Map<String, String>> recordKeys) {
         List<String> names = key.stream().map(Column::name).toList();
         if (!key.stream().allMatch(column -> column.kind().isSentAsItsText())
@@ -196,7 +202,7 @@ final class RowCheck {
         run.rate.acquire(rows);
         run.report.progress(activity, done, Long.MAX_VALUE);
         if (suspects.size() >= MOST_SUSPECTS) {
-            settleSuspects();
+            recheckSuspects();
         }
     }
 
@@ -209,7 +215,8 @@ final class RowCheck {
         }
     }
 
-    private void settleSuspects() {
+    /** Waits for Debezium and the sink, compares the suspects again, and in the end counts all of them. */
+    private void recheckSuspects() {
         List<String> topic = List.of(followed.topic());
         for (int round = 1; round <= ROUNDS && !suspects.isEmpty(); round++) {
             if (lagging.isEmpty() && !waiter.awaitDebezium(topic, () -> true)) {
@@ -231,13 +238,14 @@ final class RowCheck {
      */
     private void compareAgain(RowPair rows, boolean lastRound) {
         Suspect before = suspects.remove(rows.key());
-        Suspect now = new Suspect(rows, before.copyChanged() || before.copy() != Objects.hashCode(rows.copy()));
+        Suspect now = new Suspect(rows, before.copyChanged() || before.copyHash() != Objects.hashCode(rows.copy()));
         Result result = compare(rows);
         if (result == Result.EQUAL) {
+            // A row that neither table has any more is not counted.
             tally.add(Grade.CORRECT, result, rows.source() == null ? 0 : 1);
         } else if (lagging.isPresent()) {
             tally.add(Grade.DOUBTFUL, Result.CANNOT_KNOW, 1, example(rows, result));
-        } else if ((now.copy() == before.copy() && now.source() == before.source())
+        } else if ((now.copyHash() == before.copyHash() && now.sourceHash() == before.sourceHash())
                 || (lastRound && !now.copyChanged())) {
             tally.add(Grade.WRONG, result, 1, example(rows, result));
         } else {
@@ -280,7 +288,10 @@ final class RowCheck {
 
     private Result compare(RowPair rows) {
         if (rows.source() == null || rows.copy() == null) {
-            return rows.source() != null ? Result.MISSING : rows.copy() != null ? Result.EXTRA : Result.EQUAL;
+            if (rows.source() != null) {
+                return Result.MISSING;
+            }
+            return rows.copy() != null ? Result.EXTRA : Result.EQUAL;
         }
         return differences(rows).isEmpty() ? Result.EQUAL : Result.DIFFERENT;
     }
@@ -292,6 +303,7 @@ final class RowCheck {
                 .toList();
     }
 
+    /** Describes a difference. The text {@code first} is what the operator must check before following the remedy. */
     private Example example(RowPair rows, Result result) {
         Map<String, String> values = new LinkedHashMap<>(Map.of("key", String.join(", ", rows.key())));
         String why = "only the source has it";

@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Checks the records that a sink has received or handled in a period, and all older records that are still unsettled.
+ * Checks the records that a sink has received or handled in a period, and all older records that have no final outcome.
  */
 final class SinkCheck {
     /**
@@ -46,7 +46,9 @@ final class SinkCheck {
     private final Tally tally;
     private final Instant since;
     private final SupersededRecords superseded;
+    /** The source tables that the sink copies without claims, by topic. Only their rows can be checked. */
     private final Map<String, FollowedTable> followed = new TreeMap<>();
+    /** The keys of the period's records in the topics of {@link #followed}, each as its fields by name. */
     private final Map<String, Set<Map<String, String>>> changedKeys = new TreeMap<>();
     /** The events whose requests or mails were in doubt when the check began. */
     private final Set<String> idsInDoubt = new HashSet<>();
@@ -68,6 +70,28 @@ final class SinkCheck {
         SharedConsumerCheck.conflict(sink)
                 .ifPresent(why -> tally.fail("the records that another connector takes", why));
         List<OffsetRange> all = sink.ranges();
+        checkTopics(all);
+        new RemovedRecords(sink)
+                .lost()
+                .forEach(gap -> lost(gap, "before the sink had finished it" + RemovedRecords.OTHER_CAUSE));
+
+        SinkEvidence evidence = readEvidence();
+        List<OffsetRange> ranges = rangesToCheck(all, evidence);
+        List<RequestsInDoubt.Request> inDoubt =
+                sink.inspector().requestsInDoubt().map(RequestsInDoubt::list).orElse(List.of());
+        inDoubt.forEach(request -> idsInDoubt.add(request.eventId()));
+
+        checkPeriod(ranges, evidence);
+        checkOlderRecords(ranges, evidence);
+        superseded.finish(ranges, hasEffect);
+        reportUncertainIds();
+        reportOlderRequests(inDoubt);
+        compareCopies();
+        return all.stream().anyMatch(range -> range.until() > 0);
+    }
+
+    /** Reports missing and empty topics, and fills {@link #followed}. */
+    private void checkTopics(List<OffsetRange> all) {
         if (sink.topics().isEmpty()) {
             tally.fail("all of it", "No topic matches its topics.regex");
         }
@@ -88,22 +112,27 @@ final class SinkCheck {
                             Optional.<FollowedTable>empty())
                     .ifPresent(table -> followed.put(topic, table));
         }
-        new RemovedRecords(sink)
-                .lost()
-                .forEach(gap -> lost(gap, "before the sink had finished it" + RemovedRecords.OTHER_CAUSE));
+    }
+
+    /** The evidence keeps the dead letters whose records the period may not contain, so that they can be checked. */
+    private SinkEvidence readEvidence() {
         SinkEvidence evidence = new SinkEvidence(
                 sink, original -> original.timestamp() < since.toEpochMilli() || RecordPosition.isRestamped(original));
         evidence.queue().requireWhole();
         evidence.decisions().uncheckedSkips().ifPresent(tally::leaveOut);
-        List<OffsetRange> ranges = sink.reader().ranges(sink.topics(), since).stream()
+        return evidence;
+    }
+
+    private List<OffsetRange> rangesToCheck(List<OffsetRange> all, SinkEvidence evidence) {
+        return sink.reader().ranges(sink.topics(), since).stream()
                 .flatMap(period -> all.stream()
                         .filter(whole -> whole.partition().equals(period.partition()))
                         .map(whole -> widened(period, whole, evidence)))
                 .toList();
-        List<RequestsInDoubt.Request> inDoubt =
-                sink.inspector().requestsInDoubt().map(RequestsInDoubt::list).orElse(List.of());
-        inDoubt.forEach(request -> idsInDoubt.add(request.eventId()));
-        checkPeriod(ranges, evidence);
+    }
+
+    /** Counts the open dead letters and the pending skips that lie outside of the checked ranges. */
+    private void checkOlderRecords(List<OffsetRange> ranges, SinkEvidence evidence) {
         Predicate<RecordPosition> older = position -> ranges.stream().noneMatch(range -> range.contains(position));
         evidence.deadLetters().stream()
                 .filter(each -> each.isOpen() && older.test(each.position()))
@@ -115,7 +144,10 @@ final class SinkCheck {
                         .ifPresentOrElse(
                                 record -> evidence.assess(List.of(record)).forEach(this::count),
                                 () -> lost(skipped.range(), "after it was skipped")));
-        superseded.settle(ranges, hasEffect);
+    }
+
+    /** Reports the cases in which different events may have had the same id. */
+    private void reportUncertainIds() {
         boolean idsAreOffsets =
                 sink.inspector().table().isPresent() && sink.traits().hasOffsetsAsEventIds();
         if (idsAreOffsets) {
@@ -128,12 +160,19 @@ final class SinkCheck {
                             + " dropped as duplicates. Check that event.id.from is an id that each event has for itself"
                             + (idsAreOffsets ? ReusedOffsets.PRECAUTION : ""));
         }
+    }
+
+    private void reportOlderRequests(List<RequestsInDoubt.Request> inDoubt) {
         if (inDoubt.stream().anyMatch(request -> request.since().isBefore(since))) {
             tally.fail(
                     "older " + sink.deliveryKind().pluralInDoubt(),
                     (sink.deliveryKind() == DeliveryKind.MAIL ? "Mails" : "Requests")
                             + " are in doubt; see: effectively-once unknown list " + sink.name());
         }
+    }
+
+    /** Compares the rows of the changed keys with their source, in place of the records that have no claims. */
+    private void compareCopies() {
         followed.values().stream()
                 .filter(table -> !changedKeys.containsKey(table.topic()))
                 .forEach(table -> tally.leaveOut("the table " + table.source()
@@ -142,7 +181,6 @@ final class SinkCheck {
             tally.leaveOut("the records of " + topic + ", whose rows were compared instead");
             run.compare(followed.get(topic), Optional.of(keys).filter(few -> few.size() < MOST_KEYS));
         });
-        return all.stream().anyMatch(range -> range.until() > 0);
     }
 
     private void checkPeriod(List<OffsetRange> ranges, SinkEvidence evidence) {
@@ -156,8 +194,8 @@ final class SinkCheck {
             source.ifPresent(check -> check.add(record));
             count(record);
         });
-        stale.settle(ranges, tally);
-        source.ifPresent(check -> check.settle(since, tally));
+        stale.finish(ranges, tally);
+        source.ifPresent(check -> check.finish(since, tally));
     }
 
     /**
@@ -183,6 +221,7 @@ final class SinkCheck {
                     "Kafka may have removed records of this period from " + topic + "; begin later with --since");
         }
         long from = Math.min(period.from(), evidence.offsets().start(whole));
+        // Single records are probed at growing distances, until one was handled before the period.
         for (long step = 1; from > whole.from(); step *= 2) {
             OffsetRange before = whole.notBefore(from - step).before(from);
             for (RecordEvidence probe :
@@ -203,6 +242,7 @@ final class SinkCheck {
         tally.add(Grade.WRONG, Health.State.LOST, gap.size(), example);
     }
 
+    /** Adds a record to the tally, unless the comparison of rows or {@link #superseded} takes it over. */
     private void count(RecordEvidence record) {
         run.rate.acquire(1);
         ConsumerRecord<byte[], byte[]> raw = record.raw();
@@ -223,10 +263,11 @@ final class SinkCheck {
             tally.leaveOut(describeUnrecorded(record));
         }
         RecordState state = judgement.state();
-        boolean overdue = raw.timestamp() < since.toEpochMilli();
-        Grade grade = grade(record, judgement, overdue);
+        boolean isBeforePeriod = raw.timestamp() < since.toEpochMilli();
+        Grade grade = grade(record, judgement, isBeforePeriod);
         boolean isDone = state == RecordState.APPLIED || state == RecordState.DUPLICATE;
-        boolean isUncompared = isDone && !overdue && !record.isComparedWithFirst() && hasOlderClaim(record);
+        // Such a record was dropped for an older claim, and nothing shows that it is the same event.
+        boolean isUncompared = isDone && !isBeforePeriod && !record.isComparedWithFirst() && hasOlderClaim(record);
         hasEffect |= isDone && !isUncompared && !record.inspected().filtered();
         if (isUncompared && record.inspected().filtered()) {
             tally.add(Grade.CORRECT, RecordState.FILTERED, 1);
@@ -265,11 +306,12 @@ final class SinkCheck {
                         Instant.ofEpochMilli(record.raw().timestamp()).minus(Duration.ofDays(1)));
     }
 
-    private Grade grade(RecordEvidence record, Judgement judgement, boolean overdue) {
+    /** A record from before the period should have a final outcome by now, so it is wrong if it has none. */
+    private Grade grade(RecordEvidence record, Judgement judgement, boolean isBeforePeriod) {
         return switch (judgement.state()) {
             case APPLIED, DUPLICATE, SUPERSEDED, FILTERED, DISMISSED -> Grade.CORRECT;
-            case REJECTED -> overdue ? Grade.WRONG : Grade.CORRECT;
-            case NOT_READ_YET -> overdue ? Grade.WRONG : Grade.PENDING;
+            case REJECTED -> isBeforePeriod ? Grade.WRONG : Grade.CORRECT;
+            case NOT_READ_YET -> isBeforePeriod ? Grade.WRONG : Grade.PENDING;
             case FAILED, CONFLICTING -> Grade.WRONG;
             case NOT_APPLIED, UNKNOWN, CANNOT_KNOW ->
                 switch (judgement.gap()) {
@@ -278,7 +320,7 @@ final class SinkCheck {
                         sink.connector().hasNoLiveTask() && !record.isCommittedPast()
                                 ? Grade.DOUBTFUL
                                 : Grade.UNCHECKABLE;
-                    case NONE -> !overdue && isBeingSent(record) ? Grade.PENDING : Grade.DOUBTFUL;
+                    case NONE -> !isBeforePeriod && isBeingSent(record) ? Grade.PENDING : Grade.DOUBTFUL;
                 };
         };
     }

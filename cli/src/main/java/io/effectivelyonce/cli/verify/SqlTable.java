@@ -37,6 +37,17 @@ import java.util.stream.Stream;
 /**
  * Reads a table of PostgreSQL, MySQL or MariaDB, with all values as text. Each page is a separate statement, so no long
  * transaction stays open.
+ *
+ * <p>A page begins after the last key of the page before it. With the key (a, b), the second page is read by:
+ *
+ * <pre>{@code
+ * -- PostgreSQL
+ * SELECT t."a"::text, t."b"::text FROM orders t
+ * WHERE (t."a", t."b") > (?, ?) ORDER BY t."a", t."b" LIMIT 1000
+ * -- MySQL and MariaDB
+ * SELECT CAST(t.`a` AS CHAR), CAST(t.`b` AS CHAR) FROM orders t
+ * WHERE (t.`a` > ? OR t.`a` = ? AND t.`b` > ?) ORDER BY t.`a`, t.`b` LIMIT 1000
+ * }</pre>
  */
 final class SqlTable {
     static final int PAGE = 1_000;
@@ -62,6 +73,14 @@ final class SqlTable {
     /** A row with its key and its values by column name. A null value stands for SQL's NULL. */
     record TableRow(List<String> key, Map<String, String> values) {}
 
+    /** A piece of SQL, with an argument for each of its parameters. */
+    private record Clause(String sql, List<Object> arguments) {
+        Clause append(String more) {
+            return new Clause(sql + more, arguments);
+        }
+    }
+
+    // Each parameter of the following queries is the table's name.
     private static final String ROW_SECURITY = "SELECT 1 WHERE row_security_active(?::text)";
     private static final String POSTGRES_SCHEMA = """
             SELECT nspname::text FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
@@ -150,7 +169,7 @@ final class SqlTable {
         return new TableName(List.of(schema.orElseThrow(), name.simpleName()), name.syntax());
     }
 
-    /** Returns the names of all tables in the database, except the server's own. */
+    /** Returns the names of all tables in the database, except the system tables. */
     static List<TableName> names(OnDemandConnection database, Database kind) {
         String sql = kind.identifiers() == IdentifierSyntax.POSTGRES ? POSTGRES_TABLES : MYSQL_TABLES;
         Sql.RowReader<TableName> name =
@@ -187,6 +206,10 @@ final class SqlTable {
         return keyColumns(POSTGRES_INDEXED, "Seq_in_index = 1 AND Column_name IS NOT NULL");
     }
 
+    /**
+     * @param inPostgres a query for the columns' names
+     * @param inMySql a condition for {@code SHOW KEYS}
+     */
     private List<Column> keyColumns(String inPostgres, String inMySql) {
         String show = "SHOW KEYS FROM " + name.sql() + " WHERE " + inMySql;
         List<String> names = run(connection -> postgres
@@ -205,11 +228,12 @@ final class SqlTable {
 
     /** Returns whether the table has a row for which {@code column operator value} is true. */
     boolean hasRow(Column column, String operator, String value) {
-        String where = " WHERE " + sql(column) + " " + operator + " ? LIMIT 1";
-        return !select(List.of(column), List.of(), where, List.of(argument(column, value)))
-                .isEmpty();
+        Clause where =
+                new Clause(" WHERE " + sql(column) + " " + operator + " ? LIMIT 1", List.of(argument(column, value)));
+        return !select(List.of(column), List.of(), where).isEmpty();
     }
 
+    /** Passes all rows to the action in pages, ordered by a unique key. A page of large rows is made shorter. */
     void forEachPage(List<Column> key, List<Column> wanted, Consumer<List<TableRow>> action) {
         forEachPage(key, wanted, Optional.empty(), PAGE, sizeOf(wanted), action);
     }
@@ -223,6 +247,7 @@ final class SqlTable {
         forEachPage(key, wanted, from, size, Optional.empty(), action);
     }
 
+    /** @param bytes computes a row's size, which is read first to split the page; empty if all rows are small */
     private void forEachPage(
             List<Column> key,
             List<Column> wanted,
@@ -231,23 +256,23 @@ final class SqlTable {
             Optional<Column> bytes,
             Consumer<List<TableRow>> action) {
         String order = " ORDER BY " + joined(key, this::sql) + " LIMIT ";
-        String where = from.isPresent() ? " WHERE " + sql(key.get(0)) + " >= ?" : "";
-        List<Object> arguments = new ArrayList<>();
-        from.ifPresent(text -> arguments.add(argument(key.get(0), text)));
+        Clause where = from.isPresent()
+                ? new Clause(" WHERE " + sql(key.get(0)) + " >= ?", List.of(argument(key.get(0), from.get())))
+                : new Clause("", List.of());
         while (true) {
             List<Integer> limits = bytes.isPresent()
-                    ? partSizes(select(key, List.of(bytes.get()), where + order + size, arguments), bytes.get(), size)
+                    ? partSizes(select(key, List.of(bytes.get()), where.append(order + size)), bytes.get(), size)
                     : List.of(size);
             for (int limit : limits) {
-                List<TableRow> page = select(key, wanted, where + order + limit, arguments);
+                List<TableRow> page = select(key, wanted, where.append(order + limit));
                 if (!page.isEmpty()) {
                     action.accept(page);
                 }
                 if (page.size() < limit) {
                     return;
                 }
-                arguments.clear();
-                where = " WHERE " + after(key, page.get(limit - 1).values(), arguments);
+                Clause next = after(key, page.get(limit - 1).values());
+                where = new Clause(" WHERE " + next.sql(), next.arguments());
             }
         }
     }
@@ -305,21 +330,23 @@ final class SqlTable {
      * Returns the condition for the rows after the given one. For MySQL it compares column by column, because MySQL
      * uses no index for a row comparison.
      */
-    private String after(List<Column> key, Map<String, String> last, List<Object> arguments) {
+    private Clause after(List<Column> key, Map<String, String> last) {
+        List<Object> arguments = new ArrayList<>();
         if (postgres) {
             key.forEach(column -> arguments.add(argument(column, last.get(column.name()))));
-            return "(" + joined(key, this::sql) + ") > (" + joined(key, column -> "?") + ")";
+            return new Clause("(" + joined(key, this::sql) + ") > (" + joined(key, column -> "?") + ")", arguments);
         }
         Column first = key.get(0);
         Column sorted = sortedValue(first);
         Object value = argument(sorted, last.get(sorted.name()));
         arguments.add(value);
         if (key.size() == 1) {
-            return sql(first) + " > ?";
+            return new Clause(sql(first) + " > ?", arguments);
         }
+        Clause rest = after(key.subList(1, key.size()), last);
         arguments.add(value);
-        return "(" + sql(first) + " > ? OR " + sql(first) + " = ? AND "
-                + after(key.subList(1, key.size()), last, arguments) + ")";
+        arguments.addAll(rest.arguments());
+        return new Clause("(" + sql(first) + " > ? OR " + sql(first) + " = ? AND " + rest.sql() + ")", arguments);
     }
 
     /** MySQL sorts an enum or a set by its number, but compares it with a text by its label. */
@@ -350,7 +377,7 @@ final class SqlTable {
         String tuples = Sql.repeated(possible.size(), "(" + Sql.repeated(key.size(), "?") + ")");
         String where = " WHERE (" + joined(key, this::sql) + ") IN (" + tuples + ")";
         Map<List<String>, TableRow> stored = new HashMap<>();
-        select(key, wanted, where, arguments).forEach(row -> stored.put(unpadded(key, row.key()), row));
+        select(key, wanted, new Clause(where, arguments)).forEach(row -> stored.put(unpadded(key, row.key()), row));
         return possible.stream()
                 .filter(each -> stored.containsKey(unpadded(key, each)))
                 .collect(Collectors.toMap(
@@ -390,12 +417,14 @@ final class SqlTable {
                 .toList();
     }
 
+    /** Returns whether each part is the canonical text of a value that its column could have. */
     static boolean fits(List<Column> key, List<String> parts) {
         return parts.size() == key.size()
                 && IntStream.range(0, key.size())
                         .allMatch(i -> key.get(i).kind().canonical(parts.get(i)).equals(Optional.of(parts.get(i))));
     }
 
+    /** Converts a text that {@link #asText} has read into the argument with which the server finds that value. */
     private Object argument(Column column, String text) {
         if (column.kind() == ValueKind.BYTES) {
             return HexFormat.of().parseHex(text);
@@ -413,12 +442,14 @@ final class SqlTable {
         };
     }
 
-    private List<TableRow> select(List<Column> key, List<Column> wanted, String rest, List<Object> arguments) {
+    /** @param rest all that follows the table's name and its alias {@code t} */
+    private List<TableRow> select(List<Column> key, List<Column> wanted, Clause rest) {
+        List<Object> arguments = rest.arguments();
         List<Column> all = Stream.of(key.stream(), key.stream().map(this::sortedValue), wanted.stream())
                 .flatMap(Function.identity())
                 .distinct()
                 .toList();
-        String sql = "SELECT " + joined(all, this::asText) + " FROM " + name.sql() + " t" + rest;
+        String sql = "SELECT " + joined(all, this::asText) + " FROM " + name.sql() + " t" + rest.sql();
         return run(connection -> {
             if (!postgres) {
                 return Sql.query(connection, sql, row -> read(row, key, all), arguments.toArray());

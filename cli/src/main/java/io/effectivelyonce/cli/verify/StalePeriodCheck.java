@@ -27,21 +27,26 @@ final class StalePeriodCheck {
     private static final int MOST_CHANGES = 100_000;
     private static final int ROWS_PER_LOOKUP = 100;
 
-    private record Change(long target, long version, WrittenContents contents) {}
+    private record Change(long rowHash, long version, WrittenContents contents) {}
 
     private final Sink sink;
     private final SharedVersionComparison versions;
 
-    /** The changes of the period, by their {@link VersionedWrite#rowAndVersionHash}. */
-    private final Map<Long, Change> dropped = new HashMap<>();
+    /**
+     * The period's changes that may have been dropped as stale, by their {@link VersionedWrite#rowAndVersionHash}. A
+     * claim doesn't show whether its record was written, so this may also hold applied records.
+     */
+    private final Map<Long, Change> possiblyStale = new HashMap<>();
 
-    /** For these records only the version of the row can tell whether they were written. */
+    /** The records, by their rows' hashes, for which only the row's version can tell whether they were written. */
     private final Map<Long, SinkRecord> unchecked = new HashMap<>();
 
     /** The first offset of each partition whose record had no effect yet when it was looked up. */
     private final Map<TopicPartition, Long> firstUnread = new HashMap<>();
 
+    /** True once any record of the period may have been written. The check has then nothing to report. */
     private boolean mayHaveEffect;
+
     private boolean hasUnreadableRows;
 
     StalePeriodCheck(Sink sink, SharedVersionComparison versions) {
@@ -54,18 +59,21 @@ final class StalePeriodCheck {
         if (record.state() == RecordState.NOT_READ_YET) {
             firstUnread.merge(record.position().partition(), record.position().offset(), Math::min);
         }
-        if (mayHaveEffect || !(record.hasNewerDocument() || record.state() == RecordState.APPLIED)) {
+        boolean isAppliedOrStale = record.hasNewerDocument() || record.state() == RecordState.APPLIED;
+        if (mayHaveEffect || !isAppliedOrStale) {
             return;
         }
         ConsumerRecord<byte[], byte[]> raw = record.recordToWrite();
         Optional<VersionedWrite> found = sink.records().versionedWrite(raw);
-        if (found.isEmpty() || !(record.hasNewerDocument() || record.isClaimed())) {
+        // The JDBC sink also stores a claim for a record that it drops as stale.
+        boolean mayBeStale = found.isPresent() && (record.hasNewerDocument() || record.isClaimed());
+        if (!mayBeStale) {
             mayHaveEffect = true;
             return;
         }
         VersionedWrite write = found.get();
-        if (dropped.size() < MOST_CHANGES) {
-            dropped.put(
+        if (possiblyStale.size() < MOST_CHANGES) {
+            possiblyStale.put(
                     write.rowAndVersionHash(),
                     new Change(write.rowHash(), write.version(), WrittenContents.of(raw, write)));
         }
@@ -89,21 +97,22 @@ final class StalePeriodCheck {
         unchecked.clear();
     }
 
-    void settle(List<OffsetRange> period, Tally tally) {
+    /** Adds the result to the tally. Must be called after the last {@link #add}. */
+    void finish(List<OffsetRange> period, Tally tally) {
         checkRows();
         if (hasUnreadableRows) {
             tally.leaveOut("the versions of its rows, which could not be read");
         }
-        if (mayHaveEffect || dropped.isEmpty()) {
+        if (mayHaveEffect || possiblyStale.isEmpty()) {
             return;
         }
         OffsetRange.ends(period).forEach(firstUnread::putIfAbsent);
         removeOvertaken();
-        removeCopies(OffsetRange.starts(period));
-        if (!dropped.isEmpty()) {
+        removeDuplicates(OffsetRange.starts(period));
+        if (!possiblyStale.isEmpty()) {
             tally.fail(
                     "whether its stale records are late events",
-                    "It has applied no record of the period, and Kafka has no earlier copy of records that it dropped as"
+                    "It has applied no record of the period, and Kafka has no earlier duplicate of records that it dropped as"
                             + " stale. Check that the versions have not become smaller; if the records are only late,"
                             + " begin earlier with --since");
         }
@@ -115,14 +124,15 @@ final class StalePeriodCheck {
         read(
                 all -> all.notBefore(firstUnread.getOrDefault(all.partition(), 0L)),
                 (raw, write) -> highest.merge(write.rowHash(), write.version(), Math::max));
-        dropped.values().removeIf(change -> highest.getOrDefault(change.target(), 0L) > change.version());
+        possiblyStale.values().removeIf(change -> highest.getOrDefault(change.rowHash(), 0L) > change.version());
     }
 
-    private void removeCopies(Map<TopicPartition, Long> starts) {
+    /** A record that repeats one from before the period was rightly dropped. */
+    private void removeDuplicates(Map<TopicPartition, Long> starts) {
         read(all -> all.before(starts.getOrDefault(all.partition(), 0L)), (raw, write) -> {
-            Change change = dropped.get(write.rowAndVersionHash());
+            Change change = possiblyStale.get(write.rowAndVersionHash());
             if (change != null && change.contents().matches(WrittenContents.of(raw, write))) {
-                dropped.remove(write.rowAndVersionHash());
+                possiblyStale.remove(write.rowAndVersionHash());
             }
         });
     }
@@ -131,7 +141,7 @@ final class StalePeriodCheck {
             UnaryOperator<OffsetRange> part, BiConsumer<ConsumerRecord<byte[], byte[]>, VersionedWrite> action) {
         sink.reader().readWhile(sink.ranges().stream().map(part).toList(), batch -> {
             batch.forEach(raw -> sink.records().versionedWrite(raw).ifPresent(write -> action.accept(raw, write)));
-            return !dropped.isEmpty();
+            return !possiblyStale.isEmpty();
         });
     }
 }

@@ -23,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 final class SupersededRecords {
     private static final int MOST_DOCUMENTS = 100_000;
 
+    /** A superseded record that is not counted yet, because its newer record is still sought. */
     private record Held(RecordPosition position, long version, String why) {}
 
     private final Sink sink;
@@ -65,6 +66,7 @@ final class SupersededRecords {
         }
     }
 
+    /** Counts the held record of the same document as correct if this write is newer, and returns whether it did. */
     private boolean release(WriteSet newer) {
         Held older = held.get(newer.touches());
         if (older != null && older.version() < newer.version().orElseThrow()) {
@@ -81,7 +83,7 @@ final class SupersededRecords {
      *
      * @param hasEffect whether the sink has applied any record of the period
      */
-    void settle(List<OffsetRange> period, boolean hasEffect) {
+    void finish(List<OffsetRange> period, boolean hasEffect) {
         if (held.isEmpty()) {
             return;
         }
@@ -90,8 +92,9 @@ final class SupersededRecords {
                 .map(now -> now.notBefore(read.getOrDefault(now.partition(), 0L)))
                 .toList());
         search(period);
-        // A version that isn't an offset may also come from a record before the period, or from the index's first load.
-        // With key.ignore alone, each record has its own document, so a higher version holds back no later record.
+        // A version that is an offset must have a newer record in what was searched, so the held records are wrong.
+        // Any other version may also come from a record before the period, or from the index's first load.
+        // With key.ignore alone, each record has a separate document, so a higher version holds back no later record.
         if (sink.traits().hasOffsetsAsVersions() && sink.settings().has("version.from")) {
             held.values().forEach(each -> tally.add(Grade.WRONG, RecordState.SUPERSEDED, 1, example(each)));
             return;

@@ -30,8 +30,11 @@ final class TableCopyReader implements CopyReader {
     private final OnDemandConnection database;
     private final SqlTable table;
     private final List<Column> sourceKey;
+    /** The copy's columns for {@link #sourceKey}, in the same order. */
     private final List<Column> key;
+    /** The copy's {@code version.column}, if the sink has one. */
     private final Optional<Column> version;
+    /** What the sink does with the character NUL in a text before it writes that text. */
     private final NulBehavior onNul;
 
     TableCopyReader(FollowedTable followed, List<Column> sourceKey) {
@@ -69,13 +72,13 @@ final class TableCopyReader implements CopyReader {
     @Override
     public Optional<String> keyLimit() {
         for (Column source : sourceKey) {
-            Column own = keyColumn(source);
-            boolean asText = own.kind().isSentAsItsText() && source.kind().isSentAsItsText();
-            boolean exact = own.kind() == source.kind()
-                    && own.kind() != ValueKind.FLOAT
+            Column inCopy = keyColumn(source);
+            boolean asText = inCopy.kind().isSentAsItsText() && source.kind().isSentAsItsText();
+            boolean exact = inCopy.kind() == source.kind()
+                    && inCopy.kind() != ValueKind.FLOAT
                     && comparison(source).isPresent();
             if (!asText && !exact) {
-                return Optional.of("a key of the type " + source.type() + " can't be looked up as " + own.type());
+                return Optional.of("a key of the type " + source.type() + " can't be looked up as " + inCopy.type());
             }
         }
         return Optional.empty();
@@ -88,10 +91,10 @@ final class TableCopyReader implements CopyReader {
 
     @Override
     public Optional<ValueKind> comparison(Column source) {
-        Optional<Column> own = counterpart(source);
-        ValueKind kind = own.orElse(source).kind();
+        Optional<Column> inCopy = counterpart(source);
+        ValueKind kind = inCopy.orElse(source).kind();
         if (source.kind() == ValueKind.OTHER) {
-            return own.filter(same -> same.type().equals(source.type())).map(same -> ValueKind.OTHER);
+            return inCopy.filter(same -> same.type().equals(source.type())).map(same -> ValueKind.OTHER);
         }
         if ((source.kind().isTemporal() && kind == ValueKind.NUMBER)
                 || (source.kind() == ValueKind.BYTES) != (kind == ValueKind.BYTES)) {

@@ -72,6 +72,7 @@ final class Tally {
         }
     }
 
+    /** @param word the name of the outcome as the text prints it, such as {@code not-read-yet} */
     private record Outcome(Grade grade, String word) {
         /**
          * Returns the member of the JSON that counts this outcome. The released JSON has fewer members than the text
@@ -97,8 +98,11 @@ final class Tally {
     private final boolean withValues;
     private final Map<Outcome, Long> counts = new LinkedHashMap<>();
     private final Map<Outcome, List<Example>> examples = new LinkedHashMap<>();
+    /** The parts that were not checked, whether or not that fails the run. */
     private final Set<String> leftOut = new LinkedHashSet<>();
+    /** The reasons that were given to {@link #fail}. */
     private final Set<String> problems = new LinkedHashSet<>();
+
     private long omittedExamples;
     private boolean isWhollyLeftOut;
 
@@ -179,7 +183,7 @@ final class Tally {
     /** Lists everything that was not checked. */
     Omission omission() {
         Stream<String> counted = counts.keySet().stream()
-                .filter(outcome -> outcome.grade().compareTo(Grade.WRONG) > 0)
+                .filter(outcome -> outcome.grade() != Grade.CORRECT && outcome.grade() != Grade.WRONG)
                 .map(outcome -> counts.get(outcome) + " " + outcome.word());
         return new Omission(name, Stream.concat(counted, leftOut.stream()).toList());
     }
@@ -202,6 +206,12 @@ final class Tally {
                 .field("note", String.join(". ", problems.isEmpty() ? leftOut : problems));
     }
 
+    /**
+     * Returns a row for each example. In a row, a cell or a line below appears in the text and in the JSON, and a field
+     * only in the JSON.
+     *
+     * @param heading the first column, which is "connector" or "table"
+     */
     Stream<ReportRow> examples(String heading) {
         return examples.keySet().stream()
                 .flatMap(outcome -> examples.get(outcome).stream().map(example -> {

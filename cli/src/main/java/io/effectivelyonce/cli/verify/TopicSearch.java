@@ -30,6 +30,10 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Searches the topics of an outbox for the records of a set of rows. It counts each row that it finds, and removes the
  * row from the set.
+ *
+ * <p>For each search, the caller fills {@link #sought}, calls {@link #begin}, calls {@link #searchNew} any number of
+ * times, and ends with {@link #searchLast}. The rows that are then still sought are not in Kafka, and the caller
+ * removes them.
  */
 final class TopicSearch {
     /**
@@ -52,8 +56,11 @@ final class TopicSearch {
     private final OutboxTopics outbox;
     private final Tally tally;
     private final Set<String> topics = new HashSet<>();
+    /** The offset in each partition at which this search began. */
     private final Map<TopicPartition, Long> starts = new HashMap<>();
-    private final Map<TopicPartition, Long> ends = new HashMap<>();
+    /** The offset in each partition up to which this search has read the committed records. */
+    private final Map<TopicPartition, Long> readUpTo = new HashMap<>();
+
     private final Map<String, Removals> removals = new HashMap<>();
 
     TopicSearch(Verification run, OutboxTopics outbox, Tally tally) {
@@ -67,10 +74,11 @@ final class TopicSearch {
      * be searched.
      */
     Set<String> begin(Duration tolerance) {
-        Stream.of(starts, ends, removals).forEach(Map::clear);
+        Stream.of(starts, readUpTo, removals).forEach(Map::clear);
         topics.clear();
         topics.add(outbox.quarantine());
         sought.values().forEach(event -> topics.add(event.topic()));
+        // A row can name a topic that Kafka doesn't allow, and the quarantine's name is empty if there is none.
         topics.removeIf(topic -> !topic.matches("[\\w.-]{1,249}"));
         Instant first = sought.values().stream()
                 .map(event -> event.time().orElse(Instant.EPOCH))
@@ -81,13 +89,13 @@ final class TopicSearch {
                 .reader(outbox.connector(), topics, true)
                 .ranges(topics, since)
                 .forEach(range -> starts.put(range.partition(), range.from()));
-        ends.putAll(starts);
+        readUpTo.putAll(starts);
         return topics;
     }
 
     /** Reads the committed records that this search hasn't read yet, and returns whether any row is still sought. */
     boolean searchNew() {
-        ends.putAll(OffsetRange.ends(search(true, this::unread)));
+        readUpTo.putAll(OffsetRange.ends(search(/* committed= */ true, this::unread)));
         return !sought.isEmpty();
     }
 
@@ -97,16 +105,21 @@ final class TopicSearch {
      */
     void searchLast(boolean alsoOlder) {
         searchNew();
-        search(false, this::unread);
+        search(/* committed= */ false, this::unread);
         if (alsoOlder) {
-            search(true, range -> range.before(starts.getOrDefault(range.partition(), 0L)));
+            search(/* committed= */ true, range -> range.before(starts.getOrDefault(range.partition(), 0L)));
         }
     }
 
     private OffsetRange unread(OffsetRange partition) {
-        return partition.notBefore(ends.getOrDefault(partition.partition(), 0L));
+        return partition.notBefore(readUpTo.getOrDefault(partition.partition(), 0L));
     }
 
+    /**
+     * Reads one part of each partition until no row is sought, and returns those parts.
+     *
+     * @param committed false to read the records of open and aborted transactions too
+     */
     private List<OffsetRange> search(boolean committed, UnaryOperator<OffsetRange> part) {
         if (sought.isEmpty()) {
             return List.of();
@@ -158,6 +171,7 @@ final class TopicSearch {
         long newest = first.stream().mapToLong(ConsumerRecord::timestamp).max().orElse(Long.MIN_VALUE);
         boolean compacts =
                 admin.retention(topic).filter(TopicRetention::compacts).isPresent();
+        // If a trimmed partition has no record left, its removed records may be of any time.
         return new Removals(compacts, first.size() < trimmed.size() ? Long.MAX_VALUE : newest);
     }
 }

@@ -46,9 +46,12 @@ enum ValueKind {
     /** Any other type. Its values can be compared only with the same type on the same kind of server. */
     OTHER;
 
+    /** Its groups are the date, the optional time of day, and the optional offset from UTC. */
     private static final Pattern MOMENT = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[ T]([\\d:.]+)(Z|[+-][\\d:]+)?)?");
+
     private static final Pattern DECIMAL = Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d{1,3})?");
 
+    /** Its groups are the time in whole seconds, and the fraction without trailing zeros. */
     private static final Pattern TIME_TEXT =
             Pattern.compile("(-?\\d+:\\d\\d:\\d\\d)(?:(\\.\\d*[1-9])0*|\\.0+)?(?:Z|\\+00(?::00)?)?");
 
@@ -165,6 +168,7 @@ enum ValueKind {
         });
     }
 
+    /** Parses JSON into maps and lists that can be compared. A text that is no JSON is returned as it is. */
     private static Object tree(String json) {
         try {
             return json == null ? null : withPlainNumbers(JsonObjects.value(json));

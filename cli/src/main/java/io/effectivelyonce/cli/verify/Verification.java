@@ -30,8 +30,10 @@ import org.apache.kafka.common.KafkaException;
  * the results.
  */
 public final class Verification {
+    /** The members that the JSON of each connector has. {@link #ROW_COUNTS} has those of each table. */
     private static final List<String> RECORD_COUNTS =
             List.of("applied duplicate superseded filtered rejected dismissed waiting missing cannot-know".split(" "));
+
     private static final List<String> ROW_COUNTS =
             List.of("equal changing missing extra different cannot-know".split(" "));
 
@@ -50,6 +52,7 @@ public final class Verification {
     private final List<Tally> tables = new ArrayList<>();
     private final List<Omission> uncheckedConnectors = new ArrayList<>();
     private final List<String> unnamedConnectors = new ArrayList<>();
+    /** True if any checked outbox has a row, or any checked sink's topic has ever had a record. */
     private boolean hasSeenEvents;
 
     /** @param mostExamples how many records or rows to list for each outcome of a connector or table */
@@ -68,6 +71,7 @@ public final class Verification {
      */
     public boolean checkEvents(List<String> names, Instant since) {
         List<Connector> chosen = new ArrayList<>(cluster.connectors(names));
+        // False sorts before true, so the sources come first.
         chosen.sort(Comparator.comparing(each -> !each.readsOutbox()));
         pipeline.addAll(chosen);
         for (Connector other : cluster.deployed()) {
@@ -136,6 +140,7 @@ public final class Verification {
     }
 
     private boolean subscribes(Connector connector, String topic) {
+        // Without their prefix, the option topics has the empty name, and topics.regex is ".regex".
         Map<String, String> options = cluster.worker().resolve(ConfigFiles.under("topics", connector.config()));
         return RawOptions.list(options, "").contains(topic) || topic.matches(RawOptions.text(options, ".regex"));
     }
@@ -146,7 +151,7 @@ public final class Verification {
      */
     public boolean checkRows(List<String> names) {
         Sink sink = cluster.sink(names.get(0));
-        // All source tables are looked up first, so that a refusal doesn't come after a long comparison.
+        // All source tables are looked up first, so that the command isn't refused after a long comparison.
         List<FollowedTable> followed = FollowedTable.all(sink, cluster.connectors(names.subList(1, names.size())));
         if (followed.isEmpty()) {
             throw CommandException.refused("no topic matches topics.regex of " + sink.name());
@@ -213,6 +218,12 @@ public final class Verification {
         return tallies.stream().map(each -> each.row(heading, members)).toList();
     }
 
+    /**
+     * Prints the examples, the totals and the verdict, and returns whether the run has succeeded.
+     *
+     * @param uncheckable whether too little could be checked for the run to succeed
+     * @param period the words about the period in the last line; may be empty
+     */
     private boolean conclude(boolean uncheckable, String period, String verdictIfComplete) {
         if (!tables.isEmpty()) {
             report.table("tables", rows(tables, "table", ROW_COUNTS));

@@ -35,16 +35,19 @@ final class VersionSourceCheck {
     private record NewerRow(RecordPosition staleRecord, long version) {}
 
     private final Sink sink;
+    /** The time at which the option got today's value. */
     private final Instant changed;
 
     /** The change with the highest version for each row that is yet to be looked up. */
     private final Map<Set<Object>, Change> unchecked = new LinkedHashMap<>();
 
+    /** The rows whose version is higher than that of any record that has been seen for them. */
     private final Map<Set<Object>, NewerRow> unexplained = new LinkedHashMap<>();
 
     /** The first record since the change whose row has lost its version, so that a drop would no longer show. */
     private Optional<RecordPosition> beforeClearing = Optional.empty();
 
+    /** False once rows could not be read, or too many are unexplained. No more records are added then. */
     private boolean isComplete = true;
 
     private VersionSourceCheck(Sink sink, Instant changed) {
@@ -109,7 +112,8 @@ final class VersionSourceCheck {
         }
     }
 
-    void settle(Instant since, Tally tally) {
+    /** Adds the result to the tally. Must be called after the last {@link #add}. */
+    void finish(Instant since, Tally tally) {
         lookUpRows();
         removeExplained();
         String what = "whether updates were dropped after a change of " + OPTION;

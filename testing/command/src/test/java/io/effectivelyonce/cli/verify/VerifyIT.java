@@ -198,7 +198,7 @@ class VerifyIT extends AbstractVerifyIT {
         awaitOffset(2);
 
         run("verify NAME").exits(0).prints("2 correct, 0 wrong, 0 not checked");
-        run("verify NAME --since 1h").exits(1).prints("Kafka has no earlier copy");
+        run("verify NAME --since 1h").exits(1).prints("Kafka has no earlier duplicate");
 
         removeBefore(name, 1);
         run("verify NAME --since 1h").exits(1).prints("It has applied no record of the period");
@@ -231,7 +231,7 @@ class VerifyIT extends AbstractVerifyIT {
         run("verify NAME --since 26h").exits(0);
         send("a", change(1, 3));
         awaitOffset(4);
-        run("verify NAME --since 26h").exits(1).prints("Kafka has no earlier copy");
+        run("verify NAME --since 26h").exits(1).prints("Kafka has no earlier duplicate");
 
         // Beside an applied record, the stale record counts as a late event.
         send("b", change(1, 4));
@@ -253,7 +253,7 @@ class VerifyIT extends AbstractVerifyIT {
         deploy();
         awaitOffset(2);
 
-        run("verify NAME").exits(1).prints("Kafka has no earlier copy");
+        run("verify NAME").exits(1).prints("Kafka has no earlier duplicate");
     }
 
     @ParameterizedTest
@@ -283,7 +283,7 @@ class VerifyIT extends AbstractVerifyIT {
         // This is what verify sees if the sink writes the second record between the lookups of claims and of rows.
         sql("update NAME set version = 2");
 
-        run("verify NAME").prints("1 correct, 0 wrong").hides("Kafka has no earlier copy");
+        run("verify NAME").prints("1 correct, 0 wrong").hides("Kafka has no earlier duplicate");
     }
 
     @Test
@@ -441,7 +441,7 @@ class VerifyIT extends AbstractVerifyIT {
         removeBefore(other, 2);
         verify(source(), 1, "applied=3 cannot-know=2")
                 .prints("Kafka has removed")
-                .hides("clear the row's mark");
+                .hides("clear the row's published column");
 
         connect().stop(source());
         stack.admin.deleteTopics(List.of(other)).all().get();
@@ -454,7 +454,7 @@ class VerifyIT extends AbstractVerifyIT {
         awaitCommand()
                 .untilAsserted(() -> verify(source(), 1, "applied=2 cannot-know=3")
                         .prints("an earlier topic of that name")
-                        .hides("clear the row's mark"));
+                        .hides("clear the row's published column"));
     }
 
     @Test
@@ -523,7 +523,7 @@ class VerifyIT extends AbstractVerifyIT {
         sql(
                 "insert into NAME (aggregateid, published_at, created_at) values ('forgotten', now(), now() - interval '2 days')");
         verify(source() + " --since 1h", 1, "applied=1500 waiting=1 missing=1")
-                .prints(idOf("forgotten"), "clear the row's mark", "too late for the order");
+                .prints(idOf("forgotten"), "clear the row's published column", "too late for the order");
 
         sql("update NAME set published_at = null where aggregateid = 'forgotten'");
         connect().resume(source());
@@ -668,7 +668,7 @@ class VerifyIT extends AbstractVerifyIT {
         connect().resume(name);
         awaitOffset(4);
         verify("NAME", 1, "applied=1 rejected=1 missing=2");
-        run("status NAME").exits(1).prints("skipped records that are not settled: 1");
+        run("status NAME").exits(1).prints("skipped records without a final outcome: 1");
 
         run("dead-letters dismiss NAME --record NAME:0:1 --record NAME:0:2 --execute")
                 .exits(0);
@@ -829,7 +829,7 @@ class VerifyIT extends AbstractVerifyIT {
         awaitCommand()
                 .untilAsserted(() -> verify(source() + " NAME", 0, "applied=2 cannot-know=1")
                         .prints("compaction may have removed")
-                        .hides("clear the row's mark", "Everything"));
+                        .hides("clear the row's published column", "Everything"));
         run("status " + source() + " NAME").exits(0);
     }
 
