@@ -21,12 +21,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The records that a sink has yet to commit, with the notes that its tasks have stored in the metadata of their
+ * The records that a sink has yet to commit, with what its tasks have said about themselves in the metadata of their
  * committed offsets.
  */
 final class Backlog {
-    /** A task rounds the time in its note down to whole minutes, so a note can look older than it is by this much. */
-    private static final Duration NOTE_PRECISION = Duration.ofMinutes(1);
+    /** A task rounds the time in its commit metadata down to whole minutes, so it can look older by this much. */
+    private static final Duration METADATA_PRECISION = Duration.ofMinutes(1);
 
     /**
      * An unread record and the time until its topic's retention lets Kafka remove it. Kafka removes whole segments, so
@@ -37,7 +37,7 @@ final class Backlog {
     record Expiry(RecordPosition record, Duration left, TopicRetention retention) {}
 
     /** A healthy task has committed every record that arrived before this time. */
-    final Instant overdue;
+    final Instant overdueBefore;
 
     final List<OffsetRange> ranges;
     final Map<TopicPartition, OffsetAndMetadata> commits;
@@ -47,7 +47,7 @@ final class Backlog {
     final List<KafkaTransactions.Open> transactions;
 
     Backlog(Sink sink) {
-        this.overdue = Instant.now()
+        this.overdueBefore = Instant.now()
                 .minus(sink.worker().commitInterval().multipliedBy(2).plusSeconds(5));
         this.ranges = sink.ranges();
         this.commits = sink.commits();
@@ -72,31 +72,33 @@ final class Backlog {
                 .sum();
     }
 
+    /** Returns the number of uncommitted offsets, including those behind open transactions. */
     long lag() {
         return transactions.stream().map(open -> open.heldBack().size()).reduce(readable(), Long::sum);
     }
 
     boolean hangs(KafkaTransactions.Open transaction) {
-        return transaction.since().filter(overdue::isAfter).isPresent();
+        return transaction.since().filter(overdueBefore::isAfter).isPresent();
     }
 
-    Optional<CommitMetadata> note(TopicPartition partition) {
+    Optional<CommitMetadata> metadata(TopicPartition partition) {
         return Optional.ofNullable(commits.get(partition)).flatMap(commit -> CommitMetadata.parse(commit.metadata()));
     }
 
-    Optional<CommitMetadata> recentNote(TopicPartition partition) {
-        return note(partition)
-                .filter(note -> note.written().plus(NOTE_PRECISION).isAfter(overdue));
+    /** Returns the partition's commit metadata if it is as new as that of a healthy task. */
+    Optional<CommitMetadata> recentMetadata(TopicPartition partition) {
+        return metadata(partition)
+                .filter(metadata -> metadata.written().plus(METADATA_PRECISION).isAfter(overdueBefore));
     }
 
     /**
-     * Returns the offsets that the tasks commit per second. It is empty without a backlog, or if no task has noted its
+     * Returns the offsets that the tasks commit per second. It is empty without a backlog, or if no task has stored its
      * rate lately.
      */
     Optional<Double> rate() {
         double rate = ranges.stream()
-                .flatMap(range -> recentNote(range.partition()).stream())
-                .mapToDouble(note -> note.reading().rate())
+                .flatMap(range -> recentMetadata(range.partition()).stream())
+                .mapToDouble(metadata -> metadata.reading().rate())
                 .sum();
         return rate > 0 && !waiting.isEmpty() ? Optional.of(rate) : Optional.empty();
     }

@@ -27,14 +27,21 @@ final class ConnectorServers {
     private static final String[] URL_OPTIONS = {"http.api.url", SMTP_HOST, "connection.url", "delivery.connection.url"
     };
     private static final List<String> PROXY_OPTIONS = List.of("proxy.host", "http.proxy.host");
+    /**
+     * Finds each URL of a comma-separated list. Group 1 is the scheme, such as {@code jdbc:postgresql}, and group 2 is
+     * the hosts with their ports, such as {@code a:5432,b}. A login before them is left out.
+     */
     private static final Pattern AUTHORITY =
             Pattern.compile("(?:^|,)\\s*([a-z:-]+)://(?:[^/?#]*@)?((?:[^/?#,]|,(?![^/]*://))+)");
+
     private static final Pattern HOST = Pattern.compile("([\\w.-]+|\\[[\\w:.%]+])(?::\\d{1,5})?");
     private static final Map<String, Integer> PORTS =
             Map.of("http", 80, "https", 443, "postgresql", 5432, "mysql", 3306, "mariadb", 3306);
     private static final int CONNECT_MS = 1_000;
 
+    /** The connector's options, in which a separate host and port have been joined into a URL. */
     private final Map<String, String> config;
+
     private final WorkerConfig worker;
     private final Report report;
 
@@ -135,10 +142,12 @@ final class ConnectorServers {
 
     private String url(String option) {
         String subject = "the host in " + option + " of " + config.get("name");
+        // The URL is empty if a reference in it can't be resolved here.
         return report.check(subject, () -> worker.resolve(option, RawOptions.text(config, option)), "");
     }
 
     private static Stream<String> withPorts(String scheme, String hosts) {
+        // Any word of a scheme such as jdbc:aws-wrapper:postgresql can be the one with a known port.
         int defaultPort = Stream.of(scheme.split(":"))
                 .map(word -> PORTS.getOrDefault(word, 0))
                 .reduce(0, Math::max);

@@ -28,7 +28,9 @@ public final class ConnectorStatus {
     final Map<Notice.Kind, Notice> notices = new EnumMap<>(Notice.Kind.class);
     final Map<Gauge, Long> gauges = new EnumMap<>(Gauge.class);
     final List<String> advice = new ArrayList<>();
+    /** Null until {@link StatusQuery} has run the checks, which meanwhile fill the other fields. */
     Health health;
+
     Optional<Long> lag = Optional.empty();
 
     ConnectorStatus(Connector connector) {
@@ -55,13 +57,23 @@ public final class ConnectorStatus {
                 && !connector.is("STOPPED");
     }
 
+    /** Adds a notice that makes {@code status} exit with 1. */
+    void addUrgent(Notice.Kind kind, String text) {
+        add(kind, text, /* urgent= */ true);
+    }
+
+    /** Adds a notice that doesn't change the exit code. */
+    void addNonUrgent(Notice.Kind kind, String text) {
+        add(kind, text, /* urgent= */ false);
+    }
+
     void add(Notice.Kind kind, String text, boolean urgent) {
         add(new Notice(kind, text, urgent));
     }
 
-    /** Names a check that is left out, because the operator has their own login and lacks the worker's files. */
+    /** Names a check that is left out, because the CLI uses the operator's login and lacks the worker's files. */
     void addUnchecked(String what) {
-        add(Notice.Kind.NOT_CHECKED, what + ", without the worker's secrets and settings", false);
+        addNonUrgent(Notice.Kind.NOT_CHECKED, what + ", without the worker's secrets and settings");
     }
 
     /** Notices of one kind are joined, because each kind is one line of the text and one member of the JSON. */
@@ -78,7 +90,7 @@ public final class ConnectorStatus {
     }
 
     public boolean isFine() {
-        return health.remedy().isEmpty() && notices.values().stream().noneMatch(Notice::urgent);
+        return !health.needsAttention() && notices.values().stream().noneMatch(Notice::urgent);
     }
 
     /**

@@ -30,7 +30,7 @@ public final class DeadLetterRetention {
             String text = "Kafka has removed " + removed + " of the dead letters in " + queue + ", open or not. Find"
                     + " their records with effectively-once verify " + sink.name()
                     + " --since beginning; when those and"
-                    + " the other dead letters are settled, " + SharedQueue.replacement(sink);
+                    + " the other dead letters are closed, " + SharedQueue.replacement(sink);
             return notice(text, true);
         }
         Optional<TopicRetention> retention = sink.admin().retention(queue);

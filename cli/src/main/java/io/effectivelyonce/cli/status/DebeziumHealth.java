@@ -23,8 +23,11 @@ import java.util.stream.Stream;
  * replication slot, the publication and the grants.
  */
 final class DebeziumHealth {
-    private static final Health RUNNING = new Health(Health.State.RUNNING, "", "");
+    private static final Health RUNNING = Health.fine(Health.State.RUNNING);
     private static final String SNAPSHOT_TABLES = "snapshot.include.collection.list";
+
+    /** Stands for the signal table in {@link #MISSING_GRANTS}, which then finds nothing once the slot is active. */
+    private static final String FIRST_SNAPSHOT_ONLY = "";
 
     /** Debezium fails with this text if the database doesn't have the changes that follow its offset. */
     private static final String OFFSET_IS_GONE = "is no longer available on the server";
@@ -42,6 +45,9 @@ final class DebeziumHealth {
      * Finds the grants that a snapshot lacks. If the replication slot is active, the first snapshot is over. A signal
      * table can then request another one, which reads neither that table nor single partitions. The patterns are in the
      * outer loop, because PostgreSQL keeps only 32 regular expressions compiled.
+     *
+     * <p>The parameters are the patterns of the tables, the slot, and the signal table or {@link #FIRST_SNAPSHOT_ONLY}.
+     * Each row of the result is a GRANT statement.
      */
     private static final String MISSING_GRANTS = """
             WITH listed AS (SELECT '^(' || unnest(?::text[]) || ')$' AS regex),
@@ -72,6 +78,7 @@ final class DebeziumHealth {
     /** Returns empty unless the connector reads PostgreSQL, and the database shows that its task doesn't run. */
     static Optional<Health> absentTask(Connector connector, WorkerConfig worker) throws SQLException {
         Optional<ConnectionConfig> login = SourceDatabase.login(connector, worker);
+        // A delay that is neither unset nor zero leaves the slot unread although the task runs.
         boolean waitsAtStart = Stream.of("snapshot.delay.ms", "streaming.delay.ms")
                 .anyMatch(option -> !connector.written(option).matches("0*"));
         if (login.isEmpty() || !SharedSlotCheck.usesSlot(connector) || waitsAtStart) {
@@ -128,7 +135,7 @@ final class DebeziumHealth {
         if (connector.failedWith(OFFSET_IS_GONE)) {
             return new Health(
                     Health.State.FAILED,
-                    "the replication slot " + slot + " is gone, or has passed the connector's offset",
+                    "the replication slot " + slot + " is gone, or is ahead of the connector's offset",
                     "take a new snapshot, with the steps in " + snapshotPage);
         }
         // Connect lists a task only when it has started, which includes the creation of its slot.
@@ -160,7 +167,7 @@ final class DebeziumHealth {
         String[] tables =
                 patterns(options, options.containsKey(SNAPSHOT_TABLES) ? SNAPSHOT_TABLES : "table.include.list");
         String slot = new DebeziumOptions(options).slot();
-        List<String> needed = Sql.texts(connection, MISSING_GRANTS, tables, slot, "");
+        List<String> needed = Sql.texts(connection, MISSING_GRANTS, tables, slot, FIRST_SNAPSHOT_ONLY);
         if (!needed.isEmpty() && !RawOptions.text(options, "snapshot.mode").matches("(?i)no_data|never")) {
             return Health.stuck("its role may not read a table for the snapshot", "run " + String.join("; ", needed));
         }
@@ -171,7 +178,7 @@ final class DebeziumHealth {
         String why =
                 "an incremental snapshot would end early, because its role may not read a table; before you request"
                         + " one, run " + String.join("; ", later);
-        return later.isEmpty() ? RUNNING : new Health(Health.State.RUNNING, why, "", Optional.empty(), true);
+        return later.isEmpty() ? RUNNING : Health.alwaysShown(Health.State.RUNNING, why);
     }
 
     private static String[] patterns(Map<String, String> options, String list) {

@@ -37,7 +37,7 @@ record DebeziumObservation(Duration maxAge, OffsetSample before, OffsetSample af
         if (!topics.haveEarlierHeartbeat()) {
             return Optional.empty();
         }
-        // Without exactly-once support, heartbeats pass a record that Kafka doesn't take, but the offset doesn't.
+        // Without exactly-once support, heartbeats overtake a record that Kafka doesn't take, but the offset doesn't.
         if (after.offsets().isEmpty()) {
             return Optional.of(stuck());
         }
@@ -51,10 +51,10 @@ record DebeziumObservation(Duration maxAge, OffsetSample before, OffsetSample af
         Set<DebeziumOffset> seen = new HashSet<>(before.offsets());
         seen.addAll(after.offsets());
         if (seen.size() > 1) {
-            return new Health(Health.State.BEHIND, delay() + ", and is moving", "", Optional.empty(), true);
+            return Health.alwaysShown(Health.State.BEHIND, delay() + ", and is moving");
         }
         String remedy = "wait if that time falls, because the connector is catching up; otherwise see "
-                + DebeziumProgress.PAGE + " before any restart";
+                + DebeziumWatcher.PAGE + " before any restart";
         return new Health(Health.State.BEHIND, delay(), remedy);
     }
 
@@ -67,7 +67,7 @@ record DebeziumObservation(Duration maxAge, OffsetSample before, OffsetSample af
                         + " partition that a row names. Restart the task only if it fails afterwards. If nothing is"
                         + " missing, check the brokers and the database. If you find no cause, don't restart the task,"
                         + " but stop its worker with SIGTERM and start it again; see "
-                        + DebeziumProgress.PAGE);
+                        + DebeziumWatcher.PAGE);
     }
 
     private String delay() {

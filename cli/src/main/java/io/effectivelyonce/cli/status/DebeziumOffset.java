@@ -58,8 +58,8 @@ record DebeziumOffset(Instant time, long lsn, boolean isInSnapshot) {
     }
 
     /**
-     * Reads the worker's offsets topic, which also gets a copy of the offsets of a connector that has a topic of its
-     * own. Returns empty if that topic isn't known, or isn't granted to the operator.
+     * Reads the worker's offsets topic, which also gets the offsets of a connector that has a separate offsets topic.
+     * Returns empty if that topic isn't known, or isn't granted to the operator.
      */
     private static Optional<List<JsonNode>> read(Connector connector, Cluster cluster, Instant since) {
         String topic = RawOptions.text(cluster.worker().under("offset.storage."), "topic");

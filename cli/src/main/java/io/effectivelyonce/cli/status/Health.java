@@ -12,8 +12,8 @@ import java.util.Optional;
  */
 public record Health(State state, String why, String remedy, Optional<Instant> since, boolean isAlwaysShown) {
     /**
-     * The states that {@code status} prints. RUNNING is Connect's word, for a connector whose progress the CLI can't
-     * see.
+     * The states that {@code status} prints. RUNNING is Connect's word, for a connector of which the CLI can't see
+     * whether it makes progress.
      */
     public enum State {
         MOVING,
@@ -37,6 +37,16 @@ public record Health(State state, String why, String remedy, Optional<Instant> s
         this(state, why, remedy, Optional.empty());
     }
 
+    /** Returns a state that needs neither attention nor an explanation. */
+    static Health fine(State state) {
+        return new Health(state, "", "");
+    }
+
+    /** Returns a state that needs no attention, but whose cause is printed even without {@code --verbose}. */
+    static Health alwaysShown(State state, String why) {
+        return new Health(state, why, "", Optional.empty(), true);
+    }
+
     static Health stuck(String why, String remedy) {
         return new Health(State.STUCK, why, remedy);
     }
@@ -47,6 +57,10 @@ public record Health(State state, String why, String remedy, Optional<Instant> s
      */
     static Health unreachable(String why) {
         return new Health(State.CANNOT_KNOW, why, "check that server, or ask from a worker's machine");
+    }
+
+    boolean needsAttention() {
+        return !remedy.isEmpty();
     }
 
     Health withSince(Instant time) {

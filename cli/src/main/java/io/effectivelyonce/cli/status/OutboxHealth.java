@@ -17,8 +17,11 @@ import java.util.Optional;
 /**
  * Diagnoses the polling outbox source from its table. The source counts as moving only if the CLI has seen it publish a
  * row.
+ *
+ * @param rows the counts of the table's rows at the start of the check
  */
 record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connector, Cluster cluster) {
+    /** A source that publishes is behind if its oldest unpublished row is older than this. */
     private static final Duration OVERDUE = Duration.ofMinutes(2);
 
     /**
@@ -32,11 +35,15 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
             OutboxStatus rows = outbox.status();
             status.lag = Optional.of(rows.unpublished());
             for (String text : rows.advice()) {
+                // One line of the advice is about rows that neither wait nor are published. It becomes a notice.
                 Optional<LeftAlone> notPending =
                         rows.leftAlone().filter(each -> each.text().equals(text));
-                notPending.ifPresentOrElse(
-                        each -> status.add(Notice.Kind.NOT_PENDING, text, each.heldByPublishedColumn() > 0),
-                        () -> status.advice.add(text));
+                if (notPending.isPresent()) {
+                    boolean urgent = notPending.get().heldByPublishedColumn() > 0;
+                    status.add(Notice.Kind.NOT_PENDING, text, urgent);
+                } else {
+                    status.advice.add(text);
+                }
             }
             OutboxHealth source = new OutboxHealth(outbox, rows, status.connector, cluster);
             return reported.isPresent() ? source.halted(reported.get()) : source.watchNextRow();
@@ -57,10 +64,11 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
     }
 
     /**
-     * Waits until the task has published the next row or has noted why it can't. A running task does either within a
-     * known time.
+     * Waits until the task has published the next row or has stored in its status row why it can't. A running task does
+     * either within a known time.
      */
     private Health watchNextRow() throws SQLException {
+        // This is the primary key of the row that the task must publish next.
         Optional<List<String>> next = outbox.next();
         long end = System.nanoTime() + outbox.reactionTime().toNanos();
         do {
@@ -88,7 +96,7 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
 
     private Health flowing() {
         if (rows.unpublished() == 0) {
-            return new Health(Health.State.IDLE, "", "");
+            return Health.fine(Health.State.IDLE);
         }
         return rows.oldest().filter(age -> age.compareTo(OVERDUE) > 0).isPresent()
                 ? withBacklog(Health.State.BEHIND, "", "if the lag doesn't fall, see the worker's log")
@@ -99,7 +107,7 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
         if (stall.topics().isEmpty()) {
             return Health.stuck(stall.reason() + "; " + rows.line(), "repair that; the task continues by itself");
         }
-        // If Kafka can't be queried, no topic counts as missing, and the task's own note is the best explanation.
+        // If Kafka can't be queried, no topic counts as missing, and the task's status row is the best explanation.
         List<String> missing = cluster.report()
                 .check(
                         "the topics of " + connector,

@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
 final class PublicationHealth {
     private static final String VIA_ROOT = "(publish_via_partition_root = true)";
 
-    /** Finds the patterns that match neither a table of the publication nor the parent of a listed partition in it. */
+    /**
+     * Finds the patterns that match neither a table of the publication nor the parent of a listed partition in it. The
+     * parameters are the patterns and the publication.
+     */
     private static final String UNPUBLISHED = """
             WITH listed AS (SELECT pattern, '^(' || pattern || ')$' AS regex FROM unnest(?::text[]) AS pattern),
             published AS (SELECT schemaname, tablename, schemaname || '.' || tablename AS name
@@ -30,7 +33,11 @@ final class PublicationHealth {
             WHERE NOT EXISTS (SELECT FROM parents JOIN pg_class USING (oid) JOIN pg_namespace n ON n.oid = relnamespace
                               WHERE nspname || '.' || relname ~* regex)""";
 
-    /** Finds the tables that match a pattern, and whose changes the publication could send under their own names. */
+    /**
+     * Finds the tables that match a pattern, and whose changes the publication could send under those tables' names.
+     * The parameters are the publication and the patterns. The columns are the components of {@link Table}, in their
+     * order.
+     */
     private static final String TABLES = """
             SELECT format('%I.%I', nspname, relname), relkind = 'p' AND pubviaroot IS NOT TRUE,
                 puballtables OR EXISTS (SELECT FROM pg_publication_rel WHERE prpubid = p.oid AND prrelid = c.oid),
@@ -46,9 +53,10 @@ final class PublicationHealth {
      * A table that the connector lists, and whose changes it doesn't get.
      *
      * @param needsRoot whether it is partitioned, and its changes would be sent under the names of its partitions
-     * @param hasIdentity whether it has a replica identity, without which a published table takes only inserts
+     * @param isAdded whether the publication already has it
+     * @param hasReplicaIdentity whether it has a replica identity, without which a published table takes only inserts
      */
-    private record Table(String name, boolean needsRoot, boolean isAdded, boolean hasIdentity) {}
+    private record Table(String name, boolean needsRoot, boolean isAdded, boolean hasReplicaIdentity) {}
 
     private final Connection connection;
     private final Map<String, String> options;
@@ -103,14 +111,14 @@ final class PublicationHealth {
         // The manual's steps for replacing Debezium take the outbox out of the publication on purpose.
         return Health.stuck(
                 names + " is not in publication " + publication,
-                "unless you are replacing this connector, " + run(sql, tables) + snapshot);
+                "unless you are replacing this connector, " + adviceToRun(sql, tables) + snapshot);
     }
 
     /** Before PostgreSQL 18, a slot fails forever at a change that was made while its publication didn't exist. */
     private Health absent(List<Table> tables) throws SQLException {
         String sql = "CREATE PUBLICATION " + quotedName() + " FOR TABLE " + names(tables, table -> true)
                 + (needRoot(tables) ? " WITH " + VIA_ROOT : "");
-        String remedy = "correct publication.name, or " + run(sql, tables);
+        String remedy = "correct publication.name, or " + adviceToRun(sql, tables);
         String slot = new DebeziumOptions(options).slot();
         if (has("SELECT 1 FROM pg_replication_slots WHERE slot_name = ?", slot)) {
             remedy += ". The slot can't send changes that are older than its publication, so then stop the connector,"
@@ -120,8 +128,8 @@ final class PublicationHealth {
         return Health.stuck("publication " + publication + " doesn't exist", remedy);
     }
 
-    private static String run(String sql, List<Table> tables) {
-        String withoutKey = names(tables, table -> !table.hasIdentity());
+    private static String adviceToRun(String sql, List<Table> tables) {
+        String withoutKey = names(tables, table -> !table.hasReplicaIdentity());
         if (withoutKey.isEmpty()) {
             return "run " + sql;
         }

@@ -37,14 +37,14 @@ final class QuarantinedRows {
             if (rows > 0) {
                 String text = "rows sent to " + configured + " in the last " + PERIOD.toHours() + " hours: "
                         + (rows > MOST ? "more than " + MOST : rows) + "; see " + OutboxTopics.QUARANTINE_PAGE;
-                status.add(Notice.Kind.QUARANTINED, text, true);
+                status.addUrgent(Notice.Kind.QUARANTINED, text);
             }
         } catch (CommandException | KafkaException e) {
             boolean lacksAddress = e instanceof CommandException failure && failure.exitCode() == ExitCodes.USAGE;
             if (lacksAddress || (cluster.usesOperatorsLogin() && configured.contains("${"))) {
                 status.addUnchecked("its quarantine");
             } else {
-                status.add(Notice.Kind.QUARANTINED, "the rows can't be counted: " + Texts.messageOf(e), true);
+                status.addUrgent(Notice.Kind.QUARANTINED, "the rows can't be counted: " + Texts.messageOf(e));
             }
         }
     }

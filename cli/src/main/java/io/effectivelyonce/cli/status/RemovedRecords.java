@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -36,6 +35,20 @@ public final class RemovedRecords {
 
     private static final int MOST_NAMED = 5;
 
+    private enum Certainty {
+        /** The records are lost, so the loss is also stored in the decisions topic. */
+        CERTAIN,
+        /** A running task may have read the records in time, so the loss is only reported. */
+        TASK_MAY_FINISH
+    }
+
+    /** What removed offsets held. */
+    private enum Contents {
+        RECORDS,
+        MARKER,
+        UNKNOWN
+    }
+
     private final Sink sink;
     private final LostOffsets losses;
     private final Optional<String> decisionsReadError;
@@ -44,7 +57,7 @@ public final class RemovedRecords {
      * Single removed offsets for which it is unknown whether they held a record or only the commit marker of a
      * transaction.
      */
-    private final List<OffsetRange> doubtful = new ArrayList<>();
+    private final List<OffsetRange> maybeMarkers = new ArrayList<>();
 
     public RemovedRecords(Sink sink) {
         List<OffsetRange> ranges = sink.ranges();
@@ -58,41 +71,59 @@ public final class RemovedRecords {
                 .forEach(range -> findLosses(range, commits.get(range.partition())));
     }
 
+    /**
+     * Adds the gaps that the task has listed in its commit metadata, and the gap between the task's position and the
+     * first offset that Kafka still has.
+     *
+     * @param present the offsets that the partition has now
+     */
     private void findLosses(OffsetRange present, OffsetAndMetadata commit) {
-        Predicate<OffsetRange> heldRecords = gap -> heldRecords(gap, present);
-        Optional<CommitMetadata.Reading> noted =
+        Optional<CommitMetadata.Reading> reading =
                 CommitMetadata.parse(commit.metadata()).map(CommitMetadata::reading);
-        for (CommitMetadata.Gap gap : noted.map(CommitMetadata.Reading::lost).orElse(List.of())) {
-            losses.add(new OffsetRange(present.partition(), gap.from(), gap.until()), true, heldRecords);
+        for (CommitMetadata.Gap gap : reading.map(CommitMetadata.Reading::lost).orElse(List.of())) {
+            addGap(new OffsetRange(present.partition(), gap.from(), gap.until()), Certainty.CERTAIN, present);
         }
         long next = Math.max(
                 commit.offset(),
-                noted.map(CommitMetadata.Reading::consumerPosition).orElse(0L));
+                reading.map(CommitMetadata.Reading::consumerPosition).orElse(0L));
         boolean notRunning = sink.connector().hasNoLiveTask();
-        // An operator also commits the offset 0 to request a replay. Only a task's note shows that it stopped there.
-        if (next > 0 || (notRunning && noted.isPresent())) {
-            losses.add(new OffsetRange(present.partition(), next, present.from()), notRunning, heldRecords);
+        // An operator also commits the offset 0 to request a replay. Only a task's commit metadata shows that the task
+        // stopped there.
+        if (next > 0 || (notRunning && reading.isPresent())) {
+            Certainty certainty = notRunning ? Certainty.CERTAIN : Certainty.TASK_MAY_FINISH;
+            addGap(new OffsetRange(present.partition(), next, present.from()), certainty, present);
         }
+    }
+
+    /** Adds those parts of a gap to the losses that are not known yet and that held records. The gap may be empty. */
+    private void addGap(OffsetRange gap, Certainty certainty, OffsetRange present) {
+        losses.add(gap, certainty == Certainty.CERTAIN, part -> {
+            Contents contents = contentsOf(part, present);
+            if (contents == Contents.UNKNOWN) {
+                maybeMarkers.add(part);
+            }
+            return contents == Contents.RECORDS;
+        });
     }
 
     /**
      * A gap of one offset is often only a transaction's commit marker, because a record in a transaction would take two
      * offsets with its marker.
      */
-    private boolean heldRecords(OffsetRange gap, OffsetRange present) {
+    private Contents contentsOf(OffsetRange gap, OffsetRange present) {
         if (gap.size() > 1) {
-            return true;
+            return Contents.RECORDS;
         }
         Optional<Boolean> transactional = new KafkaTransactions(sink.admin()).areUsedIn(gap.partition());
         if (transactional.isPresent()) {
-            return !transactional.get();
-        }
-        if (present.size() == 0) {
-            doubtful.add(gap);
+            return transactional.get() ? Contents.MARKER : Contents.RECORDS;
         }
         // A partition that is written in transactions would end with a marker, and not with a record.
         OffsetRange lastOffset = present.notBefore(present.until() - 1);
-        return !sink.reader().firstOfEach(List.of(lastOffset)).isEmpty();
+        if (!sink.reader().firstOfEach(List.of(lastOffset)).isEmpty()) {
+            return Contents.RECORDS;
+        }
+        return present.size() == 0 ? Contents.UNKNOWN : Contents.MARKER;
     }
 
     /** Returns the removed offsets whose loss no operator has acknowledged. */
@@ -129,14 +160,14 @@ public final class RemovedRecords {
         if (!lost().isEmpty()) {
             String text = "Kafka removed " + describe(lost()) + " before the sink had finished them" + OTHER_CAUSE
                     + "; " + REMEDY + ", then run: effectively-once acknowledge " + sink.name();
-            status.add(Notice.Kind.LOST, text, true);
-            storeNewLosses().ifPresent(warning -> status.add(Notice.Kind.LOST, warning, true));
-        } else if (!doubtful.isEmpty()) {
-            String doubt = "that was no record if the topic is written in transactions";
-            status.add(Notice.Kind.LOST, "Kafka removed " + describe(doubtful) + " unread; " + doubt, false);
+            status.addUrgent(Notice.Kind.LOST, text);
+            storeNewLosses().ifPresent(warning -> status.addUrgent(Notice.Kind.LOST, warning));
+        } else if (!maybeMarkers.isEmpty()) {
+            String caveat = "that was no record if the topic is written in transactions";
+            status.addNonUrgent(Notice.Kind.LOST, "Kafka removed " + describe(maybeMarkers) + " unread; " + caveat);
         } else if (decisionsReadError.isPresent()) {
-            status.add(
-                    Notice.Kind.LOST, "nothing is known of earlier losses, because " + decisionsReadError.get(), false);
+            status.addNonUrgent(
+                    Notice.Kind.LOST, "nothing is known of earlier losses, because " + decisionsReadError.get());
         }
     }
 

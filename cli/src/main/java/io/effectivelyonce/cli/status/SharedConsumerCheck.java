@@ -43,10 +43,10 @@ public final class SharedConsumerCheck {
         if (other.isEmpty() || Collections.disjoint(other.get().topics(), sink.topics())) {
             return false;
         }
-        TableAddress own = sink.claimsAddress();
+        TableAddress address = sink.claimsAddress();
         TableAddress others = other.get().claimsAddress();
-        boolean isSame = own.probablyIs(others);
-        if (!(isSame || own.mayBe(others))
+        boolean isSame = address.probablyIs(others);
+        if (!(isSame || address.mayBe(others))
                 || consumer(sink).isEmpty()
                 || !consumer(sink).equals(consumer(other.get()))) {
             return false;

@@ -30,6 +30,6 @@ final class SharedQueue {
         return others.isEmpty()
                 ? ""
                 : ". The queue also has the dead letters of " + String.join(" and ", others)
-                        + ", so settle those too before you delete it";
+                        + ", so re-drive or dismiss those too before you delete it";
     }
 }

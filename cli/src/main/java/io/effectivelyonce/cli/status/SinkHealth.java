@@ -24,55 +24,64 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Diagnoses whether a sink makes progress. It uses Connect's state, the committed offsets and the tasks' notes, and
- * queries the target last.
+ * Diagnoses whether a sink makes progress. It uses Connect's state, the committed offsets and their commit metadata, in
+ * which a task says why it waits. It queries the target last.
+ *
+ * <p>Three terms come from {@link Backlog}. A waiting record is the first uncommitted one of its partition. It is
+ * overdue if a healthy task would have committed it by now. Metadata is recent if it is as new as a healthy task's.
  */
-record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, UnresolvedEvents unsettled) {
+record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, UnresolvedEvents unresolved) {
     /** Resumed tasks get this much time to start and to join their consumer group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
 
     private static final String MISSING_TOPIC_REMEDY =
             "correct topics. If the name is right, create the topic, or let the source write its first event";
 
+    /** Tries the diagnoses in turn. The first one that finds something decides. */
     Health diagnose() {
         return ConnectHealth.of(sink.connector())
                 .or(this::lostState)
                 .or(this::absentTasks)
-                .or(this::notedWait)
+                .or(this::reportedWait)
                 .or(this::hangingTransaction)
-                .or(this::overdueWithoutNote)
+                .or(this::overdueWithoutMetadata)
                 .orElseGet(this::workingOrMissingTopic);
     }
 
     /** A topic that may be missing must not hide that the records of the other topics are all rejected. */
     private Health workingOrMissingTopic() {
         Optional<Health> missing = missingTopic();
-        if (missing.filter(health -> !health.remedy().isEmpty()).isPresent()) {
+        if (missing.isPresent() && missing.get().needsAttention()) {
             return missing.get();
         }
         Health working = working();
-        return working.remedy().isEmpty() ? missing.orElse(working) : working;
+        return working.needsAttention() ? working : missing.orElse(working);
     }
 
-    /** An old note counts too, because a task that waits through a rebalance can't renew its note. */
+    /**
+     * Finds a task that waits because the sink's table or rows are gone. Old metadata counts too, because a task that
+     * waits through a rebalance can't renew it.
+     */
     private Optional<Health> lostState() {
         List<TopicPartition> written = backlog.ranges.stream()
                 .map(range -> range.partition())
                 .filter(backlog.commits::containsKey)
                 .toList();
-        return written.stream()
-                .flatMap(partition -> backlog.note(partition).stream())
-                .filter(note -> note.cause() == WaitCause.TARGET)
-                .findFirst()
-                .filter(note ->
-                        sink.check("the stored state", () -> sink.inspector().hasLostState(written), false))
-                .map(note -> Health.stuck(
-                                "the sink's own table or rows are gone from " + servers.targetName(),
-                                MessageParts.LOST_STATE_REMEDY)
-                        .withSince(note.since()));
+        Optional<CommitMetadata> waitForTarget = written.stream()
+                .flatMap(partition -> backlog.metadata(partition).stream())
+                .filter(metadata -> metadata.cause() == WaitCause.TARGET)
+                .findFirst();
+        if (waitForTarget.isEmpty()
+                || !sink.check(
+                        "the stored state", () -> sink.inspector().hasLostState(written), /* fallback= */ false)) {
+            return Optional.empty();
+        }
+        String why = "the sink's own table or rows are gone from " + servers.targetName();
+        return Optional.of(Health.stuck(why, MessageParts.LOST_STATE_REMEDY)
+                .withSince(waitForTarget.get().since()));
     }
 
-    /** One member is enough, because it gets the partitions of all others. */
+    /** Finds a consumer group without members. One member is enough, because it gets the partitions of all others. */
     private Optional<Health> absentTasks() {
         ConsumerGroup group = new ConsumerGroup(sink.admin(), sink.group());
         return sink.connector().isDeployed() && group.members().isEmpty()
@@ -80,12 +89,12 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
                 : Optional.empty();
     }
 
-    private Optional<Health> notedWait() {
+    private Optional<Health> reportedWait() {
         for (ConsumerRecord<byte[], byte[]> record : backlog.waiting) {
-            Optional<CommitMetadata> note =
-                    backlog.recentNote(RecordPosition.of(record).partition());
-            if (note.isPresent() && note.get().state() == CommitMetadata.State.WAITING) {
-                return note.map(wait -> explain(wait.cause(), record).withSince(wait.since()));
+            Optional<CommitMetadata> metadata =
+                    backlog.recentMetadata(RecordPosition.of(record).partition());
+            if (metadata.isPresent() && metadata.get().state() == CommitMetadata.State.WAITING) {
+                return metadata.map(wait -> explain(wait.cause(), record).withSince(wait.since()));
             }
         }
         return Optional.empty();
@@ -127,7 +136,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
                                 + " is refused, and the task tries it again; the cause can be the record, a missing row"
                                 + " that it refers to, or a server that is being deployed",
                         "see the worker's log, and: effectively-once preview " + sink.name() + " --record " + first);
-            case TARGET -> refusedWrites(record);
+            case TARGET -> targetTakesNoWrites(record);
             case RECONCILE ->
                 new Health(
                         Health.State.BEHIND,
@@ -137,7 +146,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
         };
     }
 
-    private Health refusedWrites(ConsumerRecord<byte[], byte[]> record) {
+    private Health targetTakesNoWrites(ConsumerRecord<byte[], byte[]> record) {
         Optional<String> server = servers.unreachableStore();
         if (server.isPresent()) {
             return down(server.get());
@@ -187,7 +196,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
     private Optional<Health> hangingTransaction() {
         return backlog.transactions.stream().filter(backlog::hangs).findFirst().map(hanging -> {
             String why = "a producer hasn't ended its transaction, and the sink can't read past it";
-            String remedy = "if that producer is Debezium, see " + DebeziumProgress.PAGE + ". Otherwise restart it,"
+            String remedy = "if that producer is Debezium, see " + DebeziumWatcher.PAGE + ". Otherwise restart it,"
                     + " or stop it and wait for its transaction.timeout.ms. If the"
                     + " transaction outlasts that, run kafka-transactions.sh"
                     + " --bootstrap-server $KAFKA find-hanging --topic "
@@ -199,44 +208,55 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
     }
 
     /**
-     * Diagnoses an overdue record whose task has left no note. A task that starts during an outage has no offset that
-     * could carry a note.
+     * Diagnoses an overdue record whose task has stored no recent metadata. A task that starts during an outage has no
+     * offset that could carry any. A record in a partition whose offset the CLI has just moved is reported only if
+     * there is no other.
      */
-    private Optional<Health> overdueWithoutNote() {
+    private Optional<Health> overdueWithoutMetadata() {
         Optional<Health> justMoved = Optional.empty();
         for (ConsumerRecord<byte[], byte[]> record : backlog.waiting) {
             RecordPosition first = RecordPosition.of(record);
             Instant written = Instant.ofEpochMilli(record.timestamp());
-            if (written.isBefore(backlog.overdue)
-                    && backlog.recentNote(first.partition()).isEmpty()) {
+            if (written.isBefore(backlog.overdueBefore)
+                    && backlog.recentMetadata(first.partition()).isEmpty()) {
                 Optional<Instant> move = Optional.ofNullable(backlog.commits.get(first.partition()))
                         .flatMap(OffsetMover::timeOf)
-                        .filter(time -> time.plus(TASK_START).isAfter(backlog.overdue));
+                        .filter(time -> time.plus(TASK_START).isAfter(backlog.overdueBefore));
                 if (move.isEmpty()) {
-                    return Optional.of(uncommitted(first, false).withSince(written));
+                    return Optional.of(
+                            diagnoseServer(first).orElseGet(() -> behind(first)).withSince(written));
                 }
-                justMoved =
-                        justMoved.or(() -> Optional.of(uncommitted(first, true).withSince(move.get())));
+                if (justMoved.isEmpty()) {
+                    justMoved = Optional.of(diagnoseServer(first)
+                            .orElseGet(SinkHealth::movingAfterMove)
+                            .withSince(move.get()));
+                }
             }
         }
         return justMoved;
     }
 
-    private Health uncommitted(RecordPosition first, boolean justMoved) {
+    /** Returns empty unless the sink's server explains why this record is not committed. */
+    private Optional<Health> diagnoseServer(RecordPosition first) {
         String why = "record " + first + " is not committed, and ";
         Optional<String> server = servers.unreachable();
         if (server.isPresent()) {
-            return Health.unreachable(why + server.get() + " can't be reached from this machine");
+            return Optional.of(Health.unreachable(why + server.get() + " can't be reached from this machine"));
         }
-        Optional<String> problem = serverProblem();
-        if (problem.isPresent()) {
-            return Health.stuck(
-                    "checked from this machine: " + problem.get(), "repair that; the task continues on its own");
-        }
-        String remedy = "ask again after the next commit; if the record is the same, see the worker's log";
-        return justMoved
-                ? new Health(Health.State.MOVING, "its offsets were just moved, and its next commit is not due yet", "")
-                : new Health(Health.State.BEHIND, why + "its task has left no recent note", remedy);
+        return serverProblem()
+                .map(problem -> Health.stuck(
+                        "checked from this machine: " + problem, "repair that; the task continues on its own"));
+    }
+
+    private static Health behind(RecordPosition first) {
+        return new Health(
+                Health.State.BEHIND,
+                "record " + first + " is not committed, and its task has stored no recent commit metadata",
+                "ask again after the next commit; if the record is the same, see the worker's log");
+    }
+
+    private static Health movingAfterMove() {
+        return new Health(Health.State.MOVING, "its offsets were just moved, and its next commit is not due yet", "");
     }
 
     /**
@@ -246,7 +266,9 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
     private Optional<String> serverProblem() {
         return sink.check(
                 "the server",
-                () -> sink.problems(true).values().stream().findFirst().map(Sink.Problem::message),
+                () -> sink.problems(/* withServers= */ true).values().stream()
+                        .findFirst()
+                        .map(Sink.Problem::message),
                 Optional.empty());
     }
 
@@ -273,7 +295,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
                 neverWritten().stream().filter(existing::contains).toList(),
                 topic -> "nothing was ever written to " + topic);
         String why = Stream.concat(absent.stream(), empty.stream()).collect(Collectors.joining(", and "));
-        return why.isEmpty() ? Optional.empty() : Optional.of(new Health(progress(), why, "", Optional.empty(), true));
+        return why.isEmpty() ? Optional.empty() : Optional.of(Health.alwaysShown(idleOrMoving(), why));
     }
 
     private List<String> neverWritten() {
@@ -284,14 +306,17 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
         return sink.topics().stream().filter(topic -> !written.contains(topic)).toList();
     }
 
-    /** The samples for copies have this option, so an empty table has no topic although all is well. */
+    /**
+     * Returns whether the sink may not create its topics, so that a missing topic is no fault. The samples for copies
+     * have this option, and a source table without rows has no topic.
+     */
     private boolean leavesTopicsToSource() {
         return sink.connector()
                 .written("consumer.override.allow.auto.create.topics")
                 .equalsIgnoreCase("false");
     }
 
-    private Health.State progress() {
+    private Health.State idleOrMoving() {
         return backlog.lag() == 0 ? Health.State.IDLE : Health.State.MOVING;
     }
 
@@ -316,33 +341,35 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
     }
 
     private Health working() {
-        Health.State state = progress();
-        List<Optional<CommitMetadata>> notes = backlog.ranges.stream()
+        Health.State state = idleOrMoving();
+        List<Optional<CommitMetadata>> allMetadata = backlog.ranges.stream()
                 .filter(range -> range.until() > 0)
-                .map(range -> backlog.note(range.partition()))
+                .map(range -> backlog.metadata(range.partition()))
                 .toList();
-        if (notes.isEmpty() && state == Health.State.IDLE) {
+        if (allMetadata.isEmpty() && state == Health.State.IDLE) {
             return new Health(state, "nothing was ever written to " + String.join(", ", sink.topics()), "");
         }
-        if (allHave(notes, CommitMetadata.State.ALL_FILTERED)) {
+        if (allHave(allMetadata, CommitMetadata.State.ALL_FILTERED)) {
             // This needs no attention, because it is normal for a sink that takes only a rare type of event.
             String why = "every record was filtered since the tasks started; if you expected effects, check when.from"
                     + " and when.in with: effectively-once preview " + sink.name();
-            return new Health(state, why, "", notes.get(0).map(CommitMetadata::since), true);
+            return Health.alwaysShown(state, why)
+                    .withSince(allMetadata.get(0).orElseThrow().since());
         }
-        if (allHave(notes, CommitMetadata.State.ALL_REJECTED) && !unsettled.areDeadLettersSettled) {
+        if (allHave(allMetadata, CommitMetadata.State.ALL_REJECTED) && !unresolved.areDeadLettersClosed) {
             String why = "records were rejected, and none applied, since the tasks started";
             String remedy = DeadLetterQueue.topic(sink).isPresent()
                     ? "see: effectively-once dead-letters list " + sink.name()
                     : "the worker's log says why; " + DroppedRecords.WAY_BACK;
-            return new Health(state, why, remedy, notes.get(0).map(CommitMetadata::since));
+            return new Health(state, why, remedy, allMetadata.get(0).map(CommitMetadata::since));
         }
-        return new Health(state, "", "");
+        return Health.fine(state);
     }
 
-    private static boolean allHave(List<Optional<CommitMetadata>> notes, CommitMetadata.State state) {
-        return !notes.isEmpty()
-                && notes.stream()
-                        .allMatch(note -> note.map(CommitMetadata::state).equals(Optional.of(state)));
+    private static boolean allHave(List<Optional<CommitMetadata>> allMetadata, CommitMetadata.State state) {
+        return !allMetadata.isEmpty()
+                && allMetadata.stream()
+                        .allMatch(
+                                metadata -> metadata.map(CommitMetadata::state).equals(Optional.of(state)));
     }
 }

@@ -17,8 +17,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Runs all checks of {@code status} for one sink: its progress, the events that need an operator, and the limits of
- * Kafka's retention.
+ * Runs all checks of {@code status} for one sink: whether it makes progress, the events that need an operator, and the
+ * limits of Kafka's retention.
  */
 final class SinkStatus {
     private final Sink sink;
@@ -35,8 +35,8 @@ final class SinkStatus {
     Health check() {
         ConnectorServers servers = new ConnectorServers(
                 sink.connector(), sink.worker(), sink.cluster().report());
-        UnresolvedEvents open = new UnresolvedEvents(sink, servers, status);
-        Health health = new SinkHealth(sink, backlog, servers, open).diagnose();
+        UnresolvedEvents unresolved = new UnresolvedEvents(sink, servers, status);
+        Health health = new SinkHealth(sink, backlog, servers, unresolved).diagnose();
         boolean works = health.state() == Health.State.IDLE || health.state() == Health.State.MOVING;
         status.lag = Optional.of(backlog.lag());
         Optional<Duration> timeNeeded = backlog.rate()
@@ -48,15 +48,12 @@ final class SinkStatus {
                 .ifPresent(this::reportTransaction);
         new RemovedRecords(sink).report(status);
         reportOffsets();
-        DroppedRecords.warning(sink.connector()).ifPresent(warning -> status.add(Notice.Kind.DROPPED, warning, false));
-        SharedConsumerCheck.conflict(sink).ifPresent(conflict -> status.add(Notice.Kind.SHARED, conflict, true));
-        CollidingTopics colliding = CollidingTopics.of(sink);
-        colliding
-                .findings()
-                .forEach(finding -> status.add(new Notice(Notice.Kind.COLLISION, finding, colliding.urgent(), true)));
-        colliding.whyUnchecked().ifPresent(doubt -> status.add(Notice.Kind.COLLISION, doubt, false));
-        DeadLetterRetention.of(sink, !open.areDeadLettersSettled && open.queued > 0)
-                .ifPresent(status::add);
+        DroppedRecords.warning(sink.connector())
+                .ifPresent(warning -> status.addNonUrgent(Notice.Kind.DROPPED, warning));
+        SharedConsumerCheck.conflict(sink).ifPresent(conflict -> status.addUrgent(Notice.Kind.SHARED, conflict));
+        reportCollisions();
+        boolean hasOpenDeadLetters = !unresolved.areDeadLettersClosed && unresolved.queued > 0;
+        DeadLetterRetention.of(sink, hasOpenDeadLetters).ifPresent(status::add);
         if (works) {
             reportWarnings(servers);
         }
@@ -65,11 +62,19 @@ final class SinkStatus {
         if (sink.connector().is("STOPPED")) {
             return new Health(health.state(), health.why(), remedyOfStop(health));
         }
-        if (works && (status.isUrgent(Notice.Kind.LOST) || open.countFailed)) {
+        if (works && (status.isUrgent(Notice.Kind.LOST) || unresolved.countFailed)) {
             Health.State state = status.isUrgent(Notice.Kind.LOST) ? Health.State.LOST : Health.State.CANNOT_KNOW;
             return new Health(state, health.why(), health.remedy(), health.since());
         }
         return health;
+    }
+
+    private void reportCollisions() {
+        CollidingTopics colliding = CollidingTopics.of(sink);
+        for (String finding : colliding.findings()) {
+            status.add(new Notice(Notice.Kind.COLLISION, finding, colliding.urgent(), /* isAlwaysShown= */ true));
+        }
+        colliding.whyUnchecked().ifPresent(why -> status.addNonUrgent(Notice.Kind.COLLISION, why));
     }
 
     /** A running connector isn't validated again, so its operator may never have seen the warnings of its start. */
@@ -79,7 +84,7 @@ final class SinkStatus {
                             "the statements and the retention",
                             () -> sink.inspector().warnings(),
                             List.<String>of())
-                    .forEach(warning -> status.add(Notice.Kind.WARNING, warning, false));
+                    .forEach(warning -> status.addNonUrgent(Notice.Kind.WARNING, warning));
         }
     }
 
@@ -93,7 +98,10 @@ final class SinkStatus {
                 || servers.unreachableStore().isEmpty();
     }
 
-    /** Nothing shows whether a listener has worked in the sink's place, and a resumed sink would repeat that work. */
+    /**
+     * Nothing shows whether an application's Kafka listener has worked in the sink's place, and a resumed sink would
+     * repeat that work.
+     */
     private String remedyOfStop(Health health) {
         String replay = "effectively-once replay " + sink.name();
         String check = "before you resume it, see what that would repeat: " + replay + " --from beginning";
@@ -102,12 +110,12 @@ final class SinkStatus {
                 + (status.isUrgent(Notice.Kind.OFFSETS) ? check : health.remedy());
     }
 
-    /** Returns the time that the sink needs for its present backlog at this rate. */
+    /** Reports the rate, and returns the time that the sink needs for its present backlog at this rate. */
     private Duration reportRate(double rate) {
         Duration needed = Duration.ofSeconds((long) Math.ceil(backlog.lag() / rate));
         String text = String.format(Locale.ROOT, rate < 10 ? "%.2f" : "%.0f", rate)
                 + " records a second; those that wait now will be done in about " + Notice.roughly(needed);
-        status.add(Notice.Kind.RATE, text, false);
+        status.addNonUrgent(Notice.Kind.RATE, text);
         status.gauges.put(ConnectorStatus.Gauge.BACKLOG_SECONDS, needed.toSeconds());
         return needed;
     }
@@ -145,11 +153,11 @@ final class SinkStatus {
         long records = backlog.ranges.stream().mapToLong(OffsetRange::size).sum();
         if (sink.connector().hasNoLiveTask() && !backlog.commits.isEmpty()) {
             String text = "Kafka forgets them when no task has run for the brokers' offsets.retention.minutes";
-            status.add(Notice.Kind.OFFSETS, text + ", a week by default", false);
+            status.addNonUrgent(Notice.Kind.OFFSETS, text + ", a week by default");
         } else if (sink.connector().hasNoLiveTask() && records > 0) {
             String text = "Kafka has none: they have expired, or were never committed. By auto.offset.reset the sink"
                     + " will read " + backlog.readable() + " of the " + records + " offsets in its topics";
-            status.add(Notice.Kind.OFFSETS, text, true);
+            status.addUrgent(Notice.Kind.OFFSETS, text);
         }
     }
 }

@@ -24,7 +24,7 @@ import org.apache.kafka.common.KafkaException;
  * is queried too.
  */
 final class SourceHealth {
-    private static final String NEEDS_LOGIN = "its progress and its database";
+    private static final String NEEDS_LOGIN = "its offset and its database";
 
     /** A plugin's first login also has to load its classes and to fetch a token. */
     private static final int FIRST_LOGIN_SECONDS = 30;
@@ -36,18 +36,19 @@ final class SourceHealth {
         if (status.connector.isDeployed() && SharedSlotCheck.usesSlot(status.connector)) {
             new SharedSlotCheck(cluster.worker())
                     .conflict(status.connector, cluster.deployed())
-                    .ifPresent(text -> status.add(Notice.Kind.SHARED, text, true));
+                    .ifPresent(text -> status.addUrgent(Notice.Kind.SHARED, text));
         }
         Health health = diagnose(status, cluster);
         boolean isHeldUp = health.state() == Health.State.STUCK
-                || (health.state() == Health.State.BEHIND && !health.remedy().isEmpty());
+                || (health.state() == Health.State.BEHIND && health.needsAttention());
         if (isHeldUp && status.connector.is("RUNNING") && status.connector.kind() != ConnectorKind.POLLING_SOURCE) {
-            // Alerts follow the lines and not the state. The polling source has an alert of its own.
-            status.add(Notice.Kind.STALLED, "Connect reports no failure, but changes may not be reaching Kafka", true);
+            // Alerts follow the notices and not the state. The polling source has a separate alert.
+            status.addUrgent(Notice.Kind.STALLED, "Connect reports no failure, but changes may not be reaching Kafka");
         }
         return health;
     }
 
+    /** A problem that Connect reports outranks every failure to reach the database. */
     private static Health diagnose(ConnectorStatus status, Cluster cluster) {
         WorkerConfig worker = cluster.worker();
         Connector connector = status.connector;
@@ -56,7 +57,7 @@ final class SourceHealth {
                 && connector.isDeployed()
                 && CommandException.fails(() -> SourceDatabase.login(connector, worker))) {
             status.addUnchecked(NEEDS_LOGIN);
-            return reported.orElse(new Health(Health.State.RUNNING, "", ""));
+            return reported.orElse(Health.fine(Health.State.RUNNING));
         }
         try {
             Optional<Health> withoutLogin = checkPluginLogin(connector, worker);
@@ -66,16 +67,7 @@ final class SourceHealth {
             if (connector.kind() == ConnectorKind.POLLING_SOURCE) {
                 return OutboxHealth.of(status, cluster, reported);
             }
-            Health health = DebeziumHealth.of(connector, worker, reported);
-            if (health.state() != Health.State.RUNNING || connector.isFromFile()) {
-                return health;
-            }
-            Health progress = checkProgress(status, cluster)
-                    .filter(found -> found.state() != Health.State.RUNNING || !health.isAlwaysShown())
-                    .orElse(health);
-            return progress.state() == Health.State.RUNNING
-                    ? DebeziumHealth.absentTask(connector, worker).orElse(progress)
-                    : progress;
+            return diagnoseDebezium(status, cluster, reported);
         } catch (SQLException e) {
             return reported.orElseGet(() -> explain(e, connector, cluster));
         } catch (CommandException | KafkaException e) {
@@ -86,8 +78,30 @@ final class SourceHealth {
     }
 
     /**
+     * Checks the database, then the connector's offset, and then whether a task reads the slot. Any other kind of
+     * connector has no login here, and so keeps what Connect reports.
+     */
+    private static Health diagnoseDebezium(ConnectorStatus status, Cluster cluster, Optional<Health> reported)
+            throws SQLException {
+        Health ofDatabase = DebeziumHealth.of(status.connector, cluster.worker(), reported);
+        if (ofDatabase.state() != Health.State.RUNNING || status.connector.isFromFile()) {
+            return ofDatabase;
+        }
+        Health ofOffset = checkOffset(status, cluster).orElse(ofDatabase);
+        if (ofOffset.state() != Health.State.RUNNING) {
+            return ofOffset;
+        }
+        Optional<Health> absentTask = DebeziumHealth.absentTask(status.connector, cluster.worker());
+        if (absentTask.isPresent()) {
+            return absentTask.get();
+        }
+        // A warning about grants is always shown, and outranks the remark that the offset can't be judged.
+        return ofDatabase.isAlwaysShown() ? ofDatabase : ofOffset;
+    }
+
+    /**
      * Returns empty unless a login through a plugin fails. Such a failure says nothing about the connector, whose
-     * worker may have other jars and another identity.
+     * worker may have other jars and another cloud identity.
      */
     private static Optional<Health> checkPluginLogin(Connector connector, WorkerConfig worker) {
         Optional<ConnectionConfig> login = SourceDatabase.login(connector, worker);
@@ -107,7 +121,8 @@ final class SourceHealth {
         }
     }
 
-    private static Optional<Health> checkProgress(ConnectorStatus status, Cluster cluster) throws SQLException {
+    /** Returns empty if the connector's offset is up to date, or if the CLI doesn't support its database. */
+    private static Optional<Health> checkOffset(ConnectorStatus status, Cluster cluster) throws SQLException {
         Optional<ConnectionConfig> login = SourceDatabase.login(status.connector, cluster.worker());
         if (login.isEmpty()) {
             return Optional.empty();
@@ -115,16 +130,16 @@ final class SourceHealth {
         Map<String, String> options = cluster.worker().resolve(status.connector.config());
         Optional<Heartbeats> heartbeats = Heartbeats.of(options, cluster.worker());
         if (heartbeats.isEmpty()) {
-            String text = "status can't tell whether this connector publishes; see " + DebeziumProgress.PAGE;
+            String text = "status can't tell whether this connector publishes; see " + DebeziumWatcher.PAGE;
             // This is no advice, because on MySQL no setting would end it.
             return Optional.of(new Health(Health.State.RUNNING, text, ""));
         }
         try (Connection database = ConnectionFactory.connect(login.get().within(ServerCheck.STEP_SECONDS))) {
-            return new DebeziumProgress(status.connector, cluster, heartbeats.get())
+            return new DebeziumWatcher(status.connector, cluster, heartbeats.get())
                     .check(database, new DebeziumOptions(options).slot());
         } catch (CommandException | KafkaException e) {
-            status.add(Notice.Kind.STALLED, "no recent offset of the connector was found", true);
-            String remedy = "repair that, and ask again; see also " + DebeziumProgress.PAGE;
+            status.addUrgent(Notice.Kind.STALLED, "no recent offset of the connector was found");
+            String remedy = "repair that, and ask again; see also " + DebeziumWatcher.PAGE;
             return Optional.of(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), remedy));
         }
     }

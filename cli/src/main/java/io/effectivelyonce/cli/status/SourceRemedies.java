@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * The remedies for a source that has failed at a row or a DDL statement. None of them changes the row, because Debezium
- * would still read the original from the database's log.
+ * would still read the original from the write-ahead log or the binary log.
  */
 final class SourceRemedies {
     /** Debezium's ParsingException and MultipleParsingExceptions are in this package. */

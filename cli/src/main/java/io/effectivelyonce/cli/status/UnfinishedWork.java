@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 public final class UnfinishedWork {
     private static final Set<Health.State> BLOCKED =
             Set.of(Health.State.STUCK, Health.State.FAILED, Health.State.UNASSIGNED);
-    private static final Set<Notice.Kind> UNSETTLED =
+    private static final Set<Notice.Kind> WITHOUT_FINAL_OUTCOME =
             Set.of(Notice.Kind.REJECTED, Notice.Kind.SKIPPED, Notice.Kind.UNKNOWN, Notice.Kind.LOST);
 
     private final ConnectorStatus status;
@@ -34,10 +34,10 @@ public final class UnfinishedWork {
                 .map(health -> "has the state " + Texts.word(health.state()) + " (" + health.why() + ")");
     }
 
-    /** Returns the lines about events that the sink has passed, and that still need an operator. */
+    /** Returns the lines about events that the sink has committed past, and that still need an operator. */
     public List<String> notices() {
         return status.notices.values().stream()
-                .filter(notice -> notice.urgent() && UNSETTLED.contains(notice.kind()))
+                .filter(notice -> notice.urgent() && WITHOUT_FINAL_OUTCOME.contains(notice.kind()))
                 .map(Notice::text)
                 .toList();
     }
@@ -52,7 +52,7 @@ public final class UnfinishedWork {
             boolean waited = Optional.ofNullable(commits.get(range.partition()))
                     .filter(commit -> commit.offset() == range.from())
                     .flatMap(commit -> CommitMetadata.parse(commit.metadata()))
-                    .filter(note -> note.state() == CommitMetadata.State.WAITING)
+                    .filter(metadata -> metadata.state() == CommitMetadata.State.WAITING)
                     .isPresent();
             if (waited) {
                 return Optional.of("was waiting at " + range.first() + " when it stopped");

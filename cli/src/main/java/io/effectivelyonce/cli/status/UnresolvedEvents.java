@@ -29,7 +29,7 @@ final class UnresolvedEvents {
     /** The number of dead letters in the queue, open or not. */
     final long queued;
     /** True if all dead letters of the queue were sent again or dismissed, or if the queue is new. */
-    final boolean areDeadLettersSettled;
+    final boolean areDeadLettersClosed;
     /** True if a count is missing because a server could not be queried. */
     boolean countFailed;
 
@@ -46,15 +46,15 @@ final class UnresolvedEvents {
         this.queued = queue.stream().mapToLong(OffsetRange::size).sum();
         Optional<Long> deadLetters = queued == 0 ? Optional.of(0L) : countDeadLetters();
         deadLetters.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.OPEN_DEAD_LETTERS, count));
-        // Operators are advised to create the queue again once they have settled its dead letters.
+        // Operators are advised to create the queue again once they have closed its dead letters.
         boolean isNew = !queue.isEmpty() && queue.stream().allMatch(range -> range.until() == 0);
-        this.areDeadLettersSettled = isNew || (queued > 0 && deadLetters.equals(Optional.of(0L)));
+        this.areDeadLettersClosed = isNew || (queued > 0 && deadLetters.equals(Optional.of(0L)));
         Decisions decisions = DecisionTopic.read(sink);
-        decisions.uncheckedSkips().ifPresent(what -> status.add(Notice.Kind.NOT_CHECKED, what, false));
+        decisions.uncheckedSkips().ifPresent(what -> status.addNonUrgent(Notice.Kind.NOT_CHECKED, what));
         if (decisions.all().stream().anyMatch(decision -> decision.kind() == Decision.Kind.SKIPPED)) {
             LongSupplier skips =
                     () -> new SinkEvidence(sink).pendingSkips(sink.reader()).size();
-            count(Notice.Kind.SKIPPED, "skipped records that are not settled", "verify", skips);
+            count(Notice.Kind.SKIPPED, "skipped records without a final outcome", "verify", skips);
         }
         Optional<Long> inDoubt = sink.settings().has(DELIVERY_URL) ? countRequestsInDoubt() : Optional.of(0L);
         inDoubt.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.REQUESTS_IN_DOUBT, count));
@@ -72,7 +72,7 @@ final class UnresolvedEvents {
         if (queued > MOST_DEAD_LETTERS) {
             String text = queued + " dead letters are too many to check here; see: effectively-once dead-letters list "
                     + sink.name() + ". If none is open, " + SharedQueue.replacement(sink);
-            status.add(Notice.Kind.REJECTED, text, true);
+            status.addUrgent(Notice.Kind.REJECTED, text);
             return Optional.empty();
         }
         if (hasOnlyKafka()) {
@@ -82,7 +82,7 @@ final class UnresolvedEvents {
         return count(Notice.Kind.REJECTED, "open dead letters", "dead-letters list", this::openDeadLetters);
     }
 
-    /** Returns whether the operator has their own Kafka login, but not the sink's secrets or converters. */
+    /** Returns whether the CLI has the operator's Kafka login, but not the sink's secrets or converters. */
     private boolean hasOnlyKafka() {
         return sink.cluster().usesOperatorsLogin() && CommandException.fails(sink::records);
     }
@@ -118,21 +118,27 @@ final class UnresolvedEvents {
                 .orElse(0);
     }
 
-    private Optional<Long> count(Notice.Kind kind, String what, String command, LongSupplier counter) {
+    /**
+     * Counts one kind of event, and adds an urgent notice if there are any, or if they can't be counted. Returns empty
+     * in the latter case.
+     *
+     * @param command the subcommand that lists these events
+     */
+    private Optional<Long> count(Notice.Kind kind, String what, String command, LongSupplier counting) {
         try {
             // The ports are probed first, because the sink's own client would wait much longer for a dead server.
             Optional<String> server = servers.unreachable(DELIVERY_URL, "connection.url");
             if (server.isPresent() && !hasOnlyKafka()) {
                 throw new CommandException(server.get() + " can't be reached from this machine");
             }
-            long count = counter.getAsLong();
+            long count = counting.getAsLong();
             if (count > 0) {
-                status.add(kind, what + ": " + count + "; see: effectively-once " + command + " " + sink.name(), true);
+                status.addUrgent(kind, what + ": " + count + "; see: effectively-once " + command + " " + sink.name());
             }
             return Optional.of(count);
         } catch (CommandException | KafkaException e) {
             countFailed = true;
-            status.add(kind, what + " can't be counted: " + Texts.messageOf(e), true);
+            status.addUrgent(kind, what + " can't be counted: " + Texts.messageOf(e));
             return Optional.empty();
         }
     }

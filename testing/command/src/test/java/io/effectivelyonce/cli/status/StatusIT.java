@@ -255,7 +255,7 @@ class StatusIT extends AbstractCommandIT {
         run("skip NAME --record NAME:0:0 --execute").exits(0);
         awaitOffset(2);
 
-        run("status NAME").exits(1).prints("skipped records that are not settled");
+        run("status NAME").exits(1).prints("skipped records without a final outcome");
         run("dead-letters dismiss NAME --record NAME:0:0 --execute").exits(0);
         awaitStatus("every record was filtered");
         run("status NAME").exits(0).prints("every record was filtered", "when.from");
@@ -488,7 +488,7 @@ class StatusIT extends AbstractCommandIT {
 
         sql("update NAME set status = 'pending', published_at = now()");
         run("status " + configFile()).exits(1);
-        run("verify " + configFile()).exits(1).prints("pending rows that have a mark");
+        run("verify " + configFile()).exits(1).prints("pending rows whose published column is set");
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
  * Watches a running Debezium connector for PostgreSQL, so that {@link DebeziumObservation} can judge whether it
  * publishes.
  */
-record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbeats) {
+record DebeziumWatcher(Connector connector, Cluster cluster, Heartbeats heartbeats) {
     static final String PAGE = "docs/operating/troubleshooting.md#debezium-publishes-nothing";
 
     /** This is too short to wait for a commit, because monitoring runs {@code status} every minute. */
@@ -31,6 +31,8 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
      * Finds a session that explains an old offset: the slot's stream has just begun, or Debezium has just connected or
      * created its slot and doesn't stream yet, or it reads a snapshot. A snapshot that Kafka holds up fetches no rows,
      * and so isn't found.
+     *
+     * <p>The parameters are the number of seconds that count as recent, and the slot.
      */
     private static final String STARTING_SESSION = """
             SELECT 1 FROM pg_stat_activity, (SELECT now() - ? * interval '1 second' AS recently,
@@ -41,8 +43,11 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
                     AND (stream IS NULL AND backend_start > recently
                         OR backend_xmin IS NOT NULL AND (state = 'active' OR state_change > recently) IS NOT FALSE)""";
 
-    /** A standby is left out, because it may only be behind. */
-    private static final String IS_BEYOND_LOG =
+    /**
+     * Returns a row if the given position is beyond the end of the write-ahead log. A standby is left out, because it
+     * may only be behind.
+     */
+    private static final String IS_BEYOND_WAL =
             "SELECT 1 WHERE CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_lsn() - '0/0' < ? END";
 
     /** Returns empty if the connector is up to date, or has had no time for that yet. */
@@ -53,7 +58,7 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
         }
         long lsn =
                 before.offsets().stream().mapToLong(DebeziumOffset::lsn).min().orElse(0);
-        if (Sql.text(database, IS_BEYOND_LOG, lsn).isPresent()) {
+        if (Sql.text(database, IS_BEYOND_WAL, lsn).isPresent()) {
             return Optional.of(Health.stuck(
                     "its offset is beyond the end of the database's log, as after an upgrade or a restore, so it skips"
                             + " every change",
@@ -80,7 +85,7 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
     private DebeziumObservation.Topics watchTopics() {
         Set<String> topics = new OutboxTopics(connector, cluster).names();
         topics.add(heartbeats.topic());
-        boolean haveGrown = grow(topics);
+        boolean haveGrown = growDuringWatch(topics);
         List<OffsetRange> recent = heartbeatsWithin(heartbeats.period());
         return new DebeziumObservation.Topics(
                 haveGrown,
@@ -89,7 +94,10 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
                 cluster.admin(cluster.logins().producer(connector)).missingAmong(topics));
     }
 
-    /** Compares where the ranges start, because further heartbeats can arrive between the two requests. */
+    /**
+     * Returns whether a heartbeat arrived before the recent ones, but within the age that an offset can reach. It
+     * compares where the ranges start, because further heartbeats can arrive between the two requests.
+     */
     private boolean hasHeartbeatsBefore(List<OffsetRange> recent) {
         Map<TopicPartition, Long> starts = OffsetRange.starts(recent);
         return heartbeatsWithin(heartbeats.maxOffsetAge()).stream()
@@ -100,8 +108,11 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
         return reader().ranges(List.of(heartbeats.topic()), Instant.now().minus(time));
     }
 
-    /** A snapshot has no heartbeats, and those of a backlog wait behind its events. */
-    private boolean grow(Set<String> topics) {
+    /**
+     * Waits, and returns whether any topic got a record meanwhile. The heartbeats alone wouldn't do, because a snapshot
+     * has none, and those of a backlog wait behind its events.
+     */
+    private boolean growDuringWatch(Set<String> topics) {
         Map<TopicPartition, Long> before = OffsetRange.ends(reader().ranges(topics));
         Polling.pause(WATCH);
         return !OffsetRange.ends(reader().ranges(topics)).equals(before);
