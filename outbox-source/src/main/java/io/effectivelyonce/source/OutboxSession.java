@@ -286,10 +286,11 @@ final class OutboxSession implements AutoCloseable {
     void finish(Batch last) throws SQLException {
         begin();
         dialect.requirePrimary(connection);
+        ReadRows sent = last.sent();
         // Connect commits the offsets of unacknowledged records too, and by those the next task would set their rows as
         // published if it found the stored batch.
         boolean removeStoredBatch = last.isConfirmed() || last.isUnacknowledged();
-        setAsPublished(last, last.sent(), removeStoredBatch);
+        setAsPublished(last, sent, removeStoredBatch);
         connection.commit();
     }
 

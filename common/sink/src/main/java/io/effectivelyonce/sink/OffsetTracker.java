@@ -59,12 +59,12 @@ final class OffsetTracker<E> {
         AssignmentOffsets offsets() {
             long watermark =
                     pendingRecords.isEmpty() ? next : pendingRecords.first().offset();
-            if (unconverted.isEmpty()) {
-                return new AssignmentOffsets(begin, watermark, next, next, assignment.delivered);
-            }
-            PendingRecord<E> firstUnconverted = unconverted.iterator().next();
-            return new AssignmentOffsets(
-                    begin, watermark, firstUnconverted.offset(), next, firstUnconverted.readBefore());
+            long firstUnconverted =
+                    unconverted.isEmpty() ? next : unconverted.iterator().next().offset();
+            ReadPosition readBeforeUnconverted = unconverted.isEmpty()
+                    ? assignment.delivered
+                    : unconverted.iterator().next().readBefore();
+            return new AssignmentOffsets(begin, watermark, firstUnconverted, next, readBeforeUnconverted);
         }
     }
 

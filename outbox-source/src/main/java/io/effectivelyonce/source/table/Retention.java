@@ -96,7 +96,7 @@ public final class Retention {
         String alternatives = rows.conjuncts().stream()
                 .flatMap(part -> constantsThatFail(part, assigned))
                 .collect(joining(" OR "));
-        return alternatives.isEmpty() ? Optional.empty() : Optional.of("(" + alternatives + ")");
+        return Optional.of(alternatives).filter(sql -> !sql.isEmpty()).map(sql -> "(" + sql + ")");
     }
 
     /**

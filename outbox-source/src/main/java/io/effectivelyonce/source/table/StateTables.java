@@ -267,7 +267,7 @@ public abstract class StateTables extends PluginTable {
                     List.of(),
                     lines.stream().map(key -> new ReadRows.Id(key, "", "")).toList());
         }
-        if (!isColumnsLine(last)) {
+        if (lacksColumnsLine(last)) {
             return ReadRows.NONE;
         }
         return new ReadRows(
@@ -285,8 +285,8 @@ public abstract class StateTables extends PluginTable {
     }
 
     /** The line with the columns of the digests has an empty text for each column of the present primary key. */
-    private boolean isColumnsLine(List<String> lastLine) {
-        return lastLine.size() == keyColumns + 1 && lastLine.get(0).isEmpty();
+    private boolean lacksColumnsLine(List<String> lastLine) {
+        return lastLine.size() != keyColumns + 1 || !lastLine.get(0).isEmpty();
     }
 
     private List<List<String>> lines(Connection connection, String id, String condition) throws SQLException {
