@@ -114,8 +114,8 @@ public final class Delivery<R extends Request> {
         attempt = granted;
         if (given.doubt().isPresent()) {
             ClaimResponse.Doubt stored = given.doubt().get();
-            boolean otherTaskHasClaimed = given.attemptNumber() > attemptNumber + 1;
-            Doubt known = doubt.filter(earlier -> !otherTaskHasClaimed)
+            boolean noOtherTaskHasClaimed = given.attemptNumber() <= attemptNumber + 1;
+            Doubt known = doubt.filter(earlier -> noOtherTaskHasClaimed)
                     .orElse(new Doubt(
                             asked - stored.age().toNanos(),
                             now,

@@ -105,8 +105,8 @@ public abstract class ClaimsMigration {
         }
         EventIdType type = id.get().kind() == Kind.UUID ? config.type() : EventIdType.TEXT;
         TableName newTable = config.table().with("_" + type.columnType());
-        Migration migration = new Migration(id.get(), consumer, newTable, type);
-        return explanation(migration) + script(migration, layout, hasCutoff);
+        return explanation(id.get(), consumer, newTable, type)
+                + script(layout, id.get(), consumer, newTable, type, hasCutoff);
     }
 
     /**
@@ -116,20 +116,16 @@ public abstract class ClaimsMigration {
      * @param consumer the old table's column with the consumer; empty if all its ids count as this consumer's
      * @param type the type of the ids in the new table
      */
-    private record Migration(ClaimsColumn id, Optional<ClaimsColumn> consumer, TableName newTable, EventIdType type) {}
-
-    private String explanation(Migration migration) {
-        String whose = migration.consumer().isEmpty()
+    private String explanation(ClaimsColumn id, Optional<ClaimsColumn> consumer, TableName newTable, EventIdType type) {
+        String whose = consumer.isEmpty()
                 ? whoseIdsWarning()
-                : "The following SQL copies the ids whose "
-                        + migration.consumer().get().name() + " is '" + config.consumer() + "', as in "
-                        + DedupeOptions.CONSUMER + ". ";
-        boolean uuidsBecomeText = migration.id().kind() == Kind.UUID && migration.type() == EventIdType.TEXT;
+                : "The following SQL copies the ids whose " + consumer.get().name() + " is '" + config.consumer()
+                        + "', as in " + DedupeOptions.CONSUMER + ". ";
+        boolean uuidsBecomeText = id.kind() == Kind.UUID && type == EventIdType.TEXT;
         return whose + (uuidsBecomeText ? "The migrated ids match only UUIDs in lower case with dashes. " : "")
-                + "Stop whatever writes the ids in the column " + migration.id().name()
-                + ", copy them, and only then set "
-                + (migration.type() == config.type() ? "" : EventIdOptions.TYPE + "=text and ") + DedupeOptions.TABLE
-                + "=" + migration.newTable()
+                + "Stop whatever writes the ids in the column " + id.name() + ", copy them, and only then set "
+                + (type == config.type() ? "" : EventIdOptions.TYPE + "=text and ") + DedupeOptions.TABLE + "="
+                + newTable
                 + ". As the connector's user, run: ";
     }
 
@@ -146,11 +142,16 @@ public abstract class ClaimsMigration {
      *     FROM claims_horizon WHERE consumer IN ('', 'shop') HAVING count(*) > 0
      * }</pre>
      */
-    private String script(Migration migration, ClaimsLayout layout, boolean hasCutoff) {
-        TableName newTable = migration.newTable();
+    private String script(
+            ClaimsLayout layout,
+            ClaimsColumn id,
+            Optional<ClaimsColumn> consumer,
+            TableName newTable,
+            EventIdType type,
+            boolean hasCutoff) {
         Optional<RetentionConfig> unpartitioned = config.retention().map(how -> new RetentionConfig(false, how.keep()));
-        return definition(config.in(newTable, migration.type(), unpartitioned)) + "; "
-                + insertOfIds(layout, migration.id(), migration.consumer(), newTable, migration.type())
+        return definition(config.in(newTable, type, unpartitioned)) + "; "
+                + insertOfIds(layout, id, consumer, newTable, type)
                 + (hasCutoff && unpartitioned.isPresent() ? "; " + insertOfCutoff(newTable) : "");
     }
 

@@ -400,13 +400,16 @@ public final class TableWriter {
     private void requireExclusiveLock(Map<Group, WritePlanner> plans) throws DatabaseException {
         for (Map.Entry<Group, WritePlanner> plan : plans.entrySet()) {
             String table = plan.getKey().table();
-            if (deletedRows.isPresent()
-                    && plan.getValue().deletesMissingRow()
-                    && exclusiveTransactionsLeft.get(table) == ONLY_SHARED_LOCK) {
+            if (deletedRows.isPresent() && plan.getValue().deletesMissingRow() && hasOnlySharedLock(table)) {
                 exclusiveTransactionsLeft.put(table, EXCLUSIVE_TRANSACTIONS);
                 throw new RepeatException(RepeatReason.EXCLUSIVE_LOCK_NEEDED, table);
             }
         }
+    }
+
+    /** The only negative count is {@link #ONLY_SHARED_LOCK}. */
+    private boolean hasOnlySharedLock(String table) {
+        return exclusiveTransactionsLeft.get(table) < 0;
     }
 
     private void updateDeletedRows(DeletedRowsTable deletedRows, WritePlanner plan)

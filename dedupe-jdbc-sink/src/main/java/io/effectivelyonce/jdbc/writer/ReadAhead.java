@@ -152,9 +152,7 @@ final class ReadAhead {
     }
 
     private boolean beginIfDue(PendingRecord<JdbcEvent> first) {
-        TopicPartition partition = first.assignment().partition();
-        forgetScanThatEndedBefore(partition, first.offset());
-        FinishedScan last = lastScans.get(partition);
+        FinishedScan last = lastScanOrForget(first);
         Duration length = last == null ? firstLength : last.nextLength();
         if (!hasElapsed(length, waiting.since(first))) {
             return false;
@@ -168,11 +166,13 @@ final class ReadAhead {
         return true;
     }
 
-    private void forgetScanThatEndedBefore(TopicPartition partition, long offset) {
-        FinishedScan last = lastScans.get(partition);
-        if (last != null && offset > last.lastDropped()) {
-            lastScans.remove(partition);
-        }
+    /**
+     * Returns the last scan of the record's partition, or null if there is none. A scan that ended before the record is
+     * forgotten, and gives null too.
+     */
+    private FinishedScan lastScanOrForget(PendingRecord<JdbcEvent> first) {
+        return lastScans.computeIfPresent(
+                first.assignment().partition(), (partition, scan) -> first.offset() > scan.lastDropped() ? null : scan);
     }
 
     private void drop(List<PendingRecord<JdbcEvent>> records) {
@@ -193,16 +193,15 @@ final class ReadAhead {
      */
     private void end(Scan scan) {
         scan.ended = true;
-        rememberAsLastScan(scan);
+        lastScans.compute(scan.first.assignment().partition(), (partition, last) -> finished(scan, last));
         task.results().put(List.of(new WriteResult.ReadAgain<>(scan.first)));
     }
 
-    private void rememberAsLastScan(Scan scan) {
-        TopicPartition partition = scan.first.assignment().partition();
-        FinishedScan last = lastScans.get(partition);
+    /** @param last the partition's scan before this one, or null */
+    private static FinishedScan finished(Scan scan, FinishedScan last) {
         boolean droppedFewer = last != null && scan.dropped < last.dropped();
         Duration nextLength = scan.length.multipliedBy(droppedFewer ? 1 : 2);
-        lastScans.put(partition, new FinishedScan(scan.lastDropped, scan.dropped, nextLength));
+        return new FinishedScan(scan.lastDropped, scan.dropped, nextLength);
     }
 
     private boolean hasElapsed(Duration time, Instant since) {

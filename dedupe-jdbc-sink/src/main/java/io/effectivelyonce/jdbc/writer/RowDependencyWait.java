@@ -297,13 +297,7 @@ final class RowDependencyWait {
      * so that the next retry needn't wait.
      */
     private boolean tryToUnblockCopy() {
-        if (!config.isCopy()) {
-            return false;
-        }
-        if (removeOutdatedRows()) {
-            return true;
-        }
-        return readAhead.advance();
+        return config.isCopy() && (removeOutdatedRows() || readAhead.advance());
     }
 
     private boolean removeOutdatedRows() {
@@ -311,10 +305,8 @@ final class RowDependencyWait {
                 .filter(record -> record.assignment().isActive())
                 .map(WaitingRecords::row)
                 .toList();
-        if (changes.isEmpty()) {
-            return false;
-        }
         List<RowChange> removed = sessions.current()
+                .filter(session -> !changes.isEmpty())
                 .map(session -> session.changes().blockedRows().removeOutdated(changes))
                 .orElse(List.of());
         if (!removed.isEmpty()) {

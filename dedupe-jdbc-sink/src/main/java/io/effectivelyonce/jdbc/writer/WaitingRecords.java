@@ -68,11 +68,10 @@ final class WaitingRecords {
 
     /** Merges the batch into {@link #newestByRow}, at most once, and so fills the columns that its changes omit. */
     private void fillOmittedColumnsOfBatch() {
-        for (PendingRecord<JdbcEvent> record : unmergedBatch) {
-            if (waitsAlone(record)) {
-                newestByRow.merge(row(record).rowId(), record, WaitingRecords::fillOmittedColumnsAndReturnNewer);
-            }
-        }
+        unmergedBatch.stream()
+                .filter(WaitingRecords::waitsAlone)
+                .forEach(record -> newestByRow.merge(
+                        row(record).rowId(), record, WaitingRecords::fillOmittedColumnsAndReturnNewer));
         unmergedBatch = List.of();
     }
 

@@ -130,17 +130,18 @@ final class Reconciliation {
                 query.uri(),
                 delivery,
                 exchange -> {
-                    if (!(exchange.result() instanceof HttpResult.Response response)) {
-                        failed.accept(withoutResponse((HttpResult.NoResponse) exchange.result()));
-                        return;
-                    }
-                    Optional<Boolean> answer = answerIn(response, query);
-                    if (answer.isPresent()) {
-                        answered.accept(answer.get());
+                    if (exchange.result() instanceof HttpResult.Response response) {
+                        Optional<Boolean> answer = answerIn(response, query);
+                        if (answer.isPresent()) {
+                            answered.accept(answer.get());
+                        } else {
+                            boolean hasNewCredentials =
+                                    exchange.renewCredentials().getAsBoolean()
+                                            && delivery.rememberIfFirst(Delivery.Once.NEW_CREDENTIALS);
+                            failed.accept(withoutAnswer(response, query).atOnceIf(hasNewCredentials));
+                        }
                     } else {
-                        boolean hasNewCredentials = exchange.renewCredentials().getAsBoolean()
-                                && delivery.rememberIfFirst(Delivery.Once.NEW_CREDENTIALS);
-                        failed.accept(withoutAnswer(response, query).atOnceIf(hasNewCredentials));
+                        failed.accept(withoutResponse((HttpResult.NoResponse) exchange.result()));
                     }
                 },
                 failed);

@@ -228,22 +228,26 @@ final class ReplyClassifier implements Statuses {
                 && (MAILBOX_FULL.matcher(reply.status()).matches()
                         || words.toLowerCase(Locale.ROOT).contains("mailbox"));
         boolean isBusy = reply.code() == CLOSING || reply.code() == TOO_MANY_CONNECTIONS;
-        if (concernsMailbox || !(isBusy || namesQuota(reply))) {
-            return Optional.empty();
+        if (!concernsMailbox && (isBusy || namesQuota(reply))) {
+            return Optional.of(ofBusyOrQuota(reply, words, isBusy));
         }
+        return Optional.empty();
+    }
+
+    /** @param isBusy whether the reply's code shows a busy server; otherwise its text names a quota */
+    private AttemptResult ofBusyOrQuota(Reply reply, String words, boolean isBusy) {
         if (!isBusy && LIMIT_OF_MAIL_TEXT.matcher(words).find()) {
             if (reply.status().equals(SERVER_FULL)) {
-                return Optional.of(ofTemporaryFailure(reply, words));
+                return ofTemporaryFailure(reply, words);
             }
             // Throttling is waited out for ever, but the configured limits on retries must be able to end such a mail.
-            return Optional.of(
-                    result(AttemptOutcome.FAILED, reply, "the limit is for this mail or its recipient" + TIME_LIMIT));
+            return result(AttemptOutcome.FAILED, reply, "the limit is for this mail or its recipient" + TIME_LIMIT);
         }
         AttemptOutcome outcome = whenBusy(reply);
         String explanation = outcome == AttemptOutcome.PAUSED
                 ? "the server is unavailable; see its log if that lasts"
                 : "the server is busy, or a quota is used up; wait, or raise the quota";
-        return Optional.of(withWaitCause(result(outcome, BUSY, reply, explanation)));
+        return withWaitCause(result(outcome, BUSY, reply, explanation));
     }
 
     /** Classifies a reply that blames the login, the greeting, the sender or the relay; empty for any other reply. */

@@ -182,9 +182,12 @@ final class RowStatementBuilder {
 
     /** Makes the server handle the rows in the given order, by sorting them by their positions. */
     private BoundSql appendOrderBy(BoundSql sql, List<List<Object>> rows) {
-        if (rows.size() > 1) {
-            appendCaseByKey(sql.add(" ORDER BY "), rows, row -> sql.add(Integer.toString(row)));
-        }
+        return rows.size() == 1 ? sql : appendPosition(sql.add(" ORDER BY "), rows);
+    }
+
+    /** Appends an expression whose value is the position of a row in {@code rows}. */
+    private BoundSql appendPosition(BoundSql sql, List<List<Object>> rows) {
+        appendCaseByKey(sql, rows, row -> sql.add(Integer.toString(row)));
         return sql;
     }
 
