@@ -241,7 +241,7 @@ final class OutboxCheck {
 
     /** On MySQL, a Debezium that waits for Kafka looks like one that has read past the rows, and status can't tell. */
     private void reportThatDebeziumMayWait() {
-        if (connector.kind() == ConnectorKind.DEBEZIUM_MYSQL && tally.count(Grade.WRONG, Grade.DOUBTFUL) > 0) {
+        if (connector.kind() == ConnectorKind.DEBEZIUM_MYSQL && tally.count(Grade.WRONG, Grade.UNKNOWN) > 0) {
             tally.fail(
                     "whether it waits for Kafka",
                     "If its newest rows are absent too, first look for a missing topic or partition, or a broker that"
@@ -315,8 +315,7 @@ final class OutboxCheck {
                     + " let --since begin after that";
             countUnknown(outbox, event, why, remedy);
         } else {
-            String why =
-                    absent + (polled ? ", though it is marked as published" : ", though the source has read past it");
+            String why = absent + (polled ? ", though it is set as published" : ", though the source has read past it");
             String first = "look for its effect in the target, because another relay may have sent it."
                     + " If it is there, change nothing. A repair comes too late for the order: the event will follow"
                     + " the later events of its aggregate, and overwrite their values unless the sink compares versions";
@@ -331,6 +330,6 @@ final class OutboxCheck {
 
     private void countUnknown(OutboxReader outbox, OutboxEvent event, String why, String remedy) {
         Example example = new Example(outbox.table.toString(), event.id(), why, "", remedy);
-        tally.add(Grade.DOUBTFUL, RowOutcome.CANNOT_KNOW, 1, example);
+        tally.add(Grade.UNKNOWN, RowOutcome.CANNOT_KNOW, 1, example);
     }
 }

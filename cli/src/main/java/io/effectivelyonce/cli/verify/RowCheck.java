@@ -244,7 +244,7 @@ final class RowCheck {
             // A row that neither table has any more is not counted.
             tally.add(Grade.CORRECT, result, rows.source() == null ? 0 : 1);
         } else if (lagging.isPresent()) {
-            tally.add(Grade.DOUBTFUL, Result.CANNOT_KNOW, 1, example(rows, result));
+            tally.add(Grade.UNKNOWN, Result.CANNOT_KNOW, 1, example(rows, result));
         } else if ((now.copyHash() == before.copyHash() && now.sourceHash() == before.sourceHash())
                 || (lastRound && !now.copyChanged())) {
             tally.add(Grade.WRONG, result, 1, example(rows, result));

@@ -274,7 +274,7 @@ final class SinkCheck {
         } else if (isUncompared) {
             hasUnexplainedDrop = true;
             tally.add(Grade.PENDING, RecordState.DUPLICATE, 1);
-        } else if (grade == Grade.WRONG || grade == Grade.DOUBTFUL || state == RecordState.REJECTED) {
+        } else if (grade == Grade.WRONG || grade == Grade.UNKNOWN || state == RecordState.REJECTED) {
             tally.add(grade, state, 1, () -> example(record, raw));
         } else {
             tally.add(grade, state, 1);
@@ -318,9 +318,9 @@ final class SinkCheck {
                     case MISSING -> Grade.WRONG;
                     case UNRECORDED ->
                         sink.connector().hasNoLiveTask() && !record.isCommittedPast()
-                                ? Grade.DOUBTFUL
+                                ? Grade.UNKNOWN
                                 : Grade.UNCHECKABLE;
-                    case NONE -> !isBeforePeriod && isBeingSent(record) ? Grade.PENDING : Grade.DOUBTFUL;
+                    case NONE -> !isBeforePeriod && isBeingSent(record) ? Grade.PENDING : Grade.UNKNOWN;
                 };
         };
     }

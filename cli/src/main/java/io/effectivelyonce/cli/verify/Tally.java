@@ -28,7 +28,7 @@ final class Tally {
         /** Even a healthy pipeline leaves no evidence of the record or row. */
         UNCHECKABLE,
         /** Evidence that should exist is missing, so the run fails and an operator has to look. */
-        DOUBTFUL
+        UNKNOWN
     }
 
     /**
@@ -177,7 +177,7 @@ final class Tally {
     }
 
     boolean needsAttention() {
-        return !problems.isEmpty() || count(Grade.WRONG, Grade.DOUBTFUL) > 0;
+        return !problems.isEmpty() || count(Grade.WRONG, Grade.UNKNOWN) > 0;
     }
 
     /** Lists everything that was not checked. */

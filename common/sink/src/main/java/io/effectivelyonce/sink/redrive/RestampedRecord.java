@@ -72,7 +72,7 @@ public final class RestampedRecord extends SinkRecord {
                         Reaction.FAIL,
                         use
                                 + " needs the record's own timestamp, which a dead letter may have lost if one of its queues has"
-                                + " message.timestamp.type=LogAppendTime, or if a converter or transform has passed it on to"
+                                + " message.timestamp.type=LogAppendTime, or if a converter or transform has handed it on to"
                                 + " a second queue. Write the record from its topic instead:"
                                 + " effectively-once reapply SINK --record "
                                 + position
