@@ -137,7 +137,8 @@ final class Replay {
     }
 
     private String adviceIfUnsafe(List<OffsetRange> moved) {
-        if (sink.inspector().cluster().isPresent()) {
+        // With write.method=create, a replay from the beginning would index what precedes a rollover a second time.
+        if (sink.inspector().cluster().isPresent() && !sink.settings().is("write.method", "create")) {
             return "to repair a restored index, replay --from beginning, because a later start can leave writes lost and"
                     + " bring deleted documents back. Only if you accept the above, add --force";
         }

@@ -150,7 +150,10 @@ class LaterRecordsIT extends AbstractVerifyIT {
 
         inIndex("POST", "/_rollover", "");
 
-        run("replay NAME --from beginning").exits(1).prints("have their effect again", "is an alias");
+        run("replay NAME --from beginning")
+                .exits(1)
+                .prints("have their effect again", "is an alias", "choose a later --from")
+                .hides("repair a restored index");
         run("reapply NAME --key a --execute").exits(1).prints("may have had its effect");
         run("verify NAME").prints("cannot-know").hides("effectively-once replay");
     }
