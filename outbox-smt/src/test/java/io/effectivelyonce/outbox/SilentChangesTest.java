@@ -47,19 +47,18 @@ class SilentChangesTest {
 
     @ParameterizedTest
     @CsvSource({"payload, type:header", "tenant, tenant:header", "tenant, tenant:envelope"})
-    void notesBytesOnceWithoutWarning(String column, String placement) {
+    void warnsOnceOfBytes(String column, String placement) {
         DebeziumRecords row = DebeziumRecords.row().with(column, Schema.BYTES_SCHEMA, ByteBuffer.allocate(2));
 
         assertThat(logOfTwo(row, PLACEMENT, placement))
-                .containsOnlyOnce("Column " + column + " of table public.outbox")
-                .doesNotContain("WARN");
+                .containsOnlyOnce("Column " + column + " of table public.outbox");
     }
 
     @Test
     void takesDecimalWithoutWarning() {
         DebeziumRecords row = DebeziumRecords.row().with("total", Decimal.schema(0), BigDecimal.ONE);
 
-        assertThat(logOfTwo(row, PLACEMENT, "total:header")).doesNotContain("WARN", "has bytes");
+        assertThat(logOfTwo(row, PLACEMENT, "total:header")).doesNotContain("WARN");
     }
 
     @ParameterizedTest

@@ -5,10 +5,7 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Logs once that a part of the event has bytes. A transform can't see whether its converter keeps them, so the level is
- * INFO: a warning would also appear with the right converter.
- */
+/** Warns once that a part of the event has bytes, because a transform can't see whether its converter keeps them. */
 public final class BinaryColumnWarning {
     private static final Logger LOGGER = LoggerFactory.getLogger(BinaryColumnWarning.class);
 
@@ -26,7 +23,7 @@ public final class BinaryColumnWarning {
             done = true;
             // outbox-source sees the connector's converters, and warns only if they may lose the bytes.
             if (!row.change().isPolled()) {
-                LOGGER.info(
+                LOGGER.warn(
                         "Column {} of table {} has bytes, which are lost if {} is StringConverter. Choose a converter"
                                 + " for bytes, as \"Binary payloads\" in docs/reference/outbox-rules.md describes.",
                         column,
