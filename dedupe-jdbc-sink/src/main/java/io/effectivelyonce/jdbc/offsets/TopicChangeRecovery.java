@@ -214,11 +214,10 @@ final class TopicChangeRecovery {
         if (ignored) {
             return Optional.empty();
         }
-        // The count now includes this suspicion. The first one beyond the limit is still logged, but causes no scan.
-        boolean limitReached = !mayScan(partition);
         Instant resumeAt = Instant.ofEpochMilli(resumeAt(stored));
         boolean fromBeginning = policy.seeksBeginning() && !hasReadAll;
-        String action = limitReached ? LIMIT_REACHED : describeScan(fromBeginning, hasReadAll, resumeAt);
+        // The count now includes this suspicion. The first one beyond the limit is still logged, but causes no scan.
+        String action = !mayScan(partition) ? LIMIT_REACHED : describeScan(fromBeginning, hasReadAll, resumeAt);
         LOG.warn(
                 "{}: the stored offset {} may belong to another Kafka cluster or to an earlier topic, because {}. {}."
                         + " Check the result with effectively-once verify.",
@@ -226,7 +225,7 @@ final class TopicChangeRecovery {
                 stored.highestOffset(),
                 reason,
                 action);
-        if (limitReached) {
+        if (!mayScan(partition)) {
             return Optional.empty();
         }
         long from = fromBeginning ? 0 : until;
