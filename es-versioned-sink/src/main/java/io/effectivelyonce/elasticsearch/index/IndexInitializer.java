@@ -103,7 +103,7 @@ final class IndexInitializer {
             if (withoutVersionSource.isEmpty() || rules.target().writesOnce()) {
                 state.indices().forEach(one -> hadVersionSource.add(one.name()));
                 warnIfShortGcDeletes(state);
-                warnIfPipelineGetsDeletes(state);
+                logIfPipelineGetsDeletes(state);
                 return new Ready(state, recordedVersionSource);
             }
             NodeResponse recording = recordVersionSource(withoutVersionSource.get());
@@ -257,13 +257,14 @@ final class IndexInitializer {
 
     /**
      * The sink doesn't switch the pipeline off, because that may add something to deletes on purpose, such as a time.
+     * This is no warning, because the sink can't tell whether the pipeline already skips these documents.
      */
-    private void warnIfPipelineGetsDeletes(IndexState state) {
+    private void logIfPipelineGetsDeletes(IndexState state) {
         for (IndexState.Concrete index : state.indices()) {
             if (rules.deleteMode() == IndexRequirements.Deletes.SOFT
                     && index.hasPipeline()
                     && withPipeline.add(index.name())) {
-                LOG.warn(
+                LOG.info(
                         "The settings of index {} name an ingest pipeline, which also gets the documents of soft deletes."
                                 + " They have only one field. If the pipeline fails on such a document or drops it, the"
                                 + " deleted document stays. Let its processors skip these documents.",

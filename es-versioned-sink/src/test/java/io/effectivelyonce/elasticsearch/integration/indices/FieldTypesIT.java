@@ -331,7 +331,7 @@ class FieldTypesIT {
     }
 
     @Test
-    void warnsOfSoftDeletesBehindPipeline() {
+    void notesSoftDeletesBehindPipeline() {
         Map<String, String> soft = Map.of("delete.mode", "soft");
         Struct row = row("name", Schema.STRING_SCHEMA, "a");
         assertThat(write(soft, row)).doesNotContain("ingest pipeline");
@@ -339,7 +339,10 @@ class FieldTypesIT {
         server.ask("PUT", "/" + index + "/_settings", "{\"default_pipeline\":\"" + index + "\"}");
 
         assertThat(write(Map.of(), row)).doesNotContain("ingest pipeline");
-        assertThat(write(soft, row)).containsOnlyOnce("ingest pipeline");
+        assertThat(write(soft, row).lines().filter(line -> line.contains("ingest pipeline")))
+                .singleElement()
+                .asString()
+                .contains("INFO");
     }
 
     private static Struct ref(Struct union) {
