@@ -35,16 +35,18 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     private static final String COPY_OF = "effectively_once_copy_of";
 
     /**
-     * The entry in which only a finished {@link #copy} stores {@link #writesToOld}. It is missing if the copy is
+     * The entry in which only a finished {@link #copy} stores {@link #oldSequenceNumbers}. It is missing if the copy is
      * unfinished, or was made by a version of the CLI that wrote neither this entry nor {@link #CHANGES}.
      */
-    private static final String WRITES = "effectively_once_copied_writes";
+    private static final String COPIED_SEQUENCE_NUMBERS = "effectively_once_copied_writes";
 
     /** The entry in which {@link #create} stores the patch from --changes, or an empty text. */
     private static final String CHANGES = "effectively_once_changes";
 
     /** The entry that a finished {@link #copy} adds if it has read through an alias that hides documents. */
     private static final String THROUGH_FILTER = "effectively_once_copied_through_filter";
+
+    private static final Duration NO_TIME_LIMIT = Duration.ofDays(365);
 
     private static final String FINAL_PIPELINE = "final_pipeline";
     private static final String SHARDS = "number_of_shards";
@@ -96,7 +98,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
 
     /** Refuses to go on if the copy may lack hidden documents, because deleting the old index would lose them. */
     void requireNothingHidden() {
-        if (hidesDocuments() || meta().has(THROUGH_FILTER)) {
+        if (hidesDocuments() || metaOrMissing().has(THROUGH_FILTER)) {
             throw CommandException.refused(
                     "nothing was changed: the copy lacks the documents that the filter or routing"
                             + " of an alias hides, and --remove-old would delete them with " + old().getKey()
@@ -105,12 +107,14 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     }
 
     /**
-     * Refuses a copy that failed or was interrupted. A copy without {@link #CHANGES} never gets {@link #WRITES}, and so
-     * is accepted.
+     * Refuses a copy that failed or was interrupted. A copy by an older CLI is accepted, because it records neither its
+     * beginning nor its end.
      */
     void requireFinished() {
-        JsonNode meta = meta();
-        if (meta.has(CHANGES) && !meta.has(WRITES)) {
+        JsonNode meta = metaOrMissing();
+        boolean wasBegun = meta.has(CHANGES);
+        boolean wasFinished = meta.has(COPIED_SEQUENCE_NUMBERS);
+        if (wasBegun && !wasFinished) {
             throw CommandException.refused("nothing was changed: the sink already names " + to + ", but the copy was"
                     + " never finished. Only if its topics still have what it has read since it got the new name, let"
                     + " the sink write " + from + " again, replay those records, delete " + to
@@ -130,6 +134,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         return !existing.isMissingNode();
     }
 
+    /** Creates the new index with the mappings and settings of the old one, and with the patch from --changes. */
     void create(Optional<JsonNode> changes) {
         ObjectNode definition = ((ObjectNode) old().getValue()).retain("mappings", "settings");
         JsonNode origin = definition.at("/settings/index/uuid");
@@ -139,7 +144,8 @@ record IndexMove(SearchCluster cluster, String from, String to) {
                 .withObject("/mappings/_meta")
                 .put(COPY_OF, origin.asText())
                 .put(CHANGES, changes.map(JsonNode::toString).orElse(""))
-                .remove(List.of(WRITES, THROUGH_FILTER));
+                // The old index has these entries if it is itself a copy.
+                .remove(List.of(COPIED_SEQUENCE_NUMBERS, THROUGH_FILTER));
         request("PUT", path(to), definition);
     }
 
@@ -177,23 +183,18 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         return old().getValue().at("/settings/index/uuid").asText();
     }
 
-    /** Copies the documents that the new index lacks, and compares the counts. */
+    /**
+     * Copies the documents that the new index lacks, records that the copy is finished, and returns the number of
+     * documents. Throws if the old index was written meanwhile, or if the counts differ.
+     */
     long copy(Report report) {
         long expected = refreshedCount(from);
-        String writes = writesToOld();
+        String sequenceNumbers = oldSequenceNumbers();
         Optional<String> finalPipeline = inheritedFinalPipeline();
         finalPipeline.ifPresent(name -> setFinalPipeline("_none"));
-        String error;
-        try {
-            error = reindex(expected, report);
-        } catch (SearchCluster.RefusedException e) {
-            if (!lacksReindex(e)) {
-                throw e;
-            }
-            error = ScrollCopy.copy(cluster, path(from), path(to), done -> report.progress("Copying", done, expected));
-        }
+        String error = copyDocuments(expected, report);
         finalPipeline.ifPresent(this::setFinalPipeline);
-        if (!writes.equals(writesToOld())) {
+        if (!sequenceNumbers.equals(oldSequenceNumbers())) {
             throw new CommandException("something else has written " + from + " during the copy; stop that, and delete "
                     + to + " before you try again");
         }
@@ -202,22 +203,40 @@ record IndexMove(SearchCluster cluster, String from, String to) {
             throw new CommandException(to + " has " + copied + " of " + expected + " documents"
                     + (error.isEmpty() ? "" : " (" + error + ")") + "; delete " + to + " before you try again");
         }
-        ObjectNode finished = existingMeta().put(WRITES, writes);
+        recordAsFinished(sequenceNumbers);
+        return copied;
+    }
+
+    /** Returns the error, or an empty text if there was none. Without _reindex, the CLI copies the documents itself. */
+    private String copyDocuments(long expected, Report report) {
+        try {
+            return reindex(expected, report);
+        } catch (SearchCluster.RefusedException e) {
+            if (!lacksReindex(e)) {
+                throw e;
+            }
+            return ScrollCopy.copy(cluster, path(from), path(to), done -> report.progress("Copying", done, expected));
+        }
+    }
+
+    private void recordAsFinished(String sequenceNumbers) {
+        ObjectNode finished = existingMeta().put(COPIED_SEQUENCE_NUMBERS, sequenceNumbers);
         if (hidesDocuments()) {
             finished.put(THROUGH_FILTER, from);
         }
         request("PUT", path(to) + "/_mapping", Map.of("_meta", finished));
-        return copied;
     }
 
     /**
-     * Returns the final pipeline that has already processed the documents, and that no request can switch off. One that
-     * the changes name is meant to transform the copied documents.
+     * Returns the final pipeline that the new index has taken over from the old one. It has already processed the
+     * documents and no request can bypass it, so {@link #copy} removes it from the settings while it copies. The result
+     * is empty if --changes sets the pipeline, because that one is meant to transform the copied documents.
      */
     private Optional<String> inheritedFinalPipeline() {
         JsonNode pipeline = old().getValue().at("/settings/index").path(FINAL_PIPELINE);
-        boolean isChosen = existingMeta().path(CHANGES).asText().contains(FINAL_PIPELINE + "\":");
-        return pipeline.isTextual() && !isChosen ? Optional.of(pipeline.asText()) : Optional.empty();
+        // Searching the text finds the key both in nested settings and as "index.final_pipeline".
+        boolean isSetByChanges = existingMeta().path(CHANGES).asText().contains(FINAL_PIPELINE + "\":");
+        return pipeline.isTextual() && !isSetByChanges ? Optional.of(pipeline.asText()) : Optional.empty();
     }
 
     private void setFinalPipeline(String name) {
@@ -233,20 +252,21 @@ record IndexMove(SearchCluster cluster, String from, String to) {
      * Refuses to go on if the old index was written after the copy, because deleting the index would lose those writes.
      */
     void requireUnchanged() {
-        JsonNode copied = existingMeta().path(WRITES);
-        if (copied.isTextual() && !copied.asText().equals(writesToOld())) {
+        JsonNode copied = existingMeta().path(COPIED_SEQUENCE_NUMBERS);
+        if (copied.isTextual() && !copied.asText().equals(oldSequenceNumbers())) {
             throw CommandException.refused(from + " is kept, because something has written it since the copy, and " + to
                     + " lacks those changes; find that writer, and delete " + from
                     + " yourself when nothing is needed of it");
         }
     }
 
+    /** Returns the new index's {@code _meta}. Call it only after the index has been created. */
     private ObjectNode existingMeta() {
-        return (ObjectNode) meta();
+        return (ObjectNode) metaOrMissing();
     }
 
     /** Returns the new index's {@code _meta}, which is a missing node if the index doesn't exist yet. */
-    private JsonNode meta() {
+    private JsonNode metaOrMissing() {
         return request("GET", path(to), null).path(to).at("/mappings/_meta");
     }
 
@@ -254,7 +274,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
      * Returns the last sequence number of each shard, which every write raises. It is empty if the user may not read
      * statistics.
      */
-    private String writesToOld() {
+    private String oldSequenceNumbers() {
         Map<String, Long> shards = new TreeMap<>();
         try {
             request("GET", path(from) + "/_stats/docs?level=shards", null)
@@ -273,20 +293,22 @@ record IndexMove(SearchCluster cluster, String from, String to) {
      * Lets the server copy the documents with {@code _reindex}. Returns the error, or an empty text if there was none.
      */
     private String reindex(long expected, Report report) {
+        // External versions keep each document's version. A conflict only means that an earlier run has copied it.
         ObjectNode body = JSON.createObjectNode().put("conflicts", "proceed");
         body.putObject("source").put("index", from);
         body.putObject("dest").put("index", to).put("version_type", "external").put("pipeline", "_none");
         String task = request("POST", "/_reindex?wait_for_completion=false", body)
                 .path("task")
                 .asText();
-        JsonNode result = Polling.until(Duration.ofDays(365), () -> resultIfEnded(task, expected, report))
+        JsonNode result = Polling.until(NO_TIME_LIMIT, () -> resultIfEnded(task, expected, report))
                 .orElseThrow();
         // Only the error's type is shown, because its reason quotes the document.
         String error = result.at("/error/type")
                 .asText(result.at("/response/failures/0/cause/type").asText());
-        return error.isEmpty() && !result.path("response").has("canceled")
-                ? ""
-                : (error.isEmpty() ? "cancelled" : error) + ", see GET /_tasks/" + task;
+        if (error.isEmpty() && !result.path("response").has("canceled")) {
+            return "";
+        }
+        return (error.isEmpty() ? "cancelled" : error) + ", see GET /_tasks/" + task;
     }
 
     private Optional<JsonNode> resultIfEnded(String task, long expected, Report report) {

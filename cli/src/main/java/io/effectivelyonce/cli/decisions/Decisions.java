@@ -15,6 +15,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * The decisions about the records of one connector, the oldest first. A fingerprint names a record by its position and
  * a checksum; see {@link DeadLetter#fingerprint}.
+ *
+ * <p>A decision records what an operator did about a record with the CLI, such as dismissing it, skipping it, or
+ * writing it to the sink's target. It is stored before it is carried out, and again as finished afterwards.
+ *
+ * <p>A {@link Rejection} summarises a record's dead letters. A <em>failed write</em>, of the kind {@code REJECTED},
+ * records that the sink rejected a record when the CLI wrote it. It has no effect and leaves no dead letter.
  */
 public final class Decisions {
 
@@ -23,16 +29,16 @@ public final class Decisions {
     /** Why the decisions about dead letters can't all be read, if they can't. */
     private final Optional<String> readError;
 
-    /** The same for the topic in which a sink without a dead letter queue keeps its skips and losses. */
+    /** Why the skips and losses of a sink without a dead letter queue, which have their own topic, can't be read. */
     private final Optional<String> skipsReadError;
 
-    /** The indices into {@link #all}, by the record's fingerprint and by event id, without the rejected writes. */
+    /** The indices into {@link #all}, by the record's fingerprint and by event id, without the failed writes. */
     private final Map<String, List<Integer>> byRecord = new HashMap<>();
 
     private final Map<String, List<Integer>> byId = new HashMap<>();
 
-    /** The CLI's last write of each record that the sink has rejected, by the record's fingerprint. */
-    private final Map<String, Decision> rejected = new HashMap<>();
+    /** The last failed write of each record, by the record's fingerprint. */
+    private final Map<String, Decision> failedWrites = new HashMap<>();
 
     /** Takes the decisions that could be read, and the error if further decisions may exist that could not be read. */
     public Decisions(Collection<Decision> all, Optional<String> readError) {
@@ -46,7 +52,7 @@ public final class Decisions {
         for (int i = 0; i < this.all.size(); i++) {
             Decision each = this.all.get(i);
             if (each.kind() == Decision.Kind.REJECTED) {
-                each.recordFingerprint().ifPresent(record -> rejected.put(record, each));
+                each.recordFingerprint().ifPresent(record -> failedWrites.put(record, each));
             } else {
                 index(byRecord, each.recordFingerprint(), i);
                 index(byId, each.eventId(), i);
@@ -67,7 +73,7 @@ public final class Decisions {
         return readError;
     }
 
-    /** Returns why decisions may be missing here, also if those can't concern dead letters. */
+    /** Returns why any decisions may be missing, whether they are about dead letters or about skips and losses. */
     public Optional<String> anyReadError() {
         return readError.or(() -> skipsReadError);
     }
@@ -83,13 +89,10 @@ public final class Decisions {
         return related.indexOf(decision) == related.size() - 1;
     }
 
-    /**
-     * Returns the record's dead letter, with the reason of a later write by the CLI that was rejected too. Such a write
-     * leaves no dead letter.
-     */
+    /** Returns the record's dead letter, with the reason of a later failed write if there is one. */
     public Optional<Rejection> latestRejection(String fingerprint, DeadLetterQueue queue) {
         Optional<Rejection> queued = queue.rejection(fingerprint);
-        Decision write = rejected.get(fingerprint);
+        Decision write = failedWrites.get(fingerprint);
         // A dead letter in doubt keeps its reason, which says that the service may have carried out the request.
         if (queued.isEmpty()
                 || write == null
@@ -109,7 +112,7 @@ public final class Decisions {
                         || (decision.kind().writes() && isNewerThanDeadLetter(decision, rejection)));
     }
 
-    /** Returns true if there is no dead letter. */
+    /** Returns whether the decision was made after the dead letter, or there is no dead letter. */
     private static boolean isNewerThanDeadLetter(Decision decision, Optional<Rejection> rejection) {
         return rejection.isEmpty() || !decision.precedes(rejection.get());
     }
@@ -131,15 +134,16 @@ public final class Decisions {
     }
 
     private static Optional<byte[]> correctionAmong(List<Decision> decisions, ConsumerRecord<byte[], byte[]> record) {
-        String checksum = ":" + DeadLetter.checksum(record);
+        // A fingerprint is "position:checksum", and the checksum covers the key and the value.
+        String fingerprintEnd = ":" + DeadLetter.checksum(record);
         return decisions.stream()
-                .filter(decision -> decision.recordFingerprint().orElse("").endsWith(checksum))
+                .filter(decision -> decision.recordFingerprint().orElse("").endsWith(fingerprintEnd))
                 .flatMap(decision -> decision.value().stream())
                 .reduce((earlier, later) -> later);
     }
 
     /**
-     * Returns the decisions about a record or about another record of its event. Rejected writes are left out, as they
+     * Returns the decisions about a record or about another record of its event. Failed writes are left out, as they
      * changed nothing.
      */
     public List<Decision> about(Optional<String> fingerprint, Optional<String> eventId) {

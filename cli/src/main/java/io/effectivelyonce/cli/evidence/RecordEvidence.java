@@ -28,13 +28,34 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * so an unfinished decision was interrupted. A decision that {@code lacksDetails} was stored by version 0.2.0, without
  * an event id, a consumer name or the time of a claim.
  *
+ * <p>The kinds of decision that <em>write</em> the record to the target are {@code REDRIVEN}, {@code CORRECTED} and
+ * {@code REAPPLIED}, which may first remove the claim. {@code SKIPPED} moves the sink past the record, and
+ * {@code REPLAYED} makes the sink read it again.
+ *
+ * <p>The target's {@link Finding} is one of these:
+ *
+ * <ul>
+ *   <li>The record would be dropped: the target has the event ({@code APPLIED}), its version with other contents
+ *       ({@code OTHER_CONTENT}) or a newer version ({@code SUPERSEDED}), or lacks the document that the record deletes
+ *       ({@code DELETED}).
+ *   <li>The effect is lacking: the target itself shows that ({@code ABSENT}), the event has no claim
+ *       ({@code NOT_APPLIED}), the document is missing but may have been deleted ({@code ABSENT_OR_DELETED}), or it has
+ *       the same version with other contents, which the record would replace ({@code REPLACEABLE}).
+ *   <li>A request was sent, and its result is unknown ({@code IN_DOUBT}).
+ *   <li>The target can't tell: the record is older than all claims ({@code UNCOVERED}) or too old for the sink
+ *       ({@code TOO_OLD}, {@code STOPS_TASK}), or the sink records nothing ({@code REPEATABLE}, {@code OVERWRITES},
+ *       {@code UNPROTECTED}).
+ *   <li>The sink can't read the record ({@code INVALID}), or filters it out ({@code FILTERED}).
+ * </ul>
+ *
  * @param inKafka is empty if only the id of the event is left, because Kafka has removed its record. The methods that
  *     need it then throw
  * @param correction the value that an operator has given the record in place of the topic's
  * @param target what the target shows of the record, with its corrected value if it has one
  * @param decisions the decisions about the record or its event, the oldest first
  * @param rejection the summary of the record's dead letters, if it has any
- * @param readState where the record stands in relation to the sink's committed offset
+ * @param readState where the record stands in relation to the sink's committed offset. {@code STARTING} means that the
+ *     sink reads from the beginning and has committed nothing, and {@code EXPIRED} that Kafka has removed the record
  */
 public record RecordEvidence(
         SinkEvidence sink,
@@ -64,7 +85,11 @@ public record RecordEvidence(
         /** {@link SharedVersionComparison} sets this if an earlier change of the row has the same version. */
         Optional<Judgement> bySharedVersion = Optional.empty();
 
-        /** {@link UnversionedRow} sets this for a plan, if the sink has versions and the record's row has none. */
+        /**
+         * {@link UnversionedRow} sets this before a repair, if the sink compares versions but none protects the
+         * record's row: the row has no version ({@code OVERWRITTEN}), or is absent with no remembered delete
+         * ({@code INSERTED}).
+         */
         Optional<UnversionedRow> unversionedRow = Optional.empty();
 
         /** {@link LaterRecordSearch} sets this for a record whose order among the records of its key matters. */
@@ -170,6 +195,7 @@ public record RecordEvidence(
         return id.flatMap(known -> sink.source().consumerName());
     }
 
+    /** Returns the conclusion from this evidence: the record's state, such as applied or dismissed, and the reason. */
     public Judgement judgement() {
         return Judgement.of(this);
     }
@@ -227,7 +253,7 @@ public record RecordEvidence(
         return isClaimed() && target.at().filter(time::isAfter).isPresent();
     }
 
-    /** Returns whether the record was compared with a record that can have made the claim of its event id. */
+    /** Returns whether the record was compared with an earlier record of its event id that can have made the claim. */
     public boolean isComparedWithFirst() {
         return context.comparedWithFirst;
     }
@@ -261,8 +287,15 @@ public record RecordEvidence(
 
     /** Returns whether the record's row has no version, or was deleted by a later record that has left none. */
     boolean lacksVersionInTarget() {
-        return context.unversionedRow.isPresent()
-                && (context.unversionedRow.get() == UnversionedRow.OVERWRITTEN || context.later.isPresent());
+        return rowHasNoVersion() || (rowIsAbsent() && context.later.isPresent());
+    }
+
+    private boolean rowHasNoVersion() {
+        return context.unversionedRow.equals(Optional.of(UnversionedRow.OVERWRITTEN));
+    }
+
+    private boolean rowIsAbsent() {
+        return context.unversionedRow.equals(Optional.of(UnversionedRow.INSERTED));
     }
 
     /**
@@ -271,10 +304,9 @@ public record RecordEvidence(
      * which sink was running, and is taken for ours.
      */
     boolean mayUndoRemovedRecord() {
-        boolean rowIsAbsent = context.unversionedRow.equals(Optional.of(UnversionedRow.INSERTED));
-        return context.overwrites
-                || !rowIsAbsent
-                || rejection.filter(Rejection::isByAnotherSink).isPresent();
+        boolean wasRejectedByAnotherSink =
+                rejection.filter(Rejection::isByAnotherSink).isPresent();
+        return context.overwrites || !rowIsAbsent() || wasRejectedByAnotherSink;
     }
 
     /**
@@ -283,11 +315,9 @@ public record RecordEvidence(
      */
     public boolean isOutdatedByReplay() {
         Finding finding = asRead().finding();
-        return (rejection.isPresent() || !decisions.isEmpty())
-                && !finding.isDone()
-                && finding != Finding.INVALID
-                && finding != Finding.FILTERED
-                && !state().isDone();
+        boolean hasDeadLetterOrDecision = rejection.isPresent() || !decisions.isEmpty();
+        boolean replayWouldIgnoreIt = finding.isDone() || finding == Finding.INVALID || finding == Finding.FILTERED;
+        return hasDeadLetterOrDecision && !replayWouldIgnoreIt && !state().isDone();
     }
 
     /** Returns whether the target would show nothing even if the record had had its effect. */

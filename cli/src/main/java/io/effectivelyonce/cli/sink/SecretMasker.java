@@ -18,22 +18,27 @@ import org.apache.kafka.common.config.ConfigDef;
 /**
  * Replaces the values of config providers in a sink's output with the references to them. If such a value can't be
  * located exactly in a URL, body or statement, the configured option is shown instead of that text.
+ *
+ * <p>A <em>reference</em> is a text such as {@code ${env:TOKEN}} in an option, and a <em>secret</em> is its value,
+ * which is also found in escaped forms. A <em>part</em> is one text of the output, such as a URL. With
+ * {@code http.url=https://host/${env:TOKEN}}, the URL {@code https://host/abc} is shown as
+ * {@code https://host/${env:TOKEN}}.
  */
 public final class SecretMasker {
     /** These options hold a request's URL, under our name and under the names that other HTTP sinks use. */
-    private static final Pattern OF_URL = Pattern.compile("http\\.(api\\.)?url|connect\\.http\\.endpoint");
+    private static final Pattern URL_OPTIONS = Pattern.compile("http\\.(api\\.)?url|connect\\.http\\.endpoint");
 
-    private static final Pattern OF_BODY =
+    private static final Pattern BODY_OPTIONS =
             Pattern.compile("request\\.body|template\\..*|batch\\.(pre|suf)fix|connect\\.http\\.request\\.content");
 
     /**
      * The values of these options, which are for Connect and for clients, never appear in a statement, document or
      * request.
      */
-    private static final Pattern OF_CLIENTS =
+    private static final Pattern CLIENT_OPTIONS =
             Pattern.compile("(^|^delivery\\.)connection\\.|converter\\.|\\.override\\.|^topics|^errors\\.|^tasks\\.");
 
-    private static final Set<ConfigDef.Type> NO_TEXT =
+    private static final Set<ConfigDef.Type> NUMBERS_AND_BOOLEANS =
             Set.of(ConfigDef.Type.INT, ConfigDef.Type.LONG, ConfigDef.Type.DOUBLE, ConfigDef.Type.BOOLEAN);
 
     private final Map<String, String> config;
@@ -44,7 +49,8 @@ public final class SecretMasker {
         this.config = config;
         config.forEach((option, text) -> {
             ConfigDef.ConfigKey definition = definitions.configKeys().get(option);
-            if (!OF_CLIENTS.matcher(option).find() && (definition == null || !NO_TEXT.contains(definition.type))) {
+            boolean mayBeText = definition == null || !NUMBERS_AND_BOOLEANS.contains(definition.type);
+            if (!CLIENT_OPTIONS.matcher(option).find() && mayBeText) {
                 WorkerConfig.referencesIn(text)
                         .forEach(reference -> ResolvedSecret.of(option, reference, worker.resolve(option, reference))
                                 .ifPresent(secrets::add));
@@ -59,21 +65,22 @@ public final class SecretMasker {
     }
 
     public String maskBody(String body) {
-        return maskPart(body, OF_BODY.asMatchPredicate());
+        return maskPart(body, BODY_OPTIONS.asMatchPredicate());
     }
 
+    /** Masks each part of the description of what a record would do in the target. */
     Effect mask(Effect effect) {
         Map<String, String> values = new LinkedHashMap<>(effect.values());
-        values.replaceAll((name, value) -> value == null
-                ? null
-                : maskPart(
-                        value,
-                        option -> name.equals("URL") && OF_URL.matcher(option).matches()));
-        // The action of a statement has its name, from which the name of the option with its SQL follows.
-        String statement = effect.action().replaceFirst("^" + Effect.STATEMENT, "statements.") + ".sql";
+        Predicate<String> noOptions = option -> false;
+        values.replaceAll((name, value) -> {
+            Predicate<String> isMadeFrom = name.equals("URL") ? URL_OPTIONS.asMatchPredicate() : noOptions;
+            return value == null ? null : maskPart(value, isMadeFrom);
+        });
+        // The action of a statement is a prefix and its NAME, and its SQL is in the option statements.NAME.sql.
+        String sqlOption = effect.action().replaceFirst("^" + Effect.STATEMENT, "statements.") + ".sql";
         return new Effect(
-                maskPart(effect.action(), option -> false),
-                maskPart(effect.sql(), statement::equals),
+                maskPart(effect.action(), noOptions),
+                maskPart(effect.sql(), sqlOption::equals),
                 values,
                 maskBody(effect.body()),
                 mask(effect.remark()));
@@ -86,10 +93,12 @@ public final class SecretMasker {
      * @param isMadeFrom selects the options from which the sink has made this text
      */
     private String maskPart(String text, Predicate<String> isMadeFrom) {
-        List<ResolvedSecret> ofPart = secrets.stream()
+        List<ResolvedSecret> partSecrets = secrets.stream()
                 .filter(secret -> isMadeFrom.test(secret.option()))
                 .toList();
-        return text.isEmpty() || allFoundExactly(text, ofPart) ? replaceInPart(text, ofPart) : describeHidden(ofPart);
+        return text.isEmpty() || allFoundExactly(text, partSecrets)
+                ? replaceInPart(text, partSecrets)
+                : describeHidden(partSecrets);
     }
 
     /**
@@ -97,24 +106,25 @@ public final class SecretMasker {
      * seldom was expanded as a template or has changed. A secret that occurs too often is also part of other text, from
      * which a reader could guess it.
      */
-    private static boolean allFoundExactly(String text, List<ResolvedSecret> ofPart) {
-        List<String> references = ofPart.stream().map(ResolvedSecret::reference).toList();
-        return ofPart.stream()
+    private static boolean allFoundExactly(String text, List<ResolvedSecret> partSecrets) {
+        List<String> references =
+                partSecrets.stream().map(ResolvedSecret::reference).toList();
+        return partSecrets.stream()
                 .allMatch(secret -> secret.countIn(text) == Collections.frequency(references, secret.reference()));
     }
 
     /** Replaces the secrets of this part, and those that may appear in any part. */
-    private String replaceInPart(String text, List<ResolvedSecret> ofPart) {
+    private String replaceInPart(String text, List<ResolvedSecret> partSecrets) {
         return replaced(
                 text,
                 secrets.stream()
-                        .filter(secret -> ofPart.contains(secret) || !isOfOnePart(secret.option()))
+                        .filter(secret -> partSecrets.contains(secret) || !appearsInOnePartOnly(secret.option()))
                         .toList());
     }
 
     /** Returns the options as they are configured, with their references, to be shown in place of the text. */
-    private String describeHidden(List<ResolvedSecret> ofPart) {
-        return ofPart.stream()
+    private String describeHidden(List<ResolvedSecret> partSecrets) {
+        return partSecrets.stream()
                 .map(ResolvedSecret::option)
                 .distinct()
                 .map(option -> option + "=" + config.get(option))
@@ -122,8 +132,10 @@ public final class SecretMasker {
     }
 
     /** Returns whether the option's value can appear only in a URL, a body or one statement. */
-    private static boolean isOfOnePart(String option) {
-        return OF_URL.matcher(option).matches() || OF_BODY.matcher(option).matches() || option.endsWith(".sql");
+    private static boolean appearsInOnePartOnly(String option) {
+        return URL_OPTIONS.matcher(option).matches()
+                || BODY_OPTIONS.matcher(option).matches()
+                || option.endsWith(".sql");
     }
 
     /** Replaces the longest secret first, and doesn't search the inserted references for the shorter secrets. */

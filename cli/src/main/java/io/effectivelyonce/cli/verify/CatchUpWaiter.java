@@ -106,8 +106,10 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
             List<OffsetRange> unread = published.stream()
                     .map(range -> range.notBefore(committed.getOrDefault(range.partition(), 0L)))
                     .toList();
-            return published.stream().allMatch(range -> readable.getOrDefault(range.partition(), 0L) >= range.until())
-                    && sink.reader().firstOfEach(unread).isEmpty();
+            boolean allAreReadable =
+                    published.stream().allMatch(range -> readable.getOrDefault(range.partition(), 0L) >= range.until());
+            // The committed offset can stay below the end because of transaction markers, so look for a record.
+            return allAreReadable && sink.reader().firstOfEach(unread).isEmpty();
         });
     }
 
