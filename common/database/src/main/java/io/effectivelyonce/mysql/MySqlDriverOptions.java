@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides for each option of the MariaDB and MySQL drivers whether it is handed on, ignored or refused. An option that
- * isn't listed here is refused, unless a plugin may read it. The drivers ignore unknown options, so a misspelt TLS
- * option would silently weaken the connection.
+ * isn't listed here is refused, unless a plugin of the driver, such as a socket factory, may read it. The drivers
+ * ignore unknown options, so a misspelt TLS option would silently weaken the connection.
  */
 final class MySqlDriverOptions {
     private static final String RECONNECTS =
@@ -100,7 +100,7 @@ final class MySqlDriverOptions {
     /**
      * Returns the reason why the option is refused, or empty if it is accepted.
      *
-     * @param forPlugin whether a configured plugin may read an option that the driver doesn't know
+     * @param forPlugin whether a configured plugin of the driver may read an option that the driver doesn't know
      */
     static Optional<String> whyInvalid(MySqlDriver driver, String name, String value, boolean forPlugin) {
         Optional<String> disclosing = SecretLeakingDriverOptions.whyInvalid(name, value);
@@ -108,25 +108,25 @@ final class MySqlDriverOptions {
             return disclosing;
         }
         if (find(name, TlsMode.MODE_OPTIONS).isPresent()) {
-            return unless(TlsMode.named(value).isPresent(), "it must be one of " + List.of(TlsMode.values()));
+            return refuseUnless(TlsMode.named(value).isPresent(), "it must be one of " + List.of(TlsMode.values()));
         }
         if (find(name, TlsMode.SWITCHES).isPresent()) {
-            return unless(value.matches("(?i)true|false"), "it must be true or false");
+            return refuseUnless(value.matches("(?i)true|false"), "it must be true or false");
         }
         Optional<String> unsafe = find(name, UNSAFE.keySet());
         if (unsafe.isPresent()) {
-            return unless(value.equalsIgnoreCase("false"), UNSAFE.get(unsafe.get()));
+            return refuseUnless(value.equalsIgnoreCase("false"), UNSAFE.get(unsafe.get()));
         }
         Optional<Supported> supported = findSupported(name);
         if (supported.isEmpty()) {
-            return unless(
-                    find(name, IGNORED).isPresent() || (forPlugin && isForeign(driver, name)),
+            return refuseUnless(
+                    find(name, IGNORED).isPresent() || (forPlugin && isUnknown(driver, name)),
                     "the connector knows no such option for MySQL or MariaDB; " + DriverPlugins.REMEDY);
         }
         if (supported.get().nameIn(driver).endsWith("Timeout")) {
-            return unless(value.matches("\\d{1,9}"), "it must be a number of milliseconds");
+            return refuseUnless(value.matches("\\d{1,9}"), "it must be a number of milliseconds");
         }
-        return unless(
+        return refuseUnless(
                 supported.get().existsIn(driver),
                 driver == MySqlDriver.MARIADB
                         ? "only Oracle's driver has it; add that driver to the plugin and start the URL with jdbc:mysql:"
@@ -134,7 +134,7 @@ final class MySqlDriverOptions {
     }
 
     /** Returns whether neither the connector nor the driver knows the option, so that only a plugin can read it. */
-    private static boolean isForeign(MySqlDriver driver, String name) {
+    private static boolean isUnknown(MySqlDriver driver, String name) {
         return findSupported(name).isEmpty()
                 && Stream.of(IGNORED, UNSAFE.keySet(), TlsMode.MODE_OPTIONS, TlsMode.SWITCHES)
                         .allMatch(names -> find(name, names).isEmpty())
@@ -147,7 +147,7 @@ final class MySqlDriverOptions {
         if (supported.isPresent()) {
             return Optional.of(supported.get().nameIn(driver));
         }
-        return isForeign(driver, name) ? Optional.of(name) : Optional.empty();
+        return isUnknown(driver, name) ? Optional.of(name) : Optional.empty();
     }
 
     /** Finds an option by the name that it has in either driver. */
@@ -162,7 +162,7 @@ final class MySqlDriverOptions {
         return names.stream().filter(name::equalsIgnoreCase).findFirst();
     }
 
-    private static Optional<String> unless(boolean accepted, String why) {
+    private static Optional<String> refuseUnless(boolean accepted, String why) {
         return accepted ? Optional.empty() : Optional.of(why);
     }
 }
