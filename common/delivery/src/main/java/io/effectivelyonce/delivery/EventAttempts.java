@@ -24,6 +24,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * Creates the attempts with which a task claims events in the delivery table, and turns the table's answers into errors
  * and warnings. Used only by the delivery thread.
+ *
+ * <p>The delivery table has a row for each event, which says whether its request or mail was sent. Before it sends, a
+ * task <em>claims</em> the event by offering an {@link Attempt}, and the table answers with a {@link ClaimResponse}. A
+ * record is <em>too old</em> if its row may have been cleaned up, so that a missing row proves nothing.
  */
 final class EventAttempts {
 
@@ -54,8 +58,8 @@ final class EventAttempts {
     }
 
     /**
-     * Returns the record. A dead letter is restamped if its timestamp may be the queue's instead of the event's. For
-     * such a one this method returns a {@link RestampedRecord}, whose age is unknown.
+     * Returns the delivery's record. For a dead letter whose timestamp may be the queue's instead of the event's, it
+     * returns a {@link RestampedRecord}, whose age is unknown.
      */
     private SinkRecord recordOf(Delivery<?> delivery) {
         SinkRecord record = delivery.pending().record();
@@ -69,18 +73,20 @@ final class EventAttempts {
      *   <li>{@code Given}: the request may be sent. If the record is too old all the same, that is reported.
      *   <li>{@code TooOld}: the record is too old and has no row, so {@code behavior.on.too.old} decides.
      *   <li>{@code Sent}: the record is a duplicate, unless it belongs to another topic of the same name.
-     *   <li>{@code Rejected} and {@code Unwritable} are always errors, and {@code Taken} never is.
+     *   <li>{@code Rejected}: an earlier request was rejected, which is an error.
+     *   <li>{@code Unwritable}: the table can't store the event, which is an error.
+     *   <li>{@code Taken}: another task has claimed the event, which is no error.
      * </ul>
      */
     Optional<RecordException> errorFor(Delivery<?> delivery, Attempt attempt, ClaimResponse answer) {
         if (answer instanceof ClaimResponse.Given given) {
-            return given.tooOld().flatMap(found -> tooOld(delivery, found));
+            return given.tooOld().flatMap(found -> reportTooOld(delivery, found));
         }
         if (answer instanceof ClaimResponse.TooOld found) {
-            return tooOld(delivery, found);
+            return reportTooOld(delivery, found);
         }
         if (answer instanceof ClaimResponse.Sent sent && detectsReusedOffsets) {
-            return attempt.recordTime().flatMap(time -> reusedOffset(delivery.pending(), time, sent));
+            return attempt.recordTime().flatMap(time -> checkForAnotherTopic(delivery.pending(), time, sent));
         }
         if (answer instanceof ClaimResponse.Rejected) {
             return Optional.of(
@@ -94,15 +100,16 @@ final class EventAttempts {
                 : Optional.empty();
     }
 
-    private Optional<RecordException> tooOld(Delivery<?> delivery, ClaimResponse.TooOld found) {
+    /** Reports a record that is too old, once for each delivery, and returns the error that the behavior calls for. */
+    private Optional<RecordException> reportTooOld(Delivery<?> delivery, ClaimResponse.TooOld found) {
         if (found.behavior() == TooOldBehavior.FAIL && recordOf(delivery) instanceof RestampedRecord restamped) {
             return Optional.of(restamped.timestampError(TooOldBehavior.OPTION));
         }
-        TooOldRecordHandler records = tooOldHandlers.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
+        TooOldRecordHandler handler = tooOldHandlers.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
         if (delivery.rememberIfFirst(Delivery.Once.TOO_OLD)) {
-            records.report(delivery.pending().record(), found.finding());
+            handler.report(delivery.pending().record(), found.finding());
         }
-        return records.error(found.finding());
+        return handler.error(found.finding());
     }
 
     /**
@@ -112,21 +119,25 @@ final class EventAttempts {
      *
      * @param time the record's timestamp
      */
-    private Optional<RecordException> reusedOffset(PendingRecord<?> record, Instant time, ClaimResponse.Sent sent) {
-        ReusedOffsetDetector offsets = metrics.reusedOffsets();
+    private Optional<RecordException> checkForAnotherTopic(
+            PendingRecord<?> record, Instant time, ClaimResponse.Sent sent) {
+        ReusedOffsetDetector detector = metrics.reusedOffsets();
         long offset = record.offset();
+        // A checkpoint says which timestamps the record at this offset can have. If the row lacks the record's
+        // timestamp, the time of sending serves as the upper limit.
         List<OffsetCheckpoint> checkpoints = List.of(sent.recordTime()
-                .map(stored -> OffsetCheckpoint.ofRecord(offset, stored.toEpochMilli(), 0))
+                .map(stored -> OffsetCheckpoint.ofRecord(offset, stored.toEpochMilli(), /* tolerance= */ 0))
                 .orElseGet(() ->
                         OffsetCheckpoint.withoutTimestamps(offset, sent.at().toEpochMilli())));
-        TopicVerdict verdict = offsets.judge(record, checkpoints);
+        TopicVerdict verdict = detector.judge(record, checkpoints);
         if (verdict instanceof TopicVerdict.AnotherTopic another) {
-            if (sent.recordTime().filter(time::isAfter).isPresent()) {
+            boolean isNewerThanStored = sent.recordTime().filter(time::isAfter).isPresent();
+            if (isNewerThanStored) {
                 return Optional.of(ReusedOffsetDetector.error(another.evidence()));
             }
-            offsets.warnOfDropped(record.record(), another.evidence());
+            detector.warnOfDropped(record.record(), another.evidence());
         } else if (verdict instanceof TopicVerdict.Suspected suspicion) {
-            offsets.warnOfDropped(record.record(), suspicion.evidence());
+            detector.warnOfDropped(record.record(), suspicion.evidence());
         }
         return Optional.empty();
     }

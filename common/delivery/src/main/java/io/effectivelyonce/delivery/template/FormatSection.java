@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
  * One use of a section that formats its content, as in <code>{{#format.money}}{{total}}{{/format.money}}</code>. The
  * tags within it are not escaped, and the outermost such section escapes its result, so each value is escaped exactly
  * once.
+ *
+ * <p>A <em>tag</em> is a placeholder such as <code>{{total}}</code>. Sections can be nested: <code>format.cents</code>
+ * within <code>format.money</code> first turns 4250 into 42.50, which the outer section then formats.
  */
 final class FormatSection implements Mustache.InvertibleLambda {
     private static final int PLACES_OF_CENTS = 2;
