@@ -7,6 +7,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * {@link Rewinder} hands it to the next one. Nothing else keeps a rewind, so it ends with its assignment, and the next
  * task that gets the partition finds its cause again.
  *
+ * <p>An <em>assignment</em> lasts from when a task gets a partition until it loses or rewinds it. The <em>server</em>
+ * is the sink's database, whose offset store commits the offset together with the events, and can lose commits in a
+ * failover. A record has its <em>outcome</em> once it is written, dropped or in the dead letter queue. A
+ * <em>checkpoint</em> is an offset with the newest timestamp up to it, by which a recreated topic is recognised.
+ *
  * <p>For example, a task is about to read offset 120 and finds that the server has lost commits and stores 100. The
  * rewind then has the {@code origin} 120, and both {@code stored} and {@code newOffset} are 100. If the record at 95
  * still waits for its dead letter, the next assignment gets the rewind with the {@code newOffset} 95.
@@ -19,7 +24,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  */
 public record Rewind(Reason reason, long newOffset, long origin, long stored, Scan scan, ReadPosition checkpoint) {
 
-    /** As the new offset, this stands for the offset that may be committed at the time of the rewind. */
+    /** As the new offset, this means the first record without an outcome, because every rewind goes back that far. */
     static final long COMMITTABLE = Long.MAX_VALUE;
 
     /** The origin and the stored offset of a rewind that doesn't come from the offset store. */
@@ -27,11 +32,13 @@ public record Rewind(Reason reason, long newOffset, long origin, long stored, Sc
 
     /** Why a partition is read again. */
     public enum Reason {
+        /** The offset committed to Kafka is above the stored one. A record between the two would prove lost commits. */
         GAP("the task has begun above the stored offset"),
         LOST_COMMITS("the server has lost commits"),
         OTHER_TASK("another task has written, which could hide lost commits"),
         /**
-         * This is the only rewind without evidence. It can go below an offset that an operator has set, because the
+         * No records arrive, so the task reads the last ones before its offset to compare them with the checkpoint.
+         * Nothing is known to be wrong yet. The rewind can go below an offset that an operator has set, because the
          * table doesn't say which offset that is.
          */
         NO_RECORDS("Kafka delivers nothing below the stored offset"),
@@ -55,10 +62,13 @@ public record Rewind(Reason reason, long newOffset, long origin, long stored, Sc
      * @param resumeAt the scan ends at the first record with at least this timestamp
      */
     public record Scan(long until, long resumeAt) {
+        private static final long NO_TIME_LIMIT = Long.MAX_VALUE;
+
+        /** Skips nothing, because it ends before every offset. */
         public static final Scan NONE = upTo(-1);
 
         public static Scan upTo(long offset) {
-            return new Scan(offset, Long.MAX_VALUE);
+            return new Scan(offset, NO_TIME_LIMIT);
         }
 
         boolean endsAt(SinkRecord record) {
@@ -74,9 +84,9 @@ public record Rewind(Reason reason, long newOffset, long origin, long stored, Sc
     }
 
     /**
-     * Returns a rewind for a {@link CheckpointCheck}. The writer must leave the suspected record without a result. It
-     * gets that record again, and then finds the result of the check in
-     * {@link PartitionAssignment#confirmsCheckpointAt}.
+     * Returns a rewind for a {@link CheckpointCheck}, which reads ahead to see whether the topic still matches the
+     * checkpoint. The writer must give no outcome to the record that seemed too new for its offset. It gets that record
+     * again, and then finds the result of the check in {@link PartitionAssignment#confirmsCheckpointAt}.
      */
     public static Rewind toCheck(ReadPosition checkpoint) {
         return new Rewind(Reason.CHECK_CHECKPOINT, COMMITTABLE, UNKNOWN, UNKNOWN, Scan.NONE, checkpoint);
@@ -92,9 +102,9 @@ public record Rewind(Reason reason, long newOffset, long origin, long stored, Sc
     }
 
     /**
-     * Returns whether the task only looks for evidence. It doesn't commit the new offset of such a rewind, so that a
-     * successor finds the same offsets and looks again. That isn't certain: after the seek, Connect itself commits that
-     * offset whenever it commits another partition of the task.
+     * Returns whether the task only looks for a sign of lost commits or of another topic. The task doesn't commit the
+     * new offset of such a rewind, so that a successor finds the same offsets and looks again. Connect itself may still
+     * commit the new offset, when it commits another partition of the task.
      */
     boolean isTentative() {
         return reason == Reason.GAP || reason == Reason.NO_RECORDS;
@@ -109,7 +119,7 @@ public record Rewind(Reason reason, long newOffset, long origin, long stored, Sc
     }
 
     /** Returns this rewind with the new offset {@code from}, and with a scan that begins there. */
-    public Rewind withScan(long from, Scan first) {
-        return new Rewind(reason, from, origin, stored, first, checkpoint);
+    public Rewind withScan(long from, Scan newScan) {
+        return new Rewind(reason, from, origin, stored, newScan, checkpoint);
     }
 }

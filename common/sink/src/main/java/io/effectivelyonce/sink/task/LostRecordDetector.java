@@ -24,6 +24,13 @@ import org.slf4j.LoggerFactory;
  * <p>Compaction, transactions and transforms also leave gaps in the offsets. So a gap counts as a loss only if the
  * oldest offset of the partition is now higher than the start of the gap. If the task doesn't know how far the sink had
  * read, it logs that and counts nothing. Only the task thread uses this class.
+ *
+ * <p>For example, the last record had the offset 99, the next has 150, and the partition now begins at 150. Then the
+ * offsets 100 to 149 are lost. If the partition still begins at 0, the same gap is harmless.
+ *
+ * <p>Between {@link #open} and {@link #close}, the task calls {@link #check} for each batch, {@link #idle} after an
+ * empty poll, and {@link #committing} before each commit. Connect doesn't show a partition's oldest offset, so this
+ * class computes it from the <em>lead</em>, a metric of the consumer: its position minus the oldest offset.
  */
 public final class LostRecordDetector {
     public static final Metric METRIC = Metric.of(
@@ -48,8 +55,8 @@ public final class LostRecordDetector {
 
     private static final int MOST_GAPS_KEPT = 3;
 
-    private static final class Position {
-        /** The offset after the last delivered record. */
+    private static final class PartitionState {
+        /** The offset after the last delivered record. Before the first one, it is the committed offset, if known. */
         long next = UNKNOWN;
         /**
          * The consumer's position at the last empty poll since the last record. Only transaction markers and aborted
@@ -68,7 +75,7 @@ public final class LostRecordDetector {
      */
     private final Function<TopicPartition, OptionalLong> leadOf;
 
-    private final Map<TopicPartition, Position> positions = new HashMap<>();
+    private final Map<TopicPartition, PartitionState> states = new HashMap<>();
     private final Map<TopicPartition, List<CommitMetadata.Gap>> gaps = new HashMap<>();
     private final LongAdder count = new LongAdder();
 
@@ -87,20 +94,21 @@ public final class LostRecordDetector {
      * record.
      */
     void keepPollsShortWhileUnassigned() {
-        if (positions.isEmpty() && shortPolls < MAX_SHORT_POLLS) {
+        if (states.isEmpty() && shortPolls < MAX_SHORT_POLLS) {
             shortPolls++;
             context.timeout(SHORT_POLL_MS);
         }
     }
 
     void open(Collection<TopicPartition> partitions) {
-        partitions.forEach(partition -> positions.put(partition, new Position()));
+        partitions.forEach(partition -> states.put(partition, new PartitionState()));
         shortPolls = 0;
+        // The commit shows committing() the offsets at which the partitions start.
         context.requestCommit();
     }
 
     void close(Collection<TopicPartition> partitions) {
-        partitions.forEach(positions::remove);
+        partitions.forEach(states::remove);
     }
 
     /**
@@ -109,10 +117,13 @@ public final class LostRecordDetector {
      */
     void committing(Map<TopicPartition, OffsetAndMetadata> delivered) {
         delivered.forEach((partition, next) -> {
-            Position position = positions.get(partition);
-            if (position != null) {
-                position.consumerPosition = next.offset() < position.next ? UNKNOWN : position.consumerPosition;
-                position.next = next.offset();
+            PartitionState state = states.get(partition);
+            if (state != null) {
+                boolean wasRewound = next.offset() < state.next;
+                if (wasRewound) {
+                    state.consumerPosition = UNKNOWN;
+                }
+                state.next = next.offset();
             }
         });
     }
@@ -120,35 +131,36 @@ public final class LostRecordDetector {
     /** This method must be called with each batch that Connect delivers. */
     void check(Map<TopicPartition, OffsetSpan> batch) {
         batch.forEach((partition, span) -> {
-            Position position = positions.get(partition);
-            if (position != null) {
-                check(partition, span, position);
+            PartitionState state = states.get(partition);
+            if (state != null) {
+                check(partition, span, state);
             }
         });
     }
 
-    private void check(TopicPartition partition, OffsetSpan span, Position position) {
-        boolean mayHaveSkipped = span.first() != position.next;
+    private void check(TopicPartition partition, OffsetSpan span, PartitionState state) {
+        boolean mayHaveSkipped = span.first() != state.next;
         // The first batch is also examined without a gap, because idle() needs the beginning.
-        if (mayHaveSkipped || position.beginning == UNKNOWN) {
-            position.beginning = beginning(partition, span);
-            long expected = Math.max(position.next, position.consumerPosition);
-            if (position.next <= 0) {
-                logUnknownStart(partition, span, position);
-            } else if (position.beginning > expected && span.first() > expected) {
+        if (mayHaveSkipped || state.beginning == UNKNOWN) {
+            state.beginning = estimateBeginning(partition, span);
+            long expected = Math.max(state.next, state.consumerPosition);
+            boolean startIsUnknown = state.next <= 0;
+            if (startIsUnknown) {
+                logUnknownStart(partition, span, state);
+            } else if (state.beginning > expected && span.first() > expected) {
                 report(partition, new CommitMetadata.Gap(expected, span.first()));
             }
         }
-        position.next = span.last() + 1;
-        position.consumerPosition = UNKNOWN;
+        state.next = span.last() + 1;
+        state.consumerPosition = UNKNOWN;
     }
 
     /**
      * Logs that the task cannot tell whether records were lost. A committed offset of 0 is treated like a missing
      * offset, because an operator sets 0 to replay from the beginning.
      */
-    private static void logUnknownStart(TopicPartition partition, OffsetSpan span, Position position) {
-        if (position.beginning > 0 && span.first() <= position.beginning) {
+    private static void logUnknownStart(TopicPartition partition, OffsetSpan span, PartitionState state) {
+        if (state.beginning > 0 && span.first() <= state.beginning) {
             LOG.info(
                     "topic {}, partition {}: the task starts at offset {}, the oldest that Kafka has, and can't tell whether"
                             + " the sink had read the earlier ones. That is expected for a new sink and for a replay from the"
@@ -163,8 +175,9 @@ public final class LostRecordDetector {
      * Estimates the oldest offset of the partition. The estimate is never too high, because the consumer's position is
      * after the last record of the batch, or further on. Without a lead the estimate is 0.
      */
-    private long beginning(TopicPartition partition, OffsetSpan span) {
-        return Math.max(0, span.last() + 1 - leadOf.apply(partition).orElse(Long.MAX_VALUE));
+    private long estimateBeginning(TopicPartition partition, OffsetSpan span) {
+        OptionalLong lead = leadOf.apply(partition);
+        return lead.isPresent() ? Math.max(0, span.last() + 1 - lead.getAsLong()) : 0;
     }
 
     /**
@@ -172,11 +185,11 @@ public final class LostRecordDetector {
      * position contained no records.
      */
     void idle() {
-        positions.forEach((partition, position) -> {
-            if (position.beginning != UNKNOWN) {
+        states.forEach((partition, state) -> {
+            if (state.beginning != UNKNOWN) {
                 leadOf.apply(partition)
-                        .ifPresent(offsets -> position.consumerPosition =
-                                Math.max(position.consumerPosition, position.beginning + offsets));
+                        .ifPresent(lead ->
+                                state.consumerPosition = Math.max(state.consumerPosition, state.beginning + lead));
             }
         });
     }
@@ -220,6 +233,6 @@ public final class LostRecordDetector {
      * the delivered records.
      */
     long consumerPosition(TopicPartition partition) {
-        return positions.containsKey(partition) ? positions.get(partition).consumerPosition : UNKNOWN;
+        return states.containsKey(partition) ? states.get(partition).consumerPosition : UNKNOWN;
     }
 }
