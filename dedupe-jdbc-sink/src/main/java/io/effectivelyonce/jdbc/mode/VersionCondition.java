@@ -23,6 +23,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * events with the same version. The condition is a WHERE clause that compares the versions or, because MySQL's upsert
  * has no WHERE, a {@link ConditionalAssignment} for each other column.
  *
+ * <p>For example, in {@code UPDATE t SET name = ?, version = ? WHERE id = ? AND version < ?}, the key is the parameter
+ * with the index 2, and the version is that with the index 1. The statement's <em>assignments</em> are its SET list,
+ * its <em>condition</em> is its WHERE clause, and its <em>equalities</em> are the parts such as {@code id = ?}.
+ *
  * @param key the indexes of the parameters that identify the row
  * @param version the index of the parameter with the version
  */
@@ -38,7 +42,7 @@ record VersionCondition(List<Integer> key, int version) {
         if (key.isEmpty()) {
             return Optional.empty();
         }
-        Map<String, Expression> written = statement.upserts() ? statement.inserted(List.of()) : statement.assignments();
+        Map<String, Expression> written = statement.upserts() ? insertedValues(statement) : statement.assignments();
         return statement.assignments().keySet().stream()
                 .filter(column -> column.toLowerCase(Locale.ROOT).contains("version"))
                 .filter(column -> requiresHigherValue(statement, column))
@@ -50,21 +54,33 @@ record VersionCondition(List<Integer> key, int version) {
     /** Returns whether the statement changes its row only if the new value of the column is higher, and not equal. */
     private static boolean requiresHigherValue(TableStatement statement, String column) {
         if (statement.condition().isEmpty()) {
-            return statement.assignments().size() > 1
-                    && statement.assignments().keySet().stream()
-                            .filter(other -> !other.equals(column))
-                            .allMatch(other -> ConditionalAssignment.to(other, statement)
-                                    .filter(set -> requiresLowerStoredValue(set.condition(), statement, column))
-                                    .isPresent());
+            return allOtherAssignmentsCompare(statement, column);
         }
-        // With a further condition, the first record of a version may have changed nothing.
+        // Besides the key, the WHERE clause may have only the comparison. With a further condition, the first record
+        // of a version may have changed nothing, so that a second one with this version is no mistake.
         List<Expression> parts = statement.condition().conjuncts();
         int keyConditions = statement.upserts() ? 0 : statement.equalities().size();
         return parts.size() == keyConditions + 1
-                && parts.stream().anyMatch(part -> requiresLowerStoredValue(part, statement, column));
+                && parts.stream().anyMatch(part -> isStrictComparison(part, statement, column));
     }
 
-    private static boolean requiresLowerStoredValue(Expression condition, TableStatement statement, String column) {
+    /** Returns whether each other column is set conditionally, as in {@code a = IF(version < ?, ?, a)}. */
+    private static boolean allOtherAssignmentsCompare(TableStatement statement, String column) {
+        return statement.assignments().size() > 1
+                && statement.assignments().keySet().stream()
+                        .filter(other -> !other.equals(column))
+                        .allMatch(other -> ConditionalAssignment.to(other, statement)
+                                .filter(set -> isStrictComparison(set.condition(), statement, column))
+                                .isPresent());
+    }
+
+    /** Returns the values of an INSERT by column. It is empty unless the statement lists its columns. */
+    private static Map<String, Expression> insertedValues(TableStatement statement) {
+        return statement.inserted(/* tableColumns= */ List.of());
+    }
+
+    /** Returns whether the condition is just {@code column < value} or {@code value > column}. */
+    private static boolean isStrictComparison(Expression condition, TableStatement statement, String column) {
         return !condition.contains("=", "OR", "AND")
                 && ColumnComparison.of(condition, statement)
                         .filter(comparison -> comparison.column().equals(column))
@@ -80,10 +96,12 @@ record VersionCondition(List<Integer> key, int version) {
             return List.copyOf(statement.equalities().values());
         }
         List<String> named = statement.insert().orElseThrow().conflictColumns();
-        Map<String, Expression> key = new LinkedHashMap<>(statement.inserted(List.of()));
-        key.keySet()
-                .removeIf(column ->
-                        named.isEmpty() ? statement.assignments().containsKey(column) : !named.contains(column));
+        Map<String, Expression> key = new LinkedHashMap<>(insertedValues(statement));
+        if (named.isEmpty()) {
+            key.keySet().removeIf(statement.assignments()::containsKey);
+        } else {
+            key.keySet().removeIf(column -> !named.contains(column));
+        }
         return key.values().stream()
                 .flatMap(value -> value.tokens().stream())
                 .filter(Token::isParameter)
@@ -91,12 +109,16 @@ record VersionCondition(List<Integer> key, int version) {
                 .toList();
     }
 
-    /** Returns the write of one execution, unless its version is not a whole number. */
+    /**
+     * Returns which row one execution writes, with which version and contents. Empty if the version isn't a whole
+     * number.
+     */
     Optional<VersionedWrite> writeOf(StatementRun run, SinkRecord record, MetadataFields metadata) {
         String number = String.valueOf(run.arguments().get(version).value());
         if (!WHOLE_NUMBER.matcher(number).matches()) {
             return Optional.empty();
         }
+        // The statement's position in the configuration keeps equal keys of different statements apart.
         long rowHash = run.statement().position();
         for (int parameter : key) {
             rowHash = Fingerprint.combine(
@@ -108,16 +130,14 @@ record VersionCondition(List<Integer> key, int version) {
 
     /**
      * Returns a hash of the arguments that carry the event's contents. Only the record's value counts, because a true
-     * duplicate has another offset, and may have another id.
+     * duplicate has another offset, and may have another id. The value's metadata fields are left out too.
      */
     private static long contents(StatementRun run, Object value, MetadataFields metadata) {
-        Set<String> leftOut = metadata.namesIn(value);
+        Set<String> metadataNames = metadata.namesIn(value);
         List<NamedParameter> parameters = run.statement().sql().parameters();
         long hash = 1;
         for (int i = 0; i < parameters.size(); i++) {
-            if (parameters.get(i) instanceof NamedParameter.FromRecord field
-                    && (field.isInValue() || field.selector().root() == SelectorRoot.ITEM)
-                    && !field.selector().isWithinValueField(leftOut)) {
+            if (parameters.get(i) instanceof NamedParameter.FromRecord field && isContent(field, metadataNames)) {
                 Object argument = run.arguments().get(i).value();
                 boolean isWholeValue = field.isInValue() && !field.selector().isField();
                 hash = Fingerprint.combine(
@@ -125,5 +145,11 @@ record VersionCondition(List<Integer> key, int version) {
             }
         }
         return hash;
+    }
+
+    /** Returns whether the parameter reads the value, or an item of a list, and not a metadata field. */
+    private static boolean isContent(NamedParameter.FromRecord field, Set<String> metadataNames) {
+        return (field.isInValue() || field.selector().root() == SelectorRoot.ITEM)
+                && !field.selector().isWithinValueField(metadataNames);
     }
 }

@@ -19,6 +19,13 @@ import java.util.TreeMap;
  * transaction. It shows a lost commit where the partition's offset can't, because that offset doesn't rise with the
  * transaction. A row is named by the suffix that follows the topic's name, such as {@code (writer 1)}.
  *
+ * <p>There are two kinds of counter row. A <em>writer's row</em> is raised when the stored offset doesn't cover the
+ * transaction's records. The <em>replay row</em> is raised while the task writes below the stored offset.
+ *
+ * <p>An <em>assignment</em> lasts from when a task gets a partition until it loses or rewinds it. A value is
+ * <em>confirmed</em> once its COMMIT has succeeded, although a failover can still lose it. The <em>safe offset</em> of
+ * a transaction is the one below which all records have their outcome after the commit.
+ *
  * <p>For each transaction, {@link JdbcOffsetStore} plans the rows with {@link #write}, {@link #raise} or
  * {@link #check}, calls {@link #compare} for each row, and {@link #committed} after the commit. It calls this class
  * under its lock.
@@ -29,6 +36,12 @@ import java.util.TreeMap;
 final class ConfirmedRows {
     /** The row with the partition's offset has no suffix. */
     private static final String PARTITION_ROW = "";
+
+    private static final String REPLAY_ROW = OffsetUpdate.COUNTER;
+    private static final String FIRST_WRITERS_ROW = OffsetUpdate.counterOf(0);
+
+    /** Stands for a missing value, and is lower than every offset and every value of a counter row. */
+    private static final long NONE = -1;
 
     /** Says what the value in a row of the offsets table shows about lost commits. */
     enum RowCheck {
@@ -51,14 +64,14 @@ final class ConfirmedRows {
     /** The offset at which the assignment began. */
     private final long begin;
 
-    /** The highest safe offset of a committed transaction, whichever row that transaction has raised, or -1. */
-    private long confirmed = -1;
+    /** The highest safe offset of a committed transaction, whichever row that transaction has raised, or NONE. */
+    private long confirmedOffset = NONE;
 
     /**
-     * This map has the last value that the server confirmed to this task for each row, by the row's suffix, or -1 if
+     * This map has the last value that the server confirmed to this task for each row, by the row's suffix, or NONE if
      * there is none.
      */
-    private final Map<String, Long> confirmedBySuffix = new TreeMap<>(Map.of(PARTITION_ROW, -1L));
+    private final Map<String, Long> confirmedBySuffix = new TreeMap<>(Map.of(PARTITION_ROW, NONE));
 
     /**
      * For each counter row, this map has the values that this task has tried to write since the last confirmed value.
@@ -70,9 +83,9 @@ final class ConfirmedRows {
 
     /**
      * If an event was new although the stored offset was already past it, as in a replay, this is that stored offset,
-     * and each transaction raises the row {@link OffsetUpdate#COUNTER}. Otherwise it is -1.
+     * and each transaction raises the replay row. Otherwise it is NONE.
      */
-    private long counterRowUpTo = -1;
+    private long replayRowUpTo = NONE;
 
     ConfirmedRows(PartitionAssignment assignment, long begin, InstantSource clock) {
         this.assignment = assignment;
@@ -90,14 +103,14 @@ final class ConfirmedRows {
     List<OffsetUpdate> write(List<? extends PendingRecord<?>> records, long safeOffset) {
         OptionalLong safe = OptionalLong.of(safeOffset);
         Map<String, OffsetUpdate> rows = checks();
-        if (safeOffset > counterRowUpTo) {
+        if (safeOffset > replayRowUpTo) {
             rows.put(PARTITION_ROW, row(PARTITION_ROW, safe, safe));
         }
-        if (counterRowUpTo >= 0) {
-            rows.put(OffsetUpdate.COUNTER, raised(OffsetUpdate.COUNTER, safe));
+        if (usesReplayRow()) {
+            rows.put(REPLAY_ROW, planRaise(REPLAY_ROW, safe));
         } else if (!records.isEmpty() && records.get(records.size() - 1).offset() >= safeOffset) {
             // The stored offset doesn't cover the last record, because an earlier record has no outcome yet.
-            rows.put(OffsetUpdate.counterOf(0), raised(OffsetUpdate.counterOf(0), safe));
+            rows.put(FIRST_WRITERS_ROW, planRaise(FIRST_WRITERS_ROW, safe));
         }
         return List.copyOf(rows.values());
     }
@@ -105,7 +118,7 @@ final class ConfirmedRows {
     /** Returns the rows for a transaction that raises this counter row and only checks the partition's other rows. */
     List<OffsetUpdate> raise(String suffix) {
         Map<String, OffsetUpdate> rows = checks();
-        rows.put(suffix, raised(suffix, OptionalLong.empty()));
+        rows.put(suffix, planRaise(suffix, /* safe= */ OptionalLong.empty()));
         return List.copyOf(rows.values());
     }
 
@@ -118,11 +131,13 @@ final class ConfirmedRows {
         Map<String, OffsetUpdate> rows = new TreeMap<>();
         confirmedBySuffix
                 .keySet()
-                .forEach(suffix -> rows.put(suffix, row(suffix, OptionalLong.empty(), OptionalLong.empty())));
+                .forEach(suffix -> rows.put(
+                        suffix, row(suffix, /* next= */ OptionalLong.empty(), /* safe= */ OptionalLong.empty())));
         return rows;
     }
 
-    private OffsetUpdate raised(String suffix, OptionalLong safe) {
+    /** Chooses the counter row's next value, and remembers it because a COMMIT without a response may store it. */
+    private OffsetUpdate planRaise(String suffix, OptionalLong safe) {
         highestCounterValue = Math.max(highestCounterValue + 1, clock.millis());
         unconfirmedBySuffix.computeIfAbsent(suffix, first -> new HashSet<>()).add(highestCounterValue);
         return row(suffix, OptionalLong.of(highestCounterValue), safe);
@@ -141,7 +156,7 @@ final class ConfirmedRows {
         if (update.confirmed().isEmpty()) {
             return update.isCounterRow() ? RowCheck.AS_EXPECTED : RowCheck.FIRST_READ;
         }
-        if (found.orElse(-1) < update.confirmed().getAsLong()) {
+        if (found.orElse(NONE) < update.confirmed().getAsLong()) {
             return RowCheck.BELOW_CONFIRMED;
         }
         return update.isCounterRow() && isFromOtherTask(update.suffix(), found.getAsLong())
@@ -165,13 +180,21 @@ final class ConfirmedRows {
      * back to its first offset.
      */
     long provenOffset(OptionalLong inPartitionRow) {
-        boolean rowHasFollowed = counterRowUpTo < 0;
-        return Math.min(rowHasFollowed ? inPartitionRow.orElse(begin) : begin, reached());
+        long proven = usesReplayRow() ? begin : inPartitionRow.orElse(begin);
+        return Math.min(proven, reached());
     }
 
+    private boolean usesReplayRow() {
+        return replayRowUpTo >= 0;
+    }
+
+    /**
+     * @param next the value to write; empty if the row is only checked
+     * @param safe the safe offset of the transaction; empty if this row confirms none
+     */
     private OffsetUpdate row(String suffix, OptionalLong next, OptionalLong safe) {
         return new OffsetUpdate(
-                assignment, begin, next, orEmpty(confirmedBySuffix.getOrDefault(suffix, -1L)), safe, suffix);
+                assignment, begin, next, orEmpty(confirmedBySuffix.getOrDefault(suffix, NONE)), safe, suffix);
     }
 
     private static OptionalLong orEmpty(long number) {
@@ -179,30 +202,30 @@ final class ConfirmedRows {
     }
 
     /**
-     * Returns whether the stored offset is ahead of the offset that this task has reached, while no counter row is in
-     * use for that offset yet.
+     * Returns whether the stored offset is ahead of the offset that this task has reached, while the replay row is not
+     * in use for that offset yet.
      */
     boolean isAheadWithoutCounterRow(OffsetUpdate update, long stored) {
-        return stored > update.confirmed().orElse(begin) && stored > counterRowUpTo;
+        return stored > update.confirmed().orElse(begin) && stored > replayRowUpTo;
     }
 
     /**
-     * Makes all later transactions raise a counter row, and leave the partition's row alone until their safe offset
+     * Makes all later transactions raise the replay row, and leave the partition's row alone until their safe offset
      * exceeds this stored offset.
      */
     void useCounterRowUpTo(long stored) {
-        counterRowUpTo = stored;
+        replayRowUpTo = stored;
     }
 
     /** Records that the transaction with this update was committed. */
     void committed(OffsetUpdate update) {
-        confirmed = Math.max(confirmed, update.safe().orElse(-1));
+        confirmedOffset = Math.max(confirmedOffset, update.safe().orElse(NONE));
         unconfirmedBySuffix.remove(update.suffix());
-        confirmedBySuffix.merge(update.suffix(), update.next().orElse(-1), Math::max);
+        confirmedBySuffix.merge(update.suffix(), update.next().orElse(NONE), Math::max);
     }
 
     /** Returns the last offset that the database has confirmed, or nothing before the first commit. */
     OptionalLong confirmed() {
-        return orEmpty(confirmed);
+        return orEmpty(confirmedOffset);
     }
 }

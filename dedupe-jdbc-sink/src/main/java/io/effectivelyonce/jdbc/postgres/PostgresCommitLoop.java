@@ -47,6 +47,10 @@ import org.postgresql.PGStatement;
  *       locks its row, and that lock causes the flush too.
  * </ol>
  *
+ * <p>After a failure, the sink has to find out which events were committed. Their claims, which are their stored ids,
+ * show that. A sink without claims instead raises a <em>loop counter</em>, a row of the offsets table, with each event.
+ * An event commits only if the counter has the even value that it expects, so an odd value stops a running loop.
+ *
  * <p>The block catches no errors, because that would put each event into a subtransaction, which triggers could notice.
  *
  * <p>Each event uses a transaction id, so autovacuum has to freeze tables more often. A sink without claims slows down
@@ -63,6 +67,10 @@ final class PostgresCommitLoop implements CommitLoop {
      * <p>The six leading elements are the number of events, the consumer, and four arrays with the bounds of the
      * offsets ({@link #head}). So the first event begins at position 7. For each statement, an event has the label of a
      * branch and the statement's arguments. The label "commit" ends the event.
+     *
+     * <p>{@link LoopStatement#DECLARATIONS} declares {@code "loop input"}, {@code "loop at"}, and {@code "loop end"},
+     * the time at which the loop stops early. Each branch runs one statement, and moves the position past its
+     * arguments.
      *
      * <p>{@link #block} fills the seven slots, in this order: {@code resetTimeout}, the replica role's statement before
      * the loop, {@code eventSettings}, {@code branches}, the replica role's statement after the loop,
@@ -100,6 +108,8 @@ final class PostgresCommitLoop implements CommitLoop {
 
     /**
      * Selects the offsets to store. Each partition gets the offset of its first record that the loop has not reached.
+     * For that, each <em>bound</em> is an upper limit for a partition's offset, which applies unless the loop has
+     * committed at least {@code commits} events.
      */
     private static final String OFFSETS = """
             SELECT "loop input"[2], topic, partition, min(next_offset)
@@ -107,9 +117,10 @@ final class PostgresCommitLoop implements CommitLoop {
                 AS bound (topic, partition, next_offset, commits)
             WHERE commits > "loop commits" GROUP BY topic, partition""";
 
-    private static final LoopStatement TAKE_TURN = LoopStatement.internal(
+    /** Takes a lock that all tasks of the consumer share, so that events with several statements can't deadlock. */
+    private static final LoopStatement LOCK_CONSUMER = LoopStatement.internal(
             "PERFORM " + PostgresTransactionStarter.CONSUMER_LOCK.replace("?", LoopStatement.variable(0)),
-            1,
+            /* parameters= */ 1,
             StatementConfig.ExpectedRows.ANY);
 
     private static final String TIMEOUT = "statement_timeout";
@@ -153,9 +164,11 @@ final class PostgresCommitLoop implements CommitLoop {
 
     @Override
     public Map<TopicPartition, Long> stopLoopCounters(Set<TopicPartition> rows) throws DatabaseException {
+        // Setting the lowest bit makes an existing counter odd. A missing one is inserted as 1.
         return writeLoopCounters(rows, 1, "held.next_offset | 1");
     }
 
+    /** @param ifPresent the SQL for the new value of an existing row, which it calls {@code held} */
     private Map<TopicPartition, Long> writeLoopCounters(Set<TopicPartition> rows, long value, String ifPresent)
             throws DatabaseException {
         try {
@@ -171,16 +184,16 @@ final class PostgresCommitLoop implements CommitLoop {
         Map<LoopStatement, Integer> labels = new LinkedHashMap<>();
         Optional<CommitLoopRowStatements> rows = config.table().map(CommitLoopRowStatements::new);
         StringBuilder input = new StringBuilder();
-        int total = 0;
+        int eventCount = 0;
         try {
-            while (total < events.size()
+            while (eventCount < events.size()
                     && input.length() < LoopStatement.MOST_CHARACTERS
                     && labels.size() < MOST_BRANCHES) {
-                for (Execution execution : executions(events.get(total), rows, takesTurns)) {
+                for (Execution execution : executions(events.get(eventCount), rows, takesTurns)) {
                     execution.appendTo(input, labels.computeIfAbsent(execution.statement(), first -> labels.size()));
                 }
                 input.append("commit,");
-                total++;
+                eventCount++;
             }
         } catch (RecordException invalid) {
             // The message ends before this event. The error occurs again when the event is written alone, and is
@@ -192,7 +205,7 @@ final class PostgresCommitLoop implements CommitLoop {
             message.unwrap(PGStatement.class).setPrepareThreshold(0);
             message.setFetchSize(ConnectionFactory.ALL_ROWS);
             message.setString(
-                    1, head(total, offsets).append(input).append("end}").toString());
+                    1, head(eventCount, offsets).append(input).append("end}").toString());
             message.execute();
             for (int skipped = 0; skipped < RESULTS_BEFORE_COUNT; skipped++) {
                 message.getMoreResults();
@@ -211,7 +224,8 @@ final class PostgresCommitLoop implements CommitLoop {
         if (takesTurns
                 && event.change() instanceof PlannedChange.Executions planned
                 && planned.runs().size() > 1) {
-            executions.add(TAKE_TURN.with(List.of(config.offsets().orElseThrow().consumer())));
+            executions.add(
+                    LOCK_CONSUMER.with(List.of(config.offsets().orElseThrow().consumer())));
         }
         executions.addAll(claims.of(event));
         if (event.change() instanceof PlannedChange.Executions planned) {
@@ -223,8 +237,8 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     /** Returns the beginning of the block's input, up to the comma after its six leading elements. */
-    private StringBuilder head(int total, List<OffsetUpdates.Bound> offsets) {
-        StringBuilder head = new StringBuilder("{").append(total).append(',');
+    private StringBuilder head(int eventCount, List<OffsetUpdates.Bound> offsets) {
+        StringBuilder head = new StringBuilder("{").append(eventCount).append(',');
         ValueEncoder.element(config.offsets().orElseThrow().consumer(), head);
         List<Function<OffsetUpdates.Bound, Object>> columns = List.of(
                 bound -> bound.row().topic(),
@@ -248,25 +262,28 @@ final class PostgresCommitLoop implements CommitLoop {
      * sink's timeout until then, and the block resets it.
      */
     private String sql(Map<LoopStatement, Integer> labels) {
-        Map<String, String> ofOffsets = starter.settings().byName();
-        boolean lendsTimeout = ofOffsets.containsKey(TIMEOUT);
-        String block = block(labels, ofOffsets, lendsTimeout);
-        return "SELECT set_config('effectively_once.loop', ?, false) IS NULL, " + set("synchronous_commit", "off", true)
-                + (lendsTimeout ? ", " + set(TIMEOUT, ofOffsets.get(TIMEOUT), false) : "") + "; COMMIT; DO "
+        Map<String, String> usualSettings = starter.settings().byName();
+        boolean setsSessionTimeout = usualSettings.containsKey(TIMEOUT);
+        String block = block(labels, usualSettings, setsSessionTimeout);
+        return "SELECT set_config('effectively_once.loop', ?, false) IS NULL, "
+                + set("synchronous_commit", "off", /* local= */ true)
+                + (setsSessionTimeout ? ", " + set(TIMEOUT, usualSettings.get(TIMEOUT), /* local= */ false) : "")
+                + "; COMMIT; DO "
                 + LoopStatement.quoted(block) + "; SELECT current_setting('effectively_once.loop')::int";
     }
 
-    /** @param ofOffsets the settings of an ordinary transaction, which the block's last transaction gets */
-    private String block(Map<LoopStatement, Integer> labels, Map<String, String> ofOffsets, boolean lendsTimeout) {
-        Map<String, String> ofEvents = new LinkedHashMap<>(ofOffsets);
-        ofEvents.keySet().removeAll(List.of(TIMEOUT, "idle_in_transaction_session_timeout"));
-        ofEvents.put("synchronous_commit", "off");
-        String resetTimeout = lendsTimeout ? ", " + set(TIMEOUT, "0", false) : "";
-        String eventSettings = setAll(ofEvents);
+    /** @param usualSettings the settings of an ordinary transaction, which the block's last transaction gets */
+    private String block(
+            Map<LoopStatement, Integer> labels, Map<String, String> usualSettings, boolean setsSessionTimeout) {
+        Map<String, String> settingsOfEvents = new LinkedHashMap<>(usualSettings);
+        settingsOfEvents.keySet().removeAll(List.of(TIMEOUT, "idle_in_transaction_session_timeout"));
+        settingsOfEvents.put("synchronous_commit", "off");
+        String resetTimeout = setsSessionTimeout ? ", " + set(TIMEOUT, "0", /* local= */ false) : "";
+        String eventSettings = setAll(settingsOfEvents);
         String branches = labels.entrySet().stream()
                 .map(branch -> branch.getKey().checking(branch.getValue()))
                 .collect(Collectors.joining());
-        String offsetSettings = setAll(ofOffsets);
+        String offsetSettings = setAll(usualSettings);
         String storeOffsets = offsetsTable.raise(OFFSETS);
         return BLOCK.formatted(
                 resetTimeout,
@@ -278,9 +295,10 @@ final class PostgresCommitLoop implements CommitLoop {
                 storeOffsets);
     }
 
+    /** Returns one expression that applies all settings. The block assigns it to a variable only to evaluate it. */
     private static String setAll(Map<String, String> settings) {
         return settings.entrySet().stream()
-                .map(setting -> set(setting.getKey(), setting.getValue(), true))
+                .map(setting -> set(setting.getKey(), setting.getValue(), /* local= */ true))
                 .collect(Collectors.joining(" || "));
     }
 

@@ -24,9 +24,15 @@ import java.util.Optional;
  * The steps of a transaction that read or write the offsets table. {@link TransactionWriter} decides their order. Each
  * writer has one instance.
  *
+ * <p>A transaction calls {@link #readStartsIfDetached} and {@link #beforeClaims} before it claims its events, which
+ * means that it stores their ids. If it stores offsets, it then calls {@link #refreshStarts} and
+ * {@link #checkForAnotherTopic} before it writes, {@link #checkDropped} before the commit, and {@link #committed} after
+ * it. {@link OffsetUpdates} holds the rows of the offsets table that the transaction plans to write or check.
+ *
  * <p>The <em>starts</em> are the rows that say where the consumer began in each partition, and so where its claims
- * begin. A <em>checkpoint</em> is a stored offset with a timestamp. A record that contradicts it may be from another
- * topic of the same name, which was recreated or is on another cluster.
+ * begin. An earlier record may have been applied without leaving a claim. A <em>checkpoint</em> is a stored offset with
+ * a timestamp. A record that contradicts it may be from another topic of the same name, which was recreated or is on
+ * another cluster.
  */
 final class OffsetSteps {
     private final DatabaseKind kind;
@@ -36,11 +42,14 @@ final class OffsetSteps {
 
     private final InstantSource clock;
     /**
-     * Whether this is a task of the CLI, which stores no offsets, but has to know where the connector's claims begin.
+     * Whether this is a <em>detached</em> task, one that the CLI runs. It stores no offsets, but has to know where the
+     * connector's claims begin.
      */
     private final boolean onlyReadsStarts;
 
     private final RecreatedTopicCheck recreatedTopics;
+
+    /** A worker's task fills this instance in {@link #refreshStarts}. A detached task replaces it. */
     private PartitionStarts starts;
     /** Whether {@link #readStartsIfDetached} has replaced {@link #starts}, which it does once. */
     private boolean hasReadStarts;
@@ -77,6 +86,7 @@ final class OffsetSteps {
      * partition, each with that offset.
      */
     Map<EventId, Long> beforeClaims(List<PendingRecord<JdbcEvent>> records) {
+        // Claims are late if records can precede them, as when the sink has replaced another one.
         if (!claimsEvents || !starts.hasLateClaims()) {
             return Map.of();
         }
@@ -90,7 +100,9 @@ final class OffsetSteps {
     }
 
     /**
-     * Rolls the claims back, and lowers the stored offsets of another topic of the same name in a separate transaction.
+     * Rolls the current transaction back, and lowers the stored offsets in a transaction without events. That is needed
+     * when they are from another topic of the same name, because ordinary transactions only raise them. The caller then
+     * repeats its own transaction.
      */
     void lowerInSeparateTransaction(WriteSession session, OffsetUpdates offsets) throws DatabaseException {
         try {
@@ -100,7 +112,8 @@ final class OffsetSteps {
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(kind, "lowering the stored offsets", e);
         }
-        // If another writer has lowered the rows first, they may since have been raised to the same numbers again.
+        // The plan is outdated if another writer has lowered the rows meanwhile. They may then hold valid offsets of
+        // the new topic, so this transaction must not commit.
         if (offsets.isCurrent()) {
             session.commit();
             offsets.lowered();
@@ -122,17 +135,14 @@ final class OffsetSteps {
     }
 
     /**
-     * Stops the task, or first has the checkpoint checked, if one of these records is from another topic of the same
-     * name.
+     * Stops the task if one of these records is from another topic of the same name. If that is uncertain, the task
+     * first reads ahead to see whether the topic still matches the checkpoint.
      */
     void checkForAnotherTopic(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) throws DatabaseException {
         recreatedTopics.beforeWriting(records, offsets, starts);
     }
 
-    /**
-     * Stops the task, or first has the checkpoint checked, if one of these results would drop an event of another topic
-     * of the same name.
-     */
+    /** Does the same as {@link #checkForAnotherTopic} for the events that these results would drop. */
     void checkDropped(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws DatabaseException {
         recreatedTopics.beforeCommit(results, offsets);
     }

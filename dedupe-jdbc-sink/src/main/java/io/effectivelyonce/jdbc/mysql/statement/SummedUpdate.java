@@ -32,6 +32,10 @@ import java.util.stream.Collectors;
 /**
  * An UPDATE that adds amounts to the columns of a table without triggers, so that its executions on one row can be
  * replaced by sums. {@link IncrementSums} computes the sums.
+ *
+ * <p>For example, two executions of {@code UPDATE t SET total = total + ? WHERE id = ?} with the same id and the
+ * <em>amounts</em> 3 and 4 become one that adds 7. The constructor throws {@link NotCombinableException} if the
+ * statement or the table could notice that the values in between are missing.
  */
 final class SummedUpdate {
     private static final String OPERAND = "(`[^`]+`|-?[0-9.]+)";
@@ -42,6 +46,8 @@ final class SummedUpdate {
      * between two values that it accepts.
      */
     private static final Pattern LIMITS = Pattern.compile(".* check " + LIMIT + "( and " + LIMIT + ")*,?");
+
+    private static final int NOT_AN_AMOUNT = -1;
 
     private final TableStatement statement;
     private final TableCatalogEntry table;
@@ -57,8 +63,8 @@ final class SummedUpdate {
     private final boolean rowsFulfilChecks;
 
     /**
-     * This array has the number of decimal places that each parameter may have as an amount, or -1 if the parameter is
-     * not an amount.
+     * This array has the number of decimal places that each parameter may have as an amount, or {@link #NOT_AN_AMOUNT}
+     * if the parameter is not an amount.
      */
     private final int[] scales;
 
@@ -76,6 +82,7 @@ final class SummedUpdate {
 
     private final SqlTemplate sql;
 
+    /** @param footprint the parsed statement, with what the catalog says about its table */
     SummedUpdate(Connection connection, MySqlStatementFootprint footprint) throws NotCombinableException, SQLException {
         this.statement = footprint.plain().orElseThrow();
         this.table = footprint
@@ -88,16 +95,17 @@ final class SummedUpdate {
                 .collect(Collectors.toSet());
         this.rowsFulfilChecks = !MySqlSessions.isMariaDb(connection);
         this.scales = new int[footprint.config().sql().parameters().size()];
-        Arrays.fill(scales, -1);
+        Arrays.fill(scales, NOT_AN_AMOUNT);
         checkForm();
         for (Map.Entry<String, Expression> assignment : statement.assignments().entrySet()) {
-            addAssignment(assignment.getKey(), assignment.getValue());
+            checkAndRecordAmount(assignment.getKey(), assignment.getValue());
         }
         statement.equalities().forEach((column, parameter) -> {
             if (columns.containsKey(column) && hasNormalForm(columns.get(column))) {
                 key.put(parameter, columns.get(column));
             }
         });
+        // The template needs the constants and the order needs the key, so both come last.
         // A sum has the number of its executions as a further argument, after those of the parameters.
         int executionCountIndex = scales.length;
         this.sql = new SqlTemplate(statement.all(), constants, executionCountIndex);
@@ -129,12 +137,14 @@ final class SummedUpdate {
 
     private void checkForm() throws NotCombinableException {
         Expression all = statement.all();
+        boolean keyMayNotDetermineRows = all.contains("LIMIT", "ORDER", "XOR", "|", "&");
+        // Double quotes enclose a name or a string, depending on sql_mode.
+        boolean hasDoubleQuotes =
+                all.tokens().stream().anyMatch(token -> token.source().startsWith("\""));
+        boolean differsEachTime = all.calls().contains("uuid");
+        boolean assignsEachColumnOnce = all.split(",").size() == changed.size();
         refuseIf(
-                all.contains("LIMIT", "ORDER", "XOR", "|", "&")
-                        || all.tokens().stream()
-                                .anyMatch(token -> token.source().startsWith("\""))
-                        || all.calls().contains("uuid")
-                        || all.split(",").size() != changed.size(),
+                keyMayNotDetermineRows || hasDoubleQuotes || differsEachTime || !assignsEachColumnOnce,
                 "it has more than plain assignments and conditions");
         refuseIf(
                 readsChanged(statement.condition()) || MySqlStatementFootprint.readsClock(statement.condition()),
@@ -148,8 +158,9 @@ final class SummedUpdate {
     }
 
     /** Records the assignment's amount, if it has one, and throws if the assignment prevents sums. */
-    private void addAssignment(String column, Expression value) throws NotCombinableException {
+    private void checkAndRecordAmount(String column, Expression value) throws NotCombinableException {
         Optional<TableStatement.Increment> increment = statement.increment(column);
+        // Each line of the table's definition describes one column, index or constraint.
         for (String line : table.linesThatUse(column).toList()) {
             boolean isHarmless = TableCatalogEntry.isPlainIndex(line)
                     || (TableCatalogEntry.isCheck(line) && (increment.isEmpty() || onlyLimits(line)));
@@ -169,6 +180,7 @@ final class SummedUpdate {
         }
     }
 
+    /** Returns whether the CHECK only limits one changed column, and the existing rows are known to fulfil it. */
     private boolean onlyLimits(String check) {
         long changedColumns = changed.stream()
                 .filter(column -> TableCatalogEntry.uses(check, column))
@@ -193,16 +205,16 @@ final class SummedUpdate {
      * Returns the summed statements that replace these executions, or nothing if an amount can't be summed. They are
      * sorted by key, so that all tasks lock rows in the same order.
      *
-     * @param rows the parameter values of each execution
+     * @param executions the parameter values of each execution
      */
-    Optional<List<String>> summed(List<List<Object>> rows, Collations collations) throws SQLException {
+    Optional<List<String>> summed(List<List<Object>> executions, Collations collations) throws SQLException {
         List<List<String>> literals =
-                rows.stream().map(MySqlStatement::literals).toList();
-        Map<Integer, Map<String, String>> normalValues = normalKeyValues(rows, literals, collations);
+                executions.stream().map(MySqlStatement::literals).toList();
+        Map<Integer, Map<String, String>> normalValues = normalKeyValues(executions, literals, collations);
         BiFunction<List<String>, Integer, String> keyValue =
-                (row, parameter) -> normalValues.get(parameter).get(row.get(parameter));
-        Function<List<String>, String> wholeKey = row -> key.keySet().stream()
-                .map(parameter -> keyValue.apply(row, parameter))
+                (execution, parameter) -> normalValues.get(parameter).get(execution.get(parameter));
+        Function<List<String>, String> wholeKey = execution -> key.keySet().stream()
+                .map(parameter -> keyValue.apply(execution, parameter))
                 .collect(Collectors.joining("\0"));
         return IncrementSums.of(literals, scales, wholeKey)
                 .map(sums ->
@@ -211,12 +223,13 @@ final class SummedUpdate {
 
     /** Returns, for each parameter of the key, the normal form of each literal that it has in these executions. */
     private Map<Integer, Map<String, String>> normalKeyValues(
-            List<List<Object>> rows, List<List<String>> literals, Collations collations) throws SQLException {
+            List<List<Object>> executions, List<List<String>> literals, Collations collations) throws SQLException {
         Map<Integer, Map<String, String>> byParameter = new TreeMap<>();
         for (int parameter : key.keySet()) {
             Map<String, Object> valuesByLiteral = new LinkedHashMap<>();
-            for (int i = 0; i < rows.size(); i++) {
-                valuesByLiteral.put(literals.get(i).get(parameter), rows.get(i).get(parameter));
+            for (int i = 0; i < executions.size(); i++) {
+                valuesByLiteral.put(
+                        literals.get(i).get(parameter), executions.get(i).get(parameter));
             }
             byParameter.put(parameter, normalForms(valuesByLiteral, key.get(parameter), collations));
         }
@@ -224,7 +237,8 @@ final class SummedUpdate {
     }
 
     /**
-     * Maps the literal of each key value to a normal form. Values that match the same rows get the same normal form.
+     * Maps the literal of each key value to a normal form. Values that match the same rows get the same normal form,
+     * such as 1.0 and 1, or 'a' and 'A' in a collation that ignores case.
      */
     private static Map<String, String> normalForms(Map<String, Object> values, MySqlType type, Collations collations)
             throws SQLException {

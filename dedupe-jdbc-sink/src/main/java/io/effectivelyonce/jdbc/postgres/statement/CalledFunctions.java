@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
  * Proves that the expressions of a statement neither read nor write other rows. They may call only immutable functions
  * of the server and its extensions, the functions behind built-in operators and casts, and the functions that this
  * class lists. Functions are matched by name, so all overloads must be harmless.
+ *
+ * <p>The sink needs this proof before it combines the executions of a statement for several events into one. If the
+ * proof fails, a {@link NotCombinableException} gives the reason, and the executions stay separate.
  */
 public final class CalledFunctions {
     /** Names the clock as a source of values that reveal the order of executions, like a sequence. */

@@ -25,6 +25,19 @@ final class TargetTableReader {
      * Selects one row, whose columns are named after the components of {@link TargetTable}. In all queries, the only
      * parameter is the table's name, and {@link RowOrder#FROM_TABLE} provides the table as {@code c}, and its OID with
      * those of its partitions and inheriting tables as {@code family}.
+     *
+     * <ul>
+     *   <li>{@code plain_keys}: rows conflict only if they have equal values in the columns of a key. The subquery
+     *       looks for a counterexample: an exclusion constraint, a partial index, an index of a single partition or
+     *       child table, or a part of a key that is an expression, is a generated column, or has another collation or
+     *       operator class than the default. A part without a class is an INCLUDE column, which doesn't count.
+     *   <li>{@code referenced}: a foreign key refers to the table.
+     *   <li>{@code inherited}: the table is an ordinary one ('r') with child tables, and not a partitioned one ('p').
+     *   <li>{@code has_derived_values}: the server computes a partition, a generated column, or an index's expression
+     *       or predicate from a row.
+     *   <li>{@code captured}: logical decoding may read the table's changes.
+     *   <li>{@code immediate_keys}: the table has no exclusion constraint, and no deferrable unique key.
+     * </ul>
      */
     private static final String TABLE = """
             SELECT coalesce(pg_partition_root(c.oid)::oid, c.oid) AS root,
@@ -44,12 +57,14 @@ final class TargetTableReader {
             """ + RowOrder.CAPTURED + " AS captured, " + RowOrder.IMMEDIATE_KEYS
             + " AS immediate_keys" + RowOrder.FROM_TABLE + OF_TABLE;
 
-    private static final String CONSTRAINTS =
+    /** The FROM and WHERE clauses that give each constraint of the family as {@code k}. */
+    private static final String FROM_CONSTRAINTS =
             RowOrder.FROM_TABLE + " JOIN pg_constraint k ON conrelid = ANY (family)" + OF_TABLE;
 
-    private static final String FOREIGN_KEYS = "SELECT DISTINCT " + names("conrelid", "conkey")
+    /** Selects the foreign keys. DISTINCT merges the copies that a key has for the partitions of either table. */
+    private static final String FOREIGN_KEYS = "SELECT DISTINCT " + columnNamesSql("conrelid", "conkey")
             + " AS key_columns, coalesce(pg_partition_root(confrelid)::oid, confrelid) AS parent, "
-            + names("confrelid", "confkey") + " AS parent_columns" + CONSTRAINTS
+            + columnNamesSql("confrelid", "confkey") + " AS parent_columns" + FROM_CONSTRAINTS
             + " AND contype = 'f'";
 
     /**
@@ -59,12 +74,14 @@ final class TargetTableReader {
     private static final String CHECKS =
             "SELECT DISTINCT conname, ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = conrelid"
                     + " AND conkey OPERATOR(pg_catalog.&&) ARRAY[attnum, 0::int2]) AS checked_columns, pg_get_constraintdef(k.oid) AS definition"
-                    + CONSTRAINTS
+                    + FROM_CONSTRAINTS
                     + " AND contype = 'c'";
 
     private final Connection connection;
     private final TableStatement statement;
     private final String table;
+
+    /** Whether the user lets events share a transaction. {@link ReachedTables} then accepts more triggers. */
     private final boolean sharesTransaction;
 
     TargetTableReader(Connection connection, TableStatement statement, boolean sharesTransaction) {
@@ -75,17 +92,18 @@ final class TargetTableReader {
     }
 
     TargetTable read() throws SQLException, NotCombinableException {
-        List<TargetTable> found = rows(TABLE, this::table);
+        List<TargetTable> found = rows(TABLE, this::toTargetTable);
         refuseIf(found.isEmpty(), table + " is not in the catalog");
         return found.get(0);
     }
 
-    private TargetTable table(ResultSet row) throws SQLException {
+    private TargetTable toTargetTable(ResultSet row) throws SQLException {
         PostgresTableDescription description = new PostgresTableDescription(connection, table);
         Map<String, Column> columns = new LinkedHashMap<>();
         description.columns().forEach(column -> columns.put(column.name(), column));
         Set<String> inserted = statement.inserted(columns.keySet()).keySet();
         return new TargetTable(
+                // What the statement's write can run, such as triggers, in this table and in others.
                 new ReachedTables(connection, TableWrite.of(statement, inserted), sharesTransaction),
                 row.getLong("root"),
                 columns,
@@ -130,7 +148,7 @@ final class TargetTableReader {
     }
 
     /** Returns the SQL that selects the names of the columns with these numbers, in the order of the numbers. */
-    private static String names(String relation, String numbers) {
+    private static String columnNamesSql(String relation, String numbers) {
         return "ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = " + relation + " AND attnum = ANY ("
                 + numbers + ") ORDER BY array_position(" + numbers + ", attnum))";
     }

@@ -17,6 +17,9 @@ import java.util.Optional;
  * Finds the foreign keys and triggers that can make the copy of a table differ from its source table, and switches them
  * off if configured. They have already acted in the source database, and Kafka keeps no order between the changes of
  * different rows.
+ *
+ * <p>The <em>replica role</em> is the setting {@code session_replication_role = replica}, which switches them off, and
+ * {@code config.replica()} says that the user has asked for it. Otherwise "role" means the sink's database user.
  */
 public final class PostgresTriggersAndCascades {
     private static final String REPLICA = "SET LOCAL session_replication_role = replica";
