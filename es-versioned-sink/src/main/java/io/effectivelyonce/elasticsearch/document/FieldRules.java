@@ -30,6 +30,7 @@ final class FieldRules {
     private static final Logger LOG = LoggerFactory.getLogger(FieldRules.class);
 
     private final String index;
+    /** Whether the sink is configured to write dates and times as numbers instead of text. */
     private final boolean numericDates;
     /** The warning about coerced values, by the path of the field. */
     private final Map<String, RepeatedWarning> coerced = new ConcurrentHashMap<>();
@@ -184,7 +185,9 @@ final class FieldRules {
      */
     private void warnOfUnit(Schema schema, MappedField field, String path) {
         String before = timeTypes.put(path, schema.name());
-        if (before == null ? !numericDates : !before.equals(schema.name())) {
+        boolean isFirstUnwantedNumber = before == null && !numericDates;
+        boolean typeHasChanged = before != null && !before.equals(schema.name());
+        if (isFirstUnwantedNumber || typeHasChanged) {
             LOG.warn(
                     "Field '{}' of index {} has the type {} and doesn't accept times as text,"
                             + " so it gets numbers in the unit of {}. If the source had another type"
