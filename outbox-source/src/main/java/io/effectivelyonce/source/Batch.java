@@ -21,6 +21,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The rows of one poll, and which of them Kafka has confirmed. Thread-safe, because the producer's thread may confirm.
+ *
+ * <p>A row's <em>position</em> is its index in the batch. For each row, Connect applies the transforms, hands the
+ * record to the producer ({@link #sending}) unless a transform has dropped it, and finally confirms it as sent or
+ * dropped ({@link #confirm}).
  */
 final class Batch {
     /** The memory of the objects that the task has for each row, such as its digest, its record and its offset. */
@@ -40,12 +44,12 @@ final class Batch {
     private final String[] topics;
 
     private final long readAt = System.nanoTime();
-    private final Map<Integer, RecordMetadata> positions = new ConcurrentHashMap<>();
+    private final Map<Integer, RecordMetadata> kafkaOffsets = new ConcurrentHashMap<>();
     private boolean logged;
     /** The position after the last row whose record Connect has handed to the producer. */
     private int handedToProducer;
 
-    /** Null when {@link #dropped} has changed. */
+    /** Caches {@link #dropped} in the form that an offset stores. Null when that set has changed. */
     private String droppedText;
 
     /** Set if Kafka has given a record no offset, so that nobody knows whether it has the record. */
@@ -126,9 +130,9 @@ final class Batch {
     /** @param sent true if Kafka has the row's record, false if Connect has dropped it */
     synchronized void confirm(int index, boolean sent) {
         confirmed.set(index);
-        // A row is either dropped or sent, so the bit is wrong if the two are equal.
-        if (dropped.get(index) == sent) {
-            dropped.flip(index);
+        boolean isDropped = !sent;
+        if (dropped.get(index) != isDropped) {
+            dropped.set(index, isDropped);
             droppedText = null;
         }
         if (isConfirmed()) {
@@ -154,7 +158,7 @@ final class Batch {
     /** Remembers where Kafka has put a row's record, if the log will need that. */
     void published(int index, RecordMetadata metadata) {
         if (LOG.isTraceEnabled()) {
-            positions.put(index, metadata);
+            kafkaOffsets.put(index, metadata);
         }
     }
 
@@ -172,7 +176,7 @@ final class Batch {
                 published,
                 size() - published);
         for (int i = 0; LOG.isTraceEnabled() && i < size(); i++) {
-            String position = positions.containsKey(i) ? " as " + positions.get(i) : "";
+            String position = kafkaOffsets.containsKey(i) ? " as " + kafkaOffsets.get(i) : "";
             LOG.trace(
                     "Row {}: {}",
                     rows.get(i).key(),

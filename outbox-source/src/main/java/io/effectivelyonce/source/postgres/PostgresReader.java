@@ -41,6 +41,7 @@ final class PostgresReader {
     private final int maxBytes;
     private final String query;
 
+    /** @param compared the columns that a row's digest covers */
     PostgresReader(OutboxTable<PostgresColumn> table, List<PostgresColumn> compared, int maxBytes) {
         this.table = table;
         this.maxBytes = maxBytes;
@@ -48,8 +49,11 @@ final class PostgresReader {
     }
 
     /**
-     * The expressions that give the order. Ties go by a serial column, or else by transaction, statement and place. A
-     * time with microseconds is shared only within a transaction, whose savepoints have ids of their own.
+     * The expressions that give the order. Ties go by a serial column, or else by transaction ({@code xmin}), statement
+     * ({@code cmin}) and place in the table ({@code ctid}).
+     *
+     * <p>The transaction is left out for a time that has microseconds. Rows share such a time only within one
+     * transaction, in which savepoints have different ids that would disturb the order.
      */
     static List<String> sortKeys(OutboxTable<PostgresColumn> table) {
         String order = table.order().sql();
