@@ -24,7 +24,8 @@ import org.apache.kafka.common.record.TimestampType;
  *
  * @param original the record as the connector read it, with its original topic, partition and offset
  * @param reason the error without any values, so that it is equal for all records that failed in the same way
- * @param message the whole error, which may contain values
+ * @param message the whole error, which may contain values. A sink's error has the form {@code topic orders, partition
+ *     0, offset 7: event 42: REASON. The response: DETAIL}, in which the event and the response are optional
  */
 public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> original, String reason, String message) {
     /** In the reason for an error that isn't one of our sinks', these words follow Connect's name of the stage. */

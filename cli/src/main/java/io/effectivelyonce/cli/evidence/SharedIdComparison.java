@@ -13,6 +13,10 @@ import java.util.Optional;
 /**
  * Compares the records that share one claim, which is the row in which the sink has stored their event id. The first
  * record that can have made the claim counts as applied, and the others as dropped.
+ *
+ * <p>The first record of an id is the one that is given to {@link #compare} first. So callers must hold back the
+ * records that can't be trusted to have made the claim: see {@link #comesLast} and {@link #followsItsClaim}. A record
+ * is <i>filtered</i> if the connector's configuration drops it before the sink claims its id.
  */
 final class SharedIdComparison {
     /** Only this many event ids are remembered, so records that are further apart are not compared. */
@@ -22,14 +26,18 @@ final class SharedIdComparison {
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
     /**
-     * Two records are equal if either hash is: producers may format a value differently, and a transform may add the
-     * offset to it.
+     * The hashes of a record's value and of its header {@code eventType}, taken at two stages. Two records are equal if
+     * they match at either stage: producers may format a value differently, and a transform may add the offset to it. A
+     * record without the header matches every event type.
      *
-     * @param written the hash of the bytes in Kafka
-     * @param converted the hash of the value after converters and transforms
+     * @param written the hashes of the bytes in Kafka
+     * @param converted the hashes after converters and transforms
      * @param followsClaim whether the record is newer than its claim, and so can't have made it
      */
     private record Content(EventContent written, EventContent converted, boolean followsClaim) {
+        /**
+         * Adopts a duplicate's event type if this content has none, so that a record of another type is noticed later.
+         */
         Content completedBy(EventContent otherWritten, EventContent otherConverted) {
             return new Content(written.completedBy(otherWritten), converted.completedBy(otherConverted), followsClaim);
         }
@@ -43,12 +51,13 @@ final class SharedIdComparison {
      * records.
      */
     static boolean comesLast(RecordEvidence record) {
+        // A decision is what an operator did about a record or its event id, such as a skip, a dismissal or a redrive.
         List<Decision> ofRecord = record.decisions().stream()
                 .filter(each -> each.position().equals(Optional.of(record.position())))
                 .toList();
-        return record.isClaimed()
-                && (record.rejection().isPresent() || !ofRecord.isEmpty())
-                && ofRecord.stream().noneMatch(each -> each.kind().writes());
+        boolean wasSetAside = record.rejection().isPresent() || !ofRecord.isEmpty();
+        boolean wasWrittenByCli = ofRecord.stream().anyMatch(each -> each.kind().writes());
+        return record.isClaimed() && wasSetAside && !wasWrittenByCli;
     }
 
     /** Returns whether the record was produced after its claim was made, which must then be that of another record. */
@@ -66,7 +75,9 @@ final class SharedIdComparison {
     }
 
     /**
-     * Adds to the record's evidence whether an earlier record has its id, and whether that record has the same value.
+     * Remembers the first record of an id, and compares each further one with it. The result goes into the further
+     * record's context: {@code bySharedId} is the state that it gets in place of "applied", and
+     * {@code comparedWithFirst} says whether the remembered record can have made the claim.
      */
     void compare(RecordEvidence record) {
         if (!record.isClaimed()) {
@@ -76,7 +87,8 @@ final class SharedIdComparison {
         EventContent converted = record.inspected().content();
         Content first = contents.get(record.id().orElseThrow());
         if (first == null) {
-            // The id of an order identifies an event if the sink takes only one of the order's event types.
+            // A filtered record has made no claim, even if it shares the id. For example, all events of an order may
+            // have the order's id, while the sink takes only the one that says that it was paid.
             if (!record.inspected().filtered()) {
                 remember(record.id().orElseThrow(), new Content(written, converted, followsItsClaim(record)));
             }

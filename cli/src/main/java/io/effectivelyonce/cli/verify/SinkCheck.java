@@ -33,6 +33,11 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
  * Checks the records that a sink has received or handled in a period, and all older records that have no final outcome.
+ *
+ * <p>A <i>claim</i> is the row in which the sink has stored an event id, and the <i>first record</i> of an id is the
+ * one that made the claim. If the target shows nothing of a record that the sink has read, the record's gap says why:
+ * with {@code MISSING} there should be a trace, and with {@code UNRECORDED} none is expected, because the sink records
+ * nothing or began to record later.
  */
 final class SinkCheck {
     /**
@@ -41,7 +46,7 @@ final class SinkCheck {
      */
     private static final int MOST_KEYS = 100_000;
 
-    private final Verification run;
+    private final Verification verification;
     private final Sink sink;
     private final Tally tally;
     private final Instant since;
@@ -57,8 +62,8 @@ final class SinkCheck {
     /** True if a record was dropped for a claim whose first record was not found. */
     private boolean hasUnexplainedDrop;
 
-    SinkCheck(Verification run, Sink sink, Tally tally, Instant since) {
-        this.run = run;
+    SinkCheck(Verification verification, Sink sink, Tally tally, Instant since) {
+        this.verification = verification;
         this.sink = sink;
         this.tally = tally;
         this.since = since;
@@ -81,8 +86,11 @@ final class SinkCheck {
                 sink.inspector().requestsInDoubt().map(RequestsInDoubt::list).orElse(List.of());
         inDoubt.forEach(request -> idsInDoubt.add(request.eventId()));
 
+        // These two steps count the records. They read followed and idsInDoubt, which were filled above.
         checkPeriod(ranges, evidence);
         checkOlderRecords(ranges, evidence);
+
+        // The remaining steps need all records to be counted, which fills superseded, changedKeys and the two flags.
         superseded.finish(ranges, hasEffect);
         reportUncertainIds();
         reportOlderRequests(inDoubt);
@@ -114,7 +122,10 @@ final class SinkCheck {
         }
     }
 
-    /** The evidence keeps the dead letters whose records the period may not contain, so that they can be checked. */
+    /**
+     * The evidence keeps the dead letters whose records the period may not contain, so that they can be checked. These
+     * are the older ones, and the restamped ones, whose timestamp may be that of the dead letter queue.
+     */
     private SinkEvidence readEvidence() {
         SinkEvidence evidence = new SinkEvidence(
                 sink, original -> original.timestamp() < since.toEpochMilli() || RecordPosition.isRestamped(original));
@@ -127,7 +138,10 @@ final class SinkCheck {
         return sink.reader().ranges(sink.topics(), since).stream()
                 .flatMap(period -> all.stream()
                         .filter(whole -> whole.partition().equals(period.partition()))
-                        .map(whole -> widened(period, whole, evidence)))
+                        .map(whole -> {
+                            failIfBeginningMayBeRemoved(period, whole);
+                            return widened(period, whole, evidence);
+                        }))
                 .toList();
     }
 
@@ -179,13 +193,13 @@ final class SinkCheck {
                         + ", whose rows without a record in the period only --rows compares"));
         changedKeys.forEach((topic, keys) -> {
             tally.leaveOut("the records of " + topic + ", whose rows were compared instead");
-            run.compare(followed.get(topic), Optional.of(keys).filter(few -> few.size() < MOST_KEYS));
+            verification.compare(followed.get(topic), Optional.of(keys).filter(few -> few.size() < MOST_KEYS));
         });
     }
 
     private void checkPeriod(List<OffsetRange> ranges, SinkEvidence evidence) {
         SharedVersionComparison versions = new SharedVersionComparison(sink, evidence);
-        versions.readBefore(ranges, run.rate::acquire);
+        versions.readBefore(ranges, verification.rate::acquire);
         StalePeriodCheck stale = new StalePeriodCheck(sink, versions);
         Optional<VersionSourceCheck> source = VersionSourceCheck.of(sink, evidence);
         new FirstRecordSearch(sink, evidence, since).read(ranges, record -> {
@@ -205,7 +219,22 @@ final class SinkCheck {
     private Optional<FollowedTable> copiedWithoutClaims(String topic) {
         boolean hasEvidence = sink.inspector().table().isPresent()
                 || sink.inspector().cluster().isPresent();
-        return hasEvidence ? Optional.empty() : Optional.of(FollowedTable.of(sink, topic, run.pipeline));
+        return hasEvidence ? Optional.empty() : Optional.of(FollowedTable.of(sink, topic, verification.pipeline));
+    }
+
+    /** Fails the check if the period begins at the oldest record that is left, and retention may have cut into it. */
+    private void failIfBeginningMayBeRemoved(OffsetRange period, OffsetRange whole) {
+        String topic = whole.partition().topic();
+        boolean beginsAtRemoval = since.isAfter(Instant.EPOCH) && whole.from() > 0 && period.from() <= whole.from();
+        if (beginsAtRemoval && !isKnownToKeepPeriod(topic)) {
+            tally.fail(
+                    "the beginning of the period in " + topic,
+                    "Kafka may have removed records of this period from " + topic + "; begin later with --since");
+        }
+    }
+
+    private boolean isKnownToKeepPeriod(String topic) {
+        return sink.admin().retention(topic).stream().anyMatch(each -> each.keepsAllSince(since));
     }
 
     /**
@@ -213,26 +242,25 @@ final class SinkCheck {
      * during the period.
      */
     private OffsetRange widened(OffsetRange period, OffsetRange whole, SinkEvidence evidence) {
-        String topic = whole.partition().topic();
-        boolean beginsAtRemoval = since.isAfter(Instant.EPOCH) && whole.from() > 0 && period.from() <= whole.from();
-        if (beginsAtRemoval && sink.admin().retention(topic).stream().noneMatch(each -> each.keepsAllSince(since))) {
-            tally.fail(
-                    "the beginning of the period in " + topic,
-                    "Kafka may have removed records of this period from " + topic + "; begin later with --since");
-        }
         long from = Math.min(period.from(), evidence.offsets().start(whole));
-        // Single records are probed at growing distances, until one was handled before the period.
+        // The search goes back by 1, 2, 4, ... offsets, and probes the first record of each stretch. The range begins
+        // after the first probe that needs no check.
         for (long step = 1; from > whole.from(); step *= 2) {
             OffsetRange before = whole.notBefore(from - step).before(from);
             for (RecordEvidence probe :
                     evidence.assessWithin(whole.partition(), sink.reader().firstOfEach(List.of(before)))) {
-                if (!probe.isMissing() && probe.at().filter(since::isBefore).isEmpty()) {
+                if (!needsCheck(probe)) {
                     return whole.notBefore(probe.position().offset() + 1);
                 }
             }
             from = before.from();
         }
         return whole;
+    }
+
+    /** Returns whether a record from before the period is missing in the target, or was handled during the period. */
+    private boolean needsCheck(RecordEvidence older) {
+        return older.isMissing() || older.at().filter(since::isBefore).isPresent();
     }
 
     private void lost(OffsetRange gap, String when) {
@@ -244,14 +272,11 @@ final class SinkCheck {
 
     /** Adds a record to the tally, unless the comparison of rows or {@link #superseded} takes it over. */
     private void count(RecordEvidence record) {
-        run.rate.acquire(1);
+        verification.rate.acquire(1);
         ConsumerRecord<byte[], byte[]> raw = record.raw();
         Judgement judgement = record.judgement();
         if (judgement.gap() == Judgement.Gap.UNRECORDED && followed.containsKey(raw.topic())) {
-            Set<Map<String, String>> keys = changedKeys.computeIfAbsent(raw.topic(), absent -> new HashSet<>());
-            if (keys.size() < MOST_KEYS) {
-                keys.add(Map.copyOf(sink.records().keyFields(raw)));
-            }
+            rememberChangedKey(raw);
             return;
         }
         if (superseded.intercept(record)) {
@@ -262,11 +287,25 @@ final class SinkCheck {
                 && record.consumerName().isPresent()) {
             tally.leaveOut(describeUnrecorded(record));
         }
+        addToTally(record, judgement);
+    }
+
+    private void rememberChangedKey(ConsumerRecord<byte[], byte[]> raw) {
+        Set<Map<String, String>> keys = changedKeys.computeIfAbsent(raw.topic(), absent -> new HashSet<>());
+        if (keys.size() < MOST_KEYS) {
+            keys.add(Map.copyOf(sink.records().keyFields(raw)));
+        }
+    }
+
+    /** Grades a record and adds it to the tally. It also sets {@link #hasEffect} and {@link #hasUnexplainedDrop}. */
+    private void addToTally(RecordEvidence record, Judgement judgement) {
+        ConsumerRecord<byte[], byte[]> raw = record.raw();
         RecordState state = judgement.state();
         boolean isBeforePeriod = raw.timestamp() < since.toEpochMilli();
         Grade grade = grade(record, judgement, isBeforePeriod);
         boolean isDone = state == RecordState.APPLIED || state == RecordState.DUPLICATE;
-        // Such a record was dropped for an older claim, and nothing shows that it is the same event.
+        // Such a record was dropped for an older claim, and nothing shows that it is the same event. Its grade would be
+        // CORRECT, but it is counted as PENDING instead, unless the sink filters it out anyway.
         boolean isUncompared = isDone && !isBeforePeriod && !record.isComparedWithFirst() && hasOlderClaim(record);
         hasEffect |= isDone && !isUncompared && !record.inspected().filtered();
         if (isUncompared && record.inspected().filtered()) {
