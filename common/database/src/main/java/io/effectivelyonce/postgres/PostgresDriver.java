@@ -16,7 +16,12 @@ import java.util.regex.Pattern;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 
-/** Opens connections with PostgreSQL's driver. It sets the driver's default properties and refuses unsafe ones. */
+/**
+ * Opens connections with PostgreSQL's driver. It sets the driver's default properties and refuses unsafe ones.
+ *
+ * <p>A <i>plugin</i> is here code that the user adds to the driver to reach a cloud database or to log in there: a
+ * socket factory, an authentication plugin or the AWS JDBC wrapper. It is not a plugin of Connect.
+ */
 public final class PostgresDriver {
     /** A property of the driver that is refused unless it has the {@code only} value. */
     private record Rule(PGProperty property, String only, String why) {
@@ -42,7 +47,10 @@ public final class PostgresDriver {
                 "it fetches rows in parts, so that a statement that returns rows would stop before its end"),
     };
 
-    /** These defaults keep a server that no longer responds from blocking a task indefinitely. */
+    /**
+     * The timeouts and the keep-alive keep a server that no longer responds from blocking a task indefinitely. The last
+     * entry sends arrays of UUIDs in binary form, which the server need not parse.
+     */
     private static final Map<PGProperty, String> DEFAULTS = Map.of(
             PGProperty.CONNECT_TIMEOUT, "10",
             PGProperty.LOGIN_TIMEOUT, "30",
@@ -92,6 +100,7 @@ public final class PostgresDriver {
 
     /**
      * Returns the properties that a URL sets, on top of the defaults. The result is null if the URL can't be parsed.
+     * For a URL that names a {@code service}, it has only that property, which is among the refused ones.
      */
     static Properties parse(String url, Properties defaults) {
         if (SERVICE.matcher(url).find()) {
@@ -120,18 +129,23 @@ public final class PostgresDriver {
     static Connection connect(ConnectionConfig config) throws SQLException {
         Properties properties = properties(config);
         refuseDisclosure(properties);
-        Properties all = parse(config.url(), properties);
-        if (all != null) {
-            refuseDisclosure(all);
+        // The checks need the URL's properties too, which the driver reads from the URL itself. The result is empty
+        // if the URL can't be parsed.
+        Optional<Properties> includingUrl = Optional.ofNullable(parse(config.url(), properties));
+        if (includingUrl.isPresent()) {
+            refuseDisclosure(includingUrl.get());
         }
         Optional<String> missing = AwsJdbcWrapper.isMissingFor(config.url())
                 ? Optional.of(AwsJdbcWrapper.MISSING)
-                : Optional.ofNullable(all).flatMap(DriverPlugins::missing);
+                : includingUrl.flatMap(DriverPlugins::missing);
         if (missing.isPresent()) {
             throw new SQLException(missing.get(), CONFIGURATION_ERROR);
         }
-        boolean hasPlugin = all != null && DriverPlugins.areNamedBy(config.url(), all.stringPropertyNames());
-        if (all != null && PGProperty.SOCKET_FACTORY.getOrDefault(all) == null) {
+        boolean hasPlugin = includingUrl
+                .filter(all -> DriverPlugins.areNamedBy(config.url(), all.stringPropertyNames()))
+                .isPresent();
+        if (includingUrl.isPresent() && PGProperty.SOCKET_FACTORY.getOrDefault(includingUrl.get()) == null) {
+            // The driver's socket timeout covers only reading. With these sockets it covers writing too.
             PGProperty.SOCKET_FACTORY.set(properties, WatchedSocketFactory.class.getName());
         }
         return hasPlugin ? connectWithPlugin(config, properties) : new Driver().connect(config.url(), properties);
@@ -156,17 +170,24 @@ public final class PostgresDriver {
         }
     }
 
+    /**
+     * Connects through the AWS wrapper. It moves the URL's properties into {@code properties}, and converts the
+     * timeouts there.
+     */
     private static Connection connectWrapped(ConnectionConfig config, Properties properties) throws SQLException {
         Properties inUrl = parse(config.url(), new Properties());
         // The parser calls the host, the port and the database PGHOST, PGPORT and PGDBNAME. They stay in the URL.
         inUrl.stringPropertyNames().stream()
                 .filter(name -> !name.startsWith("PG"))
                 .forEach(name -> properties.setProperty(name, inUrl.getProperty(name)));
+        // The URL's properties may just have replaced the configured limit, which takes precedence.
         config.timeoutSeconds().ifPresent(seconds -> limit(properties, seconds));
         // The AWS wrapper expects timeouts in milliseconds, so a value that the user has set is already in that unit.
+        // The defaults and the configured limit are in seconds.
         for (PGProperty timeout : TIMEOUTS) {
             boolean isSetByUser = timeout.isPresent(inUrl) || config.driver().containsKey(timeout.getName());
-            if (config.timeoutSeconds().isPresent() || !isSetByUser) {
+            boolean isInSeconds = config.timeoutSeconds().isPresent() || !isSetByUser;
+            if (isInSeconds) {
                 timeout.set(properties, 1000 * timeout.getInt(properties));
             }
         }

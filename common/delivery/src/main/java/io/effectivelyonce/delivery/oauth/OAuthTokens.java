@@ -163,7 +163,8 @@ public final class OAuthTokens {
         }
         long now = nanos.getAsLong();
         if (now - notBefore < 0) {
-            return false; // a new token was refused a moment ago, so the token isn't the problem
+            // A pause follows a refused token or a failed request for one. No token is discarded until it ends.
+            return false;
         }
         token = Optional.empty();
         pause(now);
