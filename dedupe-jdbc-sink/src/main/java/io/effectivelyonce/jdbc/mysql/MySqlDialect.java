@@ -40,6 +40,12 @@ import java.util.Optional;
 
 /** The JDBC sink's dialect for MySQL and MariaDB. */
 public final class MySqlDialect implements Dialect {
+    /** How long a statement waits for a lock while an operator waits for its result. */
+    private static final Duration SHORT_LOCK_WAIT = Duration.ofSeconds(4);
+
+    /** After this time the server ends such a session if it is idle, which frees its locks. */
+    private static final Duration SHORT_IDLE_TIME = Duration.ofSeconds(10);
+
     private final JdbcSinkConfig config;
     private final CancellableStatements running = new CancellableStatements();
     private final HiddenTriggerWarning hiddenTriggers = new HiddenTriggerWarning();
@@ -53,16 +59,24 @@ public final class MySqlDialect implements Dialect {
         return config.claims().map(MySqlClaimsTable::new);
     }
 
+    /** Returns the connector's offsets table, even to a task of the CLI, which only reads it. */
     @Override
     public Optional<OffsetsTable> offsetsTable() {
         return config.connectorOffsets().map(MySqlOffsetsTable::new);
     }
 
+    /** Returns whether this task writes the offsets table. {@code config.offsets()} is empty for a task of the CLI. */
     @Override
     public boolean storesOffsets() {
         return config.offsets().isPresent();
     }
 
+    /**
+     * {@inheritDoc}
+     *
+     * @param others opens further connections, such as those on which tables are created and altered
+     * @param connectedBefore whether this task has had a session; if so, a missing table isn't replaced by an empty one
+     */
     @Override
     public WriteSession open(Connection connection, RefreshableConnectionConfig others, boolean connectedBefore)
             throws SQLException, DatabaseException {
@@ -71,17 +85,23 @@ public final class MySqlDialect implements Dialect {
             throw DatabaseException.configuration(String.join("; ", problems));
         }
         prepareSinkTables(connection, connectedBefore);
-        return new MySqlSession(config, connection, others, changeWriter(connection, others, connectedBefore));
+        return new MySqlSession(config, connection, others, prepareChangeWriter(connection, others, connectedBefore));
     }
 
-    private ChangeWriter changeWriter(Connection connection, ConnectionFactory others, boolean connectedBefore)
+    /**
+     * Returns the writer for the user's statements, or else that for table mode, whose table of deleted rows it checks
+     * or creates.
+     */
+    private ChangeWriter prepareChangeWriter(Connection connection, ConnectionFactory others, boolean connectedBefore)
             throws DatabaseException {
         if (config.table().isEmpty()) {
             return new StatementChangeWriter(describe(connection), config);
         }
         TableWriter tables =
                 new TableWriter(tables(connection, others), () -> OffsetsTable.topics(connection, offsetsTable()));
+        // The traces tell whether the offsets table knows this consumer, which shows that the sink has written before.
         tables.prepareDeletedRowsTable(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
+        // Nothing tells in advance which rows need another row's change, so such a record fails alone before it waits.
         return new TableChangeWriter(tables, BlockedRows.UNKNOWN);
     }
 
@@ -90,16 +110,19 @@ public final class MySqlDialect implements Dialect {
         return config.statements().isEmpty() ? connection : connection.withSeveralStatements();
     }
 
+    /** Returns the operations with which table mode reads, creates and writes its tables. */
     @Override
     public TableModeContext tables(Connection connection, ConnectionFactory others) {
         return MySqlTableMode.on(connection, others, config.table().orElseThrow(), running, hiddenTriggers);
     }
 
+    /** Returns the user's statements, which the server has checked without executing them. */
     @Override
     public Statements describe(Connection connection) throws DatabaseException {
         return new MySqlStatements(connection, config, running, hiddenTriggers);
     }
 
+    /** Returns the start of transactions that only store event ids in the claims table, and run no statements. */
     @Override
     public TransactionStarter claimsOnly(Connection connection) throws SQLException {
         return new MySqlTransactionStarter(
@@ -125,7 +148,7 @@ public final class MySqlDialect implements Dialect {
 
     @Override
     public void limitWaits(Connection connection) throws SQLException {
-        MySqlSessions.limit(connection, Duration.ofSeconds(4), Duration.ofSeconds(10));
+        MySqlSessions.limit(connection, SHORT_LOCK_WAIT, SHORT_IDLE_TIME);
     }
 
     @Override

@@ -374,9 +374,11 @@ public final class TableWriter {
             groups.forEach(
                     (group, rows) -> tables.put(group.table(), rows.get(0).definition()));
             for (TableDefinition table : tables.values()) {
-                int left = exclusiveTransactionsLeft.getOrDefault(table.sql(), 0);
-                deletedRows.get().lock(table, /* exclusive= */ left > 0);
-                exclusiveTransactionsLeft.put(table.sql(), Math.max(ONLY_SHARED_LOCK, left - 1));
+                // The previous transaction has stored this count, so it includes the one that begins here.
+                int leftWithThisOne = exclusiveTransactionsLeft.getOrDefault(table.sql(), 0);
+                boolean exclusive = leftWithThisOne > 0;
+                deletedRows.get().lock(table, exclusive);
+                exclusiveTransactionsLeft.put(table.sql(), exclusive ? leftWithThisOne - 1 : ONLY_SHARED_LOCK);
             }
         }
     }

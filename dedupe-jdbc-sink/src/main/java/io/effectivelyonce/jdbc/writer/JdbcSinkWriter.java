@@ -71,6 +71,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         for (int i = 0; i < config.writers(); i++) {
             queues.add(new BatchQueue(config.batchSize(), config.linger(), scheduler));
         }
+        // Only the first writer stores the offsets, so only it is woken when they advance without records.
         this.offsets = config.offsets()
                 .map(table -> new JdbcOffsetStore<>(scheduler, CheckpointPolicy.of(config), queues.get(0)::wakeUp));
         WriterMetrics metrics = new WriterMetrics(taskMetrics);
@@ -89,7 +90,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
                         limit,
                         metrics,
                         new GivingWayWarning(),
-                        new AtomicBoolean()),
+                        /* hasWritten= */ new AtomicBoolean()),
                 sources,
                 taskName,
                 taskMetrics);

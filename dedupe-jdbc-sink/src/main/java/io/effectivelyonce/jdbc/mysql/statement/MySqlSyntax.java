@@ -7,9 +7,19 @@ import java.util.Optional;
 /**
  * Splits expressions into their operands, following the precedence of MySQL's operators. It assumes that the server has
  * accepted the statement.
+ *
+ * <p>An {@link Expression} is a list of tokens, and {@code has} is false for an index outside of it. Its methods treat
+ * parentheses, brackets and CASE … END as one unit: {@code after} returns the index that follows such a unit or a
+ * single token, and {@code split}, {@code find} and {@code contains} don't look inside. Without a match, {@code find}
+ * returns the size, and {@code split} the whole as its only part.
  */
 final class MySqlSyntax {
     private static final String[] COMPARISON = {"=", "<", ">", "!"};
+
+    // The index of the opening parenthesis among the tokens of (...), name(...) and database.name(...).
+    private static final int WITHOUT_NAME = 0;
+    private static final int AFTER_NAME = 1;
+    private static final int AFTER_QUALIFIED_NAME = 3;
 
     /** A function call with its arguments. A bare pair of parentheses is a call with an empty name. */
     record Call(String name, Expression inside) {
@@ -20,7 +30,10 @@ final class MySqlSyntax {
 
     private MySqlSyntax() {}
 
-    /** Returns the conditions that AND, OR and XOR join, and that {@code &&} and {@code ||} join. */
+    /**
+     * Returns the conditions that AND, OR and XOR join, and that {@code &&} and {@code ||} join. The AND of a BETWEEN
+     * joins none.
+     */
     static List<Expression> conditions(Expression all) {
         return all.split(
                 at -> all.joinsByAnd(at) || all.has(at, "OR", "XOR") || (all.has(at, "&", "|") && isDoubled(all, at)));
@@ -66,7 +79,11 @@ final class MySqlSyntax {
         return all.has(at - 1, sign) || all.has(at + 1, sign);
     }
 
-    /** Returns the operands of plus and minus. A leading sign produces an empty first operand. */
+    /**
+     * Returns the operands of plus and minus. A leading sign produces an empty first operand. The minus of the JSON
+     * arrow in {@code a->b} is no operator, nor is the sign in {@code INTERVAL -1 DAY}, {@code a * -b} or {@code a /
+     * -b}.
+     */
     static List<Expression> summands(Expression all) {
         return all.split(
                 at -> all.has(at, "+", "-") && !all.has(at + 1, ">") && !all.has(at - 1, "INTERVAL", "*", "/"));
@@ -81,16 +98,15 @@ final class MySqlSyntax {
      * database name qualifies it.
      */
     static Optional<Call> call(Expression all) {
-        // The forms are (...), database.name(...) and name(...).
-        int parenthesis = all.has(0, "(") ? 0 : all.has(1, ".") ? 3 : 1;
+        int parenthesis = all.has(0, "(") ? WITHOUT_NAME : all.has(1, ".") ? AFTER_QUALIFIED_NAME : AFTER_NAME;
         if (!all.has(parenthesis, "(")
                 || all.after(parenthesis) != all.size()
-                || (parenthesis > 0 && !all.tokens().get(0).isName())) {
+                || (parenthesis != WITHOUT_NAME && !all.tokens().get(0).isName())) {
             return Optional.empty();
         }
         String name = switch (parenthesis) {
-            case 0 -> "";
-            case 1 -> all.tokens().get(0).name();
+            case WITHOUT_NAME -> "";
+            case AFTER_NAME -> all.tokens().get(0).name();
             default -> TableReference.at(all, 0).name().toString();
         };
         return Optional.of(new Call(name, all.part(parenthesis + 1, all.size() - 1)));
@@ -108,12 +124,17 @@ final class MySqlSyntax {
                 .split(",");
     }
 
-    /** Returns an item of a SELECT list without its alias. */
+    /**
+     * Returns an item of a SELECT list without its alias. An alias without AS is recognised only after a closing
+     * parenthesis, an END or a parameter, as in {@code max(a) b}. It stays in {@code a b}, because the tokens of that
+     * form look like those of {@code NOT b}.
+     */
     static Expression unaliased(Expression item) {
         int last = item.size() - 1;
         if (item.has(last - 1, "AS")) {
             return item.part(0, last - 1);
         }
+        // A last word is no alias if it may be the unit in INTERVAL :n DAY, or if it ends a CASE.
         boolean bareAlias = last > 0
                 && item.tokens().get(last).isName()
                 && !item.contains("INTERVAL")

@@ -19,6 +19,15 @@ import java.util.Optional;
  * Derives the type that an operand must have from the other operands and from the type that is expected of the result.
  * Each {@code for} method returns a {@link MySqlParameter}: that type, together with the {@link Use} that says how the
  * value reaches its column. It applies to every parameter among the operands.
+ *
+ * <p>A value's use is {@code DIRECT} if it is stored in a column or compared with one, {@code INDIRECT} if it goes
+ * through a function or a cast, and {@code BRANCH} if it is in a branch of IF or CASE that the server may not take. It
+ * is {@code EQUALS} if it is compared with an expression whose type only the server can tell, through the
+ * {@link TypeProbe}. {@code through(use)} replaces only {@code DIRECT} and {@code INDIRECT} by the given use, because
+ * the others say more.
+ *
+ * <p>{@code isUnknown()} means that no type was found. {@code MySqlType.UNKNOWN} is that missing type, which goes with
+ * any use. {@code MySqlParameter.UNKNOWN} lacks a special use too, so its value is sent as the record has it.
  */
 final class OperandTypes {
     private static final MySqlType BIGINT = MySqlType.of("bigint");
@@ -90,7 +99,9 @@ final class OperandTypes {
         for (Expression other : others) {
             Optional<MySqlType> type = probe.typeOf(other.from(other.has(0, "ANY", "SOME", "ALL") ? 1 : 0));
             if (type.isPresent()) {
-                return type.get().name().equals("json") ? known : new MySqlParameter(type.get(), Use.EQUALS);
+                // The probe reports json for every type that is neither a text nor a number, and so gives no type.
+                boolean isTextOrNumber = !type.get().name().equals("json");
+                return isTextOrNumber ? new MySqlParameter(type.get(), Use.EQUALS) : known;
             }
         }
         return new MySqlParameter(MySqlType.UNKNOWN, Use.EQUALS);
@@ -101,8 +112,10 @@ final class OperandTypes {
      * even if the other side is a text, because the text 10 is less than the text 9.
      */
     MySqlParameter forOrdering(List<Expression> operands) throws SQLException {
+        // The type of the other side is found in the same way as for an equality test.
         MySqlParameter equal = forEquality(operands);
-        boolean mayBeText = equal.use() == Use.EQUALS && !equal.type().isNumber();
+        boolean wasProbed = equal.use() == Use.EQUALS;
+        boolean mayBeText = wasProbed && !equal.type().isNumber();
         return mayBeText || isComputedText(operands) ? keepingNumbers() : withAmbiguousMidnight(equal, operands);
     }
 
@@ -143,8 +156,10 @@ final class OperandTypes {
      * on the record.
      */
     private static boolean hasFixedType(Expression operand) {
-        return operand.tokens().stream().noneMatch(Token::isParameter)
-                || !operand.calls().containsAll(operand.names());
+        boolean hasParameter = operand.tokens().stream().anyMatch(Token::isParameter);
+        // A name without a parenthesis after it is taken for a column, as price is in round(price * :rate).
+        boolean namesOnlyFunctions = operand.calls().containsAll(operand.names());
+        return !hasParameter || !namesOnlyFunctions;
     }
 
     /** Returns the type for alternatives of which one becomes the result, such as the arguments of COALESCE. */
@@ -166,6 +181,8 @@ final class OperandTypes {
             return expected.withType(ofAmount(type)).through(Use.INDIRECT);
         }
         MySqlParameter compared = forComparison(arguments);
+        // The arguments' type counts only if it says more than the result's. It doesn't if the result is a time, which
+        // an argument may spell as a text, or if the arguments have no type, or are texts only because of a function.
         boolean keepsExpected = type.isTime() || compared.isUnknown() || isComputedText(arguments);
         return (keepsExpected ? expected : compared).through(Use.INDIRECT);
     }

@@ -19,9 +19,13 @@ import java.util.Optional;
 /**
  * Checks whether a loop on the server can run the events, or whether the sink has to send each event separately.
  *
+ * <p>The <i>loop</i> is a DO block that runs many events and commits after each of them, which saves a round trip for
+ * each event. To <i>refuse</i> it is to throw a {@link NotCombinableException} with the reason.
+ *
  * <p>The loop is one statement of the client, so a function that reads the client's statement, such as
  * {@code statement_timestamp()}, returns the same value for all events in it. The queries call such a function a
- * reader. Objects with an OID below 16384 are built in.
+ * <i>reader</i>. Objects with an OID below 16384 are built in. {@code Catalog.uncompiled} runs a query without the
+ * server's JIT compiler, and has nothing to do with the column {@code compiled}.
  */
 public final class DoBlockCheck {
     /**
@@ -33,6 +37,9 @@ public final class DoBlockCheck {
      *   <li>{@code source}: the code's source in lower case, in which the name is searched as a word
      *   <li>{@code compiled}: whether the source is only the name of a symbol, so that any part of it counts
      * </ul>
+     *
+     * <p>The CASE splits the source into words only if it contains the name at all. Otherwise its result is null, which
+     * counts as false. A name with other characters than those of a word counts wherever it appears.
      */
     private static final String CALLS_READER = """
             (strpos(tree, concat(':funcid ', reader, ' ')) > 0 OR CASE WHEN strpos(source, lower(name)) > 0
@@ -41,6 +48,10 @@ public final class DoBlockCheck {
     /**
      * This WITH clause provides all {@code functions} that aren't built in, and the {@code readers}. These are two
      * built-in functions, and the functions of extensions that call a reader.
+     *
+     * <p>A function with a body in standard SQL has an empty {@code prosrc}, and its parsed body in {@code prosqlbody}.
+     * {@code to_jsonb(p)} includes that column without naming it, because servers before PostgreSQL 14 lack it. For
+     * other functions the CASE is null, which {@code concat} ignores.
      */
     private static final String READERS = """
             WITH RECURSIVE functions AS MATERIALIZED (
@@ -56,7 +67,16 @@ public final class DoBlockCheck {
     /**
      * Selects a description of the first other code that uses a reader. The catalog doesn't show which code an event
      * reaches, so all code of the database is searched. Triggers, operators and casts appear as dependents of their
-     * functions.
+     * functions. From the inside out, the subqueries are:
+     *
+     * <ul>
+     *   <li>{@code parsed}: the {@code class}, {@code id} and {@code tree} of defaults, constraints, domains' defaults,
+     *       rules and views, triggers' conditions, and policies
+     *   <li>{@code code}: the functions, and those objects with an empty {@code source} and a false {@code compiled}
+     *   <li>{@code uses}: the code that may call a reader, and the objects that depend on an extension's reader
+     * </ul>
+     *
+     * <p>The last condition leaves out the readers themselves.
      */
     private static final String USER_OF_READER = READERS + """
             SELECT pg_describe_object(class, id, 0) || ' uses ' || name FROM (
@@ -75,7 +95,10 @@ public final class DoBlockCheck {
             WHERE NOT (class = 'pg_proc'::regclass AND id IN (SELECT reader FROM readers))
             ORDER BY class, id, name LIMIT 1""".formatted(CALLS_READER);
 
-    /** This message fails unless the server, the role and the driver's settings allow a block that commits. */
+    /**
+     * These statements, which are sent together, fail unless the server, the role and the driver's settings allow a
+     * block that commits.
+     */
     public static final String TRIAL_COMMIT = "COMMIT; DO $$ BEGIN COMMIT AND CHAIN; END $$; SELECT 1";
 
     private DoBlockCheck() {}
@@ -98,13 +121,17 @@ public final class DoBlockCheck {
     /**
      * Sends a trial DO block, and refuses the loop if the server refuses the block. It must be called outside of
      * transactions.
+     *
+     * @throws SQLException if the failure says nothing about the block, as when the connection is lost
      */
     static void refuseIfFails(Sql.Work block) throws SQLException, NotCombinableException {
         try {
             block.run();
         } catch (SQLException e) {
+            boolean isCausedByBlock =
+                    SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, e).kind() != Kind.ENVIRONMENT;
             refuseIf(
-                    SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, e).kind() != Kind.ENVIRONMENT,
+                    isCausedByBlock,
                     SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "the DO block", e)
                             .getMessage());
             throw e;
@@ -115,8 +142,10 @@ public final class DoBlockCheck {
      * Decides how events that may not share a transaction are committed: by a loop on the server if possible, and
      * otherwise by the sink. It must be called between transactions, and the caller rolls back afterwards.
      *
-     * @param separateCommit says why each event needs a separate commit
-     * @param storesOffsets whether there is an offsets table, whose write makes the events of a message durable
+     * @param separateCommit the restriction that lets the loop commit each event, with the reason why events can't
+     *     share a transaction
+     * @param storesOffsets whether there is an offsets table, whose write makes the events of a loop durable
+     * @return {@code separateCommit} if the loop is possible, and otherwise the result of {@link #withoutLoop}
      */
     public static BatchRestriction separateCommits(
             Connection connection, BatchRestriction separateCommit, boolean storesOffsets) throws SQLException {
