@@ -33,7 +33,10 @@ final class BulkResponse {
      * @param index the index of that shard; empty if the request didn't ask for it
      */
     record Item(int status, String errorType, String reason, String shard, String index) {
-        /** Any success: it makes no difference whether a document was created, updated or already missing. */
+        /**
+         * Any status 2xx, whether a document was created, updated or deleted. The delete of a missing document is not
+         * this item, but one with status 404 and no error.
+         */
         static final Item SUCCESS = new Item(200, "", "");
 
         /** A data stream has refused the document and put it into its failure store, with the status of a success. */
