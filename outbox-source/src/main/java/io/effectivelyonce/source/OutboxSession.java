@@ -34,7 +34,14 @@ import org.slf4j.LoggerFactory;
  * The transactions of a task on one connection. None stays open while Kafka answers. After a failure the session must
  * be closed.
  *
- * <p>The outbox's definition is read again after a difference, after ten seconds, and on a new connection.
+ * <p>A poll reads pending rows, and stores their keys and digests in the database as the <i>stored batch</i>. A row's
+ * <i>digest</i> is a hash of its key and of the values that reach its record. Connect then <i>confirms</i> each row,
+ * either as <i>sent</i> to Kafka or as <i>dropped</i>, for example by a transform. The next poll sets the rows as
+ * published and removes the stored batch. If the task dies before that, the offset in Kafka names the stored batch and
+ * says which of its rows were sent, and the next task sets those as published in {@link #recover}.
+ *
+ * <p>The outbox's definition is read again after a difference, after ten seconds, and on a new connection. So every
+ * call of {@link #beginWithRecentDefinition} or {@link #read} may replace the fields that {@link #readDefinition} sets.
  */
 final class OutboxSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxSession.class);
@@ -61,11 +68,16 @@ final class OutboxSession implements AutoCloseable {
     private final BatchUpdater batchUpdater;
     private final Dialect dialect;
     private final InstantSource clock;
+
+    // readDefinition() sets this field and those up to describedAt.
     private Outbox outbox;
     private StateTables state;
     private ChangeEvents events;
     private RouterCheck routerCheck;
-    /** Changes with the table's columns and primary key. It was read together with {@link #outbox}. */
+    /**
+     * A digest of the table, not of a row, which changes with its columns and primary key. It was read together with
+     * {@link #outbox}.
+     */
     private List<String> definitionDigest;
 
     private Instant describedAt;
@@ -85,7 +97,7 @@ final class OutboxSession implements AutoCloseable {
      * this first, because the server may be a standby that never got the source's own rows.
      */
     boolean takeOwnership() throws SQLException {
-        describe();
+        readDefinition();
         state.create(connection);
         state.warnIfUnreliable(connection);
         dialect.begin(connection);
@@ -106,10 +118,11 @@ final class OutboxSession implements AutoCloseable {
     private void storeTakeoverTime(Column publishedColumn) throws SQLException {
         dialect.begin(connection);
         try {
-            state.storeTakeoverTime(
-                    connection,
-                    publishedColumn,
-                    !publishedColumn.isInstant() && new Retention(outbox.table(), config).needsTakeover());
+            // In a column without a time zone, an earlier relay may have written local times that are ahead of UTC.
+            // They are searched for only if the retention relies on the time of the takeover.
+            boolean searchesLocalTimes =
+                    !publishedColumn.isInstant() && new Retention(outbox.table(), config).needsTakeover();
+            state.storeTakeoverTime(connection, publishedColumn, searchesLocalTimes);
             connection.commit();
         } catch (SQLException e) {
             if (SqlStateClassifier.causeOf(config.connection().kind(), e) != FailureCause.STATEMENT_TIMEOUT) {
@@ -133,7 +146,7 @@ final class OutboxSession implements AutoCloseable {
      * pending rows. So publishing them again would repeat events for the readers that rely on transactions.
      */
     void recover(Optional<BatchOffset> committed, boolean firstTask) throws SQLException {
-        begin();
+        beginWithRecentDefinition();
         requireEvents();
         if (committed.isPresent()) {
             String batch = committed.get().batch();
@@ -150,6 +163,7 @@ final class OutboxSession implements AutoCloseable {
             outbox.read(connection, events.rowSchema(), 0);
         }
         state.removeAbandoned(connection);
+        // An earlier task's report of a stall and its request for a restart don't apply to this task.
         for (StatusRow statusRow : StatusRow.values()) {
             state.write(connection, statusRow, List.of());
         }
@@ -167,7 +181,7 @@ final class OutboxSession implements AutoCloseable {
 
     /** The queries behind the advice may be slow or forbidden, which must not keep the task from publishing. */
     private void logAdvice(boolean firstTask) throws SQLException {
-        begin();
+        beginWithRecentDefinition();
         try {
             Advice advice = new Advice(outbox, dialect, config);
             advice.plan(connection).ifPresent(firstTask ? LOG::warn : LOG::info);
@@ -185,7 +199,8 @@ final class OutboxSession implements AutoCloseable {
         connection.rollback();
     }
 
-    private void describe() throws SQLException {
+    /** Reads the table's definition, and replaces the fields that depend on it. */
+    private void readDefinition() throws SQLException {
         // The digest is read first, so that a migration between the two steps leaves it outdated.
         List<String> digest = dialect.definitionDigest(connection, config.table());
         Outbox current = dialect.describe(connection, config);
@@ -204,19 +219,20 @@ final class OutboxSession implements AutoCloseable {
         return System.nanoTime() - usedAt > IDLE.toNanos() && !connection.isValid(PING_SECONDS);
     }
 
-    private void begin() throws SQLException {
+    /** Begins a transaction, as {@code dialect.begin} does, and also reads the definition if it is missing or old. */
+    private void beginWithRecentDefinition() throws SQLException {
         usedAt = System.nanoTime();
         dialect.begin(connection);
         // The age is negative if the clock was set back.
         if (outbox == null
                 || Duration.between(describedAt, clock.instant()).abs().compareTo(DEFINITION_AGE) > 0) {
-            describe();
+            readDefinition();
         }
     }
 
     /** Sets a confirmed batch as published and reads the next, in one transaction. */
     Poll poll(Batch confirmed, int limit) throws SQLException {
-        begin();
+        beginWithRecentDefinition();
         if (confirmed.size() > 0 || System.nanoTime() - primaryCheckedAt > IDLE.toNanos()) {
             dialect.requirePrimary(connection);
             primaryCheckedAt = System.nanoTime();
@@ -266,7 +282,7 @@ final class OutboxSession implements AutoCloseable {
         }
         LOG.debug("Repeating the poll, because table {} was altered", config.table());
         try {
-            describe();
+            readDefinition();
         } catch (OptionException e) {
             // The next statement of the migration may mend this, as by adding the new primary key. Otherwise the
             // regular reading of the definition fails the task.
@@ -284,16 +300,21 @@ final class OutboxSession implements AutoCloseable {
      * also ends the retries of a converter.
      */
     void finish(Batch last) throws SQLException {
-        begin();
+        beginWithRecentDefinition();
         dialect.requirePrimary(connection);
         ReadRows sent = last.sent();
-        // Connect commits the offsets of unacknowledged records too, and by those the next task would set their rows as
-        // published if it found the stored batch.
+        // A batch that isn't fully confirmed stays stored, because Kafka may still get more of its rows. The exception
+        // is a batch with an unacknowledged record, to which Kafka gave no offset and which it may not have. Connect
+        // commits the source offset of such a record anyway, so the next task would wrongly set its row as published.
         boolean removeStoredBatch = last.isConfirmed() || last.isUnacknowledged();
         setAsPublished(last, sent, removeStoredBatch);
         connection.commit();
     }
 
+    /**
+     * If the primary key has changed since the rows were read, they are recognised by their digests, and no longer by
+     * the transactions that wrote them.
+     */
     private void setAsPublished(Batch batch, ReadRows rows, boolean removeStoredBatch) throws SQLException {
         boolean sameKey = batch.key().equals(outbox.table().key());
         batchUpdater.setAsPublished(
@@ -302,7 +323,7 @@ final class OutboxSession implements AutoCloseable {
 
     /** Asks the connector to restart the task. */
     void requestRestart() throws SQLException {
-        begin();
+        beginWithRecentDefinition();
         state.write(connection, StatusRow.RESTART, List.of(UUID.randomUUID().toString()));
         connection.commit();
     }

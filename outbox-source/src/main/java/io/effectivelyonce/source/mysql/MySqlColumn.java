@@ -79,6 +79,7 @@ record MySqlColumn(
         return "(" + (nullable ? sql() + " IS NULL OR " : "") + sql() + " <= now(6))";
     }
 
+    /** The condition is only shown in advice. Its zone is an example, which the user replaces. */
     @Override
     public String isDueInLocalTime() {
         return "(" + (nullable ? sql() + " IS NULL OR " : "") + sql()

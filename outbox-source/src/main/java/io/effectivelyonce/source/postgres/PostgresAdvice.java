@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/** Advice in PostgreSQL's SQL. */
+/**
+ * Advice in PostgreSQL's SQL. {@code FAMILY} is a WITH clause for the table {@code family}, which lists the outbox with
+ * its partitions and child tables. {@code REPEAT} tells the user to repeat a step whose lock has timed out.
+ */
 final class PostgresAdvice implements TableAdvice {
     /**
      * The sequence of a column is its serial sequence, or one that its default calls. The parameters are the table and
@@ -80,6 +83,10 @@ final class PostgresAdvice implements TableAdvice {
         return Sql.text(connection, KEEPS_NO_ROWS.formatted(name), name).isPresent();
     }
 
+    /**
+     * New rows get the numbers from 1 upwards. The pending rows must come before them, so they are numbered backwards
+     * from -1, which keeps their order.
+     */
     @Override
     public String addSerial(String column) {
         String backwards = PostgresReader.sortKeys(table).stream()
@@ -130,13 +137,14 @@ final class PostgresAdvice implements TableAdvice {
         if (!hasIndexForPolls(connection, condition)) {
             String columns = table.order().sql()
                     + table.rows().due().map(due -> ", " + due.dueTime()).orElse("");
-            advice.add("Each poll may read all of " + createIndex(connection, columns, condition));
+            advice.add("Each poll may read all of " + tableNameAndIndexAdvice(connection, columns, condition));
         }
         Optional<PostgresColumn> published = table.rows().publishedColumn().filter(column -> config.deletesLater());
         if (published.isPresent()
                 && Sql.texts(connection, INDEXES, name, published.get().name()).isEmpty()) {
             String column = published.get().sql();
-            advice.add("Each cleanup reads all of " + createIndex(connection, column, column + " IS NOT NULL"));
+            advice.add("Each cleanup reads all of "
+                    + tableNameAndIndexAdvice(connection, column, column + " IS NOT NULL"));
         }
         return advice;
     }
@@ -181,10 +189,13 @@ final class PostgresAdvice implements TableAdvice {
     }
 
     /**
-     * A partitioned table can't be indexed concurrently, but its partitions can. The table's own index then adopts
+     * Completes a sentence that ends with the table's name, and adds the SQL that creates the index.
+     *
+     * <p>A partitioned table can't be indexed concurrently, but its partitions can. The table's own index then adopts
      * theirs and builds nothing. Each step has its own line, because it must not share a transaction.
      */
-    private String createIndex(Connection connection, String columns, String condition) throws SQLException {
+    private String tableNameAndIndexAdvice(Connection connection, String columns, String condition)
+            throws SQLException {
         String definition = " (" + columns + ")" + (condition.equals("true") ? "" : " WHERE " + condition);
         if (!config.connection().database().isPartitioned(connection, table.name())) {
             return table.name() + ". " + CONCURRENTLY + " Run: CREATE INDEX CONCURRENTLY ON " + name + definition + ";";
