@@ -23,6 +23,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+/**
+ * Checks the chosen dead letters, shows the plan, and with {@code --execute} writes them. A dead letter is
+ * <em>open</em> if its record has since neither had its effect nor been dismissed. Only open ones are written.
+ *
+ * <p>The superclasses provide the {@code sink}, the {@code report} that is printed, the options {@code execute} and
+ * {@code force}, and the {@code steps} that all repairs share. A <em>decision</em> is the stored record of what an
+ * operator has done with a record.
+ */
 @Command(
         name = "redrive",
         description = "Writes dead letters to their sink's target, under their original event ids.",
@@ -40,6 +48,7 @@ final class RedriveCommand extends AbstractWriteCommand {
 
     @Override
     int repair() {
+        // A rehearsal writes to another target than the running connector's, so it must store no decisions.
         steps.recogniseRehearsal();
         Optional<byte[]> value = valueFile.map(ConfigFiles::bytes);
         SinkEvidence evidence = selection.readToChange(sink, report);
@@ -47,10 +56,12 @@ final class RedriveCommand extends AbstractWriteCommand {
         List<RecordEvidence> open =
                 chosen.stream().filter(RecordEvidence::isOpen).toList();
         if (open.isEmpty()) {
+            // Naming dead letters that have all had their effect is a success, so that the command can be repeated.
             return selection.noneIsOpen(chosen, RecordState::isDone, report);
         }
         List<RecordEvidence> toWrite =
                 value.map(bytes -> correctAll(evidence, open, bytes)).orElse(open);
+        // This adds to each record's evidence the later record that it would undo, which its row shows as a risk.
         evidence.prepareWriting(toWrite);
         List<ReportRow> rows = toWrite.stream().map(this::row).toList();
         report.json(
@@ -59,11 +70,7 @@ final class RedriveCommand extends AbstractWriteCommand {
         report.summary("events", rows, row -> row.has("risk"));
         refuseTimestampsOfQueue(toWrite);
         if (value.isPresent() && toWrite.get(0).invalid().isEmpty()) {
-            report.table(
-                    "effects",
-                    new Preview(sink, /* showsValues= */ true)
-                            .of(toWrite.get(0).recordToWrite())
-                            .orElse(List.of()));
+            reportEffects(toWrite.get(0));
         }
         refuseRisks(rows);
         String what = valueFile
@@ -80,7 +87,18 @@ final class RedriveCommand extends AbstractWriteCommand {
         return writeEach(toWrite, each -> repairs(evidence).write(each, kind, force));
     }
 
-    /** This refuses even with --force, because the sink would write a wrong version, day or name for certain. */
+    private void reportEffects(RecordEvidence corrected) {
+        report.table(
+                "effects",
+                new Preview(sink, /* showsValues= */ true)
+                        .of(corrected.recordToWrite())
+                        .orElse(List.of()));
+    }
+
+    /**
+     * Refuses records whose timestamp the dead letter queue may have replaced, if the sink needs the original one. This
+     * refuses even with --force, because the sink would write a wrong version, day or name for certain.
+     */
     private void refuseTimestampsOfQueue(List<RecordEvidence> toWrite) {
         List<RecordEvidence> refused = toWrite.stream()
                 .filter(each -> sink.records().refusesTimestampOf(each.recordToWrite()))

@@ -32,6 +32,11 @@ import org.apache.kafka.common.KafkaException;
 /**
  * The configurations that a sink had before its present one, as far as the workers' config topic still has them. They
  * are the only evidence that a record without a claim was filtered, or that a delivery table is older than its rows.
+ *
+ * <p>A claim is the row in which a sink has stored an event's id, and the delivery table has a row for each request
+ * that a sink has sent. A {@link Finding} says what the sink's target shows of a record. The sink has <em>committed
+ * past</em> a record if its committed offset is above the record's. An edit is <em>harmful</em> if one of the sink's
+ * rules for changed options names it, as for a change of the versions' source.
  */
 final class ConfigHistory {
     /** Tasks may go on for this long with a configuration that was replaced. */
@@ -50,7 +55,8 @@ final class ConfigHistory {
     /** The sink with today's configuration. It is null only in a history that wasn't read, and so has no entries. */
     private Sink present;
 
-    private boolean isReadable = true;
+    /** Is false if the config topic can't be read, or has no configuration of this connector. */
+    private boolean isKnown = true;
 
     /** Since when the options {@code delivery.*} have been today's; {@code Long.MAX_VALUE} if that is unknown. */
     private long deliveryTableSince = Long.MAX_VALUE;
@@ -91,7 +97,7 @@ final class ConfigHistory {
         String text = "the workers' config topic can't be read (" + cause
                 + "), so it is unknown whether an earlier configuration of " + sink.name()
                 + " filtered a record; " + remedy;
-        empty.isReadable = false;
+        empty.isKnown = false;
         empty.present = sink;
         empty.warning = Optional.of(text);
         return empty;
@@ -102,7 +108,7 @@ final class ConfigHistory {
         ConfigHistory history = new ConfigHistory();
         history.present = sink;
         // A topic that lacks even the present configuration is that of other workers.
-        history.isReadable = !stored.isEmpty();
+        history.isKnown = !stored.isEmpty();
         Map<String, String> today =
                 ConfigFiles.under("delivery.", sink.connector().config());
         for (int i = 0; i < stored.size(); i++) {
@@ -110,9 +116,10 @@ final class ConfigHistory {
                     new ObjectMapper().readTree(stored.get(i).value()).path("properties"));
             // The first configuration has replaced none, so it was in force at once.
             long inForce = stored.get(i).timestamp() + (i == 0 ? 0 : RESTART.toMillis());
-            history.deliveryTableSince = ConfigFiles.under("delivery.", options).equals(today)
-                    ? Math.min(history.deliveryTableSince, inForce)
-                    : Long.MAX_VALUE;
+            boolean hasTodaysTable = ConfigFiles.under("delivery.", options).equals(today);
+            // The time is the beginning of the last unbroken series of configurations with today's delivery options.
+            history.deliveryTableSince =
+                    hasTodaysTable ? Math.min(history.deliveryTableSince, inForce) : Long.MAX_VALUE;
             if (i + 1 < stored.size()) {
                 long end = stored.get(i + 1).timestamp();
                 sink.cluster()
@@ -125,9 +132,11 @@ final class ConfigHistory {
 
     /** Returns when the last configuration was replaced that had set the option to another value. */
     Optional<Instant> lastReplaced(String option, String today) {
-        List<String> same = List.of("", today.strip());
+        // An option that was not set is read as an empty text.
+        List<String> unsetOrSame = List.of("", today.strip());
         return replaced.descendingMap().entrySet().stream()
-                .filter(then -> !same.contains(then.getValue().connector().written(option)))
+                .filter(then ->
+                        !unsetOrSame.contains(then.getValue().connector().written(option)))
                 .map(then -> Instant.ofEpochMilli(then.getKey()))
                 .findFirst();
     }
@@ -144,7 +153,7 @@ final class ConfigHistory {
         List<String> lines = lastInForce.entrySet().stream()
                 .map(each -> "at " + each.getValue() + ", " + each.getKey())
                 .toList();
-        return isReadable ? Optional.of(lines) : Optional.empty();
+        return isKnown ? Optional.of(lines) : Optional.empty();
     }
 
     /** Returns whether a record with this timestamp can have been read while the versions had another source. */
@@ -153,8 +162,9 @@ final class ConfigHistory {
                 .anyMatch(end -> editsAt(end).changeVersions());
     }
 
+    /** Returns the edits between the configuration that was replaced at this time and today's. */
     private OptionEdits editsAt(long end) {
-        return edits.computeIfAbsent(end, first -> new OptionEdits(replaced.get(end), present));
+        return edits.computeIfAbsent(end, absent -> new OptionEdits(replaced.get(end), present));
     }
 
     /**
@@ -175,7 +185,7 @@ final class ConfigHistory {
      */
     Optional<Judgement> judge(InspectedRecord record, SinkOffsets offsets) {
         if (RecordPosition.isRestamped(record.raw())) {
-            // A queue's timestamp doesn't show which configuration was in force for the record.
+            // The timestamp may be the dead letter queue's, which doesn't show which configuration was in force.
             return Optional.empty();
         }
         Finding finding = record.evidence().finding();
@@ -183,7 +193,8 @@ final class ConfigHistory {
             return Judgement.is(RecordState.FILTERED, "the configuration of its time excluded it");
         }
         // UNCOVERED means that all rows of the delivery table are newer than the record.
-        // A sink that begins at the end of its topics skips the records that arrive while it starts.
+        // That is a contradiction only with the reset to the earliest offset, because a sink that begins at the end of
+        // its topics skips the records that arrive while it starts.
         if (finding == Finding.UNCOVERED
                 && offsets.reset().equals(SinkOffsets.EARLIEST)
                 && record.raw().timestamp() > deliveryTableSince) {

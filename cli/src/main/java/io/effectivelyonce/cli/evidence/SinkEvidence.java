@@ -36,10 +36,25 @@ import org.apache.kafka.common.TopicPartition;
  * <p>A claim is the row in which the sink has stored an event's id. {@link #gather} looks each record up by itself. The
  * other methods then compare records: with those that share their id, and with later ones that write the same row or
  * document.
+ *
+ * <p>Such a <em>later record</em> shows that a record without an effect was superseded, or that writing it now would
+ * undo something. A {@link LaterRecordSearch} collects records with {@code add}, which returns whether the record
+ * overwrites anything and so was included. When it finishes, it reads the topics and stores what it finds in each
+ * record's evidence. It searches {@link Among#ALL} records, or only the {@link Among#CLAIMED} ones.
+ *
+ * <p>A <em>decision</em> is the stored record of a repair, such as a skip, a dismissal or a corrected value. A
+ * {@link Finding} says what the sink's target shows of a record. A sink has a consumer name if it stores claims.
  */
 public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions decisions, DeadLetterQueue queue) {
 
-    /** Prepares for checking any records of the sink. */
+    /**
+     * A version fails to protect a row in two ways. A row without a version is OVERWRITTEN by any record, and a deleted
+     * row whose delete isn't remembered is INSERTED again.
+     */
+    private static final Set<UnversionedRow> OVERWRITTEN_OR_INSERTED =
+            Set.of(UnversionedRow.OVERWRITTEN, UnversionedRow.INSERTED);
+
+    /** Prepares for checking any records of the sink, and keeps the contents of no dead letter. */
     public SinkEvidence(Sink sink) {
         this(sink, original -> false);
         queue().requireWhole();
@@ -61,10 +76,10 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     public static Optional<RecordEvidence> ofTable(Sink sink, String id) {
         return new SinkEvidence(
                         new LiveEvidenceSource(sink),
-                        new SinkOffsets(Map.of(), SinkOffsets.EARLIEST, false),
+                        new SinkOffsets(Map.of(), SinkOffsets.EARLIEST, /* running= */ false),
                         new Decisions(List.of(), Optional.empty()),
                         new DeadLetterQueue(sink.name()))
-                .expired(Optional.empty(), Optional.of(id));
+                .expired(/* fingerprint= */ Optional.empty(), Optional.of(id));
     }
 
     /** Returns the same evidence as if the sink had committed other offsets. */
@@ -84,7 +99,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
 
     /** Returns the evidence for each record, in the order of the records. */
     public List<RecordEvidence> assess(List<ConsumerRecord<byte[], byte[]>> records) {
-        return assess(records, partition -> true);
+        return assess(records, /* isSearched= */ partition -> true);
     }
 
     /**
@@ -115,7 +130,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * must write those of a partition in offset order.
      */
     public void prepareWriting(List<RecordEvidence> records) {
-        UnversionedRow.lookUp(records, source, Set.of(UnversionedRow.OVERWRITTEN, UnversionedRow.INSERTED));
+        UnversionedRow.lookUp(records, source, OVERWRITTEN_OR_INSERTED);
         Set<RecordPosition> written =
                 records.stream().map(RecordEvidence::position).collect(Collectors.toSet());
         LaterRecordSearch search = new LaterRecordSearch(this, record -> written.contains(record.position()));
@@ -151,12 +166,12 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
                         : new Evidence(Finding.UNPROTECTED, "its record has expired"));
         return Optional.of(new RecordEvidence(
                 this,
-                Optional.empty(),
+                /* inKafka= */ Optional.empty(),
                 id,
-                Optional.empty(),
+                /* correction= */ Optional.empty(),
                 target,
                 related,
-                Optional.empty(),
+                /* rejection= */ Optional.empty(),
                 ReadState.EXPIRED,
                 new Context()));
     }
@@ -199,7 +214,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * later records comes out of order, and without its value. The action must not read from Kafka.
      */
     public void read(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
-        readPostponing(ranges, record -> false, action);
+        readPostponing(ranges, /* postpone= */ record -> false, action);
     }
 
     /**
@@ -207,7 +222,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * record.
      */
     public ReplayPlan planReading(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
-        return planReading(ranges, record -> false, action);
+        return planReading(ranges, /* isLeftOpen= */ record -> false, action);
     }
 
     /** Returns the same plan for a repair that moves the offset past some open dead letters without writing them. */
@@ -215,9 +230,8 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
             List<OffsetRange> ranges, Predicate<RecordEvidence> isLeftOpen, Consumer<RecordEvidence> action) {
         ReplayPlan plan = new ReplayPlan();
         // Without claims, an absent row comes back only for a while, because the sink repeats its later delete too.
-        Set<UnversionedRow> harmful = source.consumerName().isPresent()
-                ? Set.of(UnversionedRow.OVERWRITTEN, UnversionedRow.INSERTED)
-                : Set.of(UnversionedRow.OVERWRITTEN);
+        Set<UnversionedRow> harmful =
+                source.consumerName().isPresent() ? OVERWRITTEN_OR_INSERTED : Set.of(UnversionedRow.OVERWRITTEN);
         Predicate<RecordEvidence> isWrittenByReplay = record -> ReplayEffect.isWrittenLate(record)
                 && ReplayEffect.isCertainlyFirst(record)
                 && ranges.stream().anyMatch(range -> range.contains(record.position()));
@@ -230,8 +244,12 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     }
 
     /**
-     * A record that may have had its effect can undo only a later one with a claim. Otherwise the sink's ids have
-     * changed, and it applies that one again too.
+     * Adds the record to the search if it needs a later record, and returns whether it was added.
+     *
+     * <p>A record is <em>written late</em> if the sink would write it now, after it has already read later ones. If it
+     * is <em>certainly first</em>, which means that it has had no effect yet, it can undo any later record. Otherwise
+     * it can undo only one with a claim: a later record without a claim shows that the sink's ids have changed, so the
+     * sink applies that record again too.
      */
     private static boolean addToReplaySearch(RecordEvidence record, LaterRecordSearch search) {
         if (ReplayEffect.isWrittenLate(record)) {
@@ -262,7 +280,8 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * for a record if the index has exactly that correction under the record's version.
      */
     private RecordEvidence withCorrectionOfDuplicate(RecordEvidence record) {
-        if (!record.shows(Finding.OTHER_CONTENT) && !record.shows(Finding.REPLACEABLE)) {
+        boolean versionHasOtherContent = record.shows(Finding.OTHER_CONTENT) || record.shows(Finding.REPLACEABLE);
+        if (!versionHasOtherContent) {
             return record;
         }
         return decisions

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -95,15 +96,19 @@ public final class RemovedRecords {
         }
     }
 
-    /** Adds those parts of a gap to the losses that are not known yet and that held records. The gap may be empty. */
+    /**
+     * Adds those parts of a gap to the losses that are not known yet and that held records. The gap may be empty. A
+     * part whose contents are unknown goes to {@link #maybeMarkers} instead.
+     */
     private void addGap(OffsetRange gap, Certainty certainty, OffsetRange present) {
-        losses.add(gap, certainty == Certainty.CERTAIN, part -> {
+        Predicate<OffsetRange> heldRecords = part -> {
             Contents contents = contentsOf(part, present);
             if (contents == Contents.UNKNOWN) {
                 maybeMarkers.add(part);
             }
             return contents == Contents.RECORDS;
-        });
+        };
+        losses.add(gap, certainty == Certainty.CERTAIN, heldRecords);
     }
 
     /**

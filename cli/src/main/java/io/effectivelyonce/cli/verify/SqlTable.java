@@ -48,6 +48,9 @@ import java.util.stream.Stream;
  * SELECT CAST(t.`a` AS CHAR), CAST(t.`b` AS CHAR) FROM orders t
  * WHERE (t.`a` > ? OR t.`a` = ? AND t.`b` > ?) ORDER BY t.`a`, t.`b` LIMIT 1000
  * }</pre>
+ *
+ * <p>A key is a list of texts, one for each of its columns. It is <em>canonical</em> if each text has the one spelling
+ * that {@link ValueKind#canonical} gives all texts of a value, so that keys from different servers can be compared.
  */
 final class SqlTable {
     static final int PAGE = 1_000;
@@ -68,6 +71,7 @@ final class SqlTable {
     /** The type of a computed column, whose name is its SQL. */
     private static final String COMPUTED = "(computed)";
 
+    /** @param type the server's name for the type, or {@link #COMPUTED} */
     record Column(String name, ValueKind kind, String type) {}
 
     /** A row with its key and its values by column name. A null value stands for SQL's NULL. */
@@ -85,21 +89,30 @@ final class SqlTable {
     private static final String POSTGRES_SCHEMA = """
             SELECT nspname::text FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
             WHERE pg_class.oid = to_regclass(?)""";
+
+    /** The columns of the primary key in their order. Those after {@code indnkeyatts} are only INCLUDE columns. */
     private static final String POSTGRES_KEY = """
             SELECT attname FROM pg_index, unnest(indkey::int[]) WITH ORDINALITY AS part (number, place), pg_attribute
             WHERE indrelid = to_regclass(?) AND indisprimary AND attrelid = indrelid AND attnum = number
                 AND place <= indnkeyatts ORDER BY place""";
 
+    /** The first column of each index. A partial index counts only if its condition is a single IS NOT NULL. */
     private static final String POSTGRES_INDEXED = """
             SELECT attname FROM pg_index JOIN pg_attribute ON attrelid = indrelid AND attnum = indkey[0]
             WHERE indrelid = to_regclass(?) AND indisvalid
                 AND coalesce(pg_get_expr(indpred, indrelid) ~ '^\\(\\S+ IS NOT NULL\\)$', true)""";
+
     private static final String POSTGRES_TABLES = """
             SELECT nspname::text, relname::text FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
             WHERE relkind IN ('r', 'p') AND NOT relispartition AND nspname !~ '^(pg_|information_schema$)'""";
     private static final String MYSQL_TABLES = """
             SELECT table_schema, table_name FROM information_schema.tables
             WHERE table_type = 'BASE TABLE' AND table_schema NOT IN ('mysql', 'performance_schema', 'sys')""";
+
+    /**
+     * Estimates the rows of a table and its partitions. The statistics may be missing or old, so it counts at least one
+     * row for every 1000 bytes.
+     */
     private static final String POSTGRES_SIZE = """
             SELECT sum(greatest(reltuples, pg_relation_size(oid) / 1000))::bigint FROM pg_class
             WHERE oid = to_regclass(?) OR oid IN (SELECT relid FROM pg_partition_tree(to_regclass(?)))""";
@@ -155,6 +168,7 @@ final class SqlTable {
             }
         }
         List<Column> found = selectedColumns(connection, selected.toString());
+        // The drivers report an enum or a set as CHAR, so these two types are taken from the definition.
         found.replaceAll(column -> {
             Column declared = new Column(column.name(), column.kind(), types.getOrDefault(column.name(), ""));
             return isSortedByNumber(declared) ? declared : column;
@@ -260,6 +274,7 @@ final class SqlTable {
                 ? new Clause(" WHERE " + sql(key.get(0)) + " >= ?", List.of(argument(key.get(0), from.get())))
                 : new Clause("", List.of());
         while (true) {
+            // The next rows are read with one statement, or with several smaller ones if their sizes require that.
             List<Integer> limits = bytes.isPresent()
                     ? partSizes(select(key, List.of(bytes.get()), where.append(order + size)), bytes.get(), size)
                     : List.of(size);
@@ -305,22 +320,24 @@ final class SqlTable {
     /**
      * Divides a number of rows into parts of at most {@link #PAGE_BYTES}, or of one row.
      *
-     * @param first the first of those rows with their sizes; null stands for a row that doesn't exist
+     * @param measured the rows with their sizes, in which null stands for a row that doesn't exist
+     * @param total the number to divide; if fewer rows were measured, the last part gets the rest
+     * @return the number of rows in each part
      */
-    private static List<Integer> partSizes(List<TableRow> first, Column bytes, int total) {
+    private static List<Integer> partSizes(List<TableRow> measured, Column bytes, int total) {
         List<Integer> sizes = new ArrayList<>();
         int start = 0;
         long sum = 0;
-        for (int i = 0; i < first.size(); i++) {
-            long more = first.get(i) == null
+        for (int i = 0; i < measured.size(); i++) {
+            long rowBytes = measured.get(i) == null
                     ? MISSING_ROW_BYTES
-                    : Long.parseLong(first.get(i).values().get(bytes.name()));
-            if (i > start && sum + more > PAGE_BYTES) {
+                    : Long.parseLong(measured.get(i).values().get(bytes.name()));
+            if (i > start && sum + rowBytes > PAGE_BYTES) {
                 sizes.add(i - start);
                 start = i;
                 sum = 0;
             }
-            sum += more;
+            sum += rowBytes;
         }
         sizes.add(total - start);
         return sizes;
@@ -404,24 +421,25 @@ final class SqlTable {
         if (postgres || !column.type().equals("TIMESTAMP") || time.isEmpty()) {
             return sql + " = " + literal;
         }
-        // MySQL reads a literal in the session's time zone. The range only lets it use the key's index.
-        BigDecimal seconds = BigDecimal.valueOf(ChronoUnit.MICROS.between(Instant.EPOCH, time.get()), 6);
+        // MySQL reads a literal in the session's time zone, so UNIX_TIMESTAMP makes the exact comparison. The range
+        // only lets MySQL use the key's index.
+        BigDecimal seconds = BigDecimal.valueOf(ChronoUnit.MICROS.between(Instant.EPOCH, time.get()), /* scale= */ 6);
         return "%1$s BETWEEN %2$s - INTERVAL 1 DAY AND %2$s + INTERVAL 1 DAY AND UNIX_TIMESTAMP(%1$s) = %3$s"
                 .formatted(sql, literal, seconds.toPlainString());
     }
 
-    /** Removes the trailing spaces from those parts of a key whose columns have a fixed length. */
-    static List<String> unpadded(List<Column> key, List<String> parts) {
-        return IntStream.range(0, parts.size())
-                .mapToObj(i -> key.get(i).kind().unpadded(parts.get(i)))
+    /** Removes the trailing spaces from those texts of a key whose columns have a fixed length. */
+    static List<String> unpadded(List<Column> key, List<String> texts) {
+        return IntStream.range(0, texts.size())
+                .mapToObj(i -> key.get(i).kind().unpadded(texts.get(i)))
                 .toList();
     }
 
-    /** Returns whether each part is the canonical text of a value that its column could have. */
-    static boolean fits(List<Column> key, List<String> parts) {
-        return parts.size() == key.size()
+    /** Returns whether each text of a key is the canonical text of a value that its column could have. */
+    static boolean fits(List<Column> key, List<String> texts) {
+        return texts.size() == key.size()
                 && IntStream.range(0, key.size())
-                        .allMatch(i -> key.get(i).kind().canonical(parts.get(i)).equals(Optional.of(parts.get(i))));
+                        .allMatch(i -> key.get(i).kind().canonical(texts.get(i)).equals(Optional.of(texts.get(i))));
     }
 
     /** Converts a text that {@link #asText} has read into the argument with which the server finds that value. */
@@ -445,6 +463,7 @@ final class SqlTable {
     /** @param rest all that follows the table's name and its alias {@code t} */
     private List<TableRow> select(List<Column> key, List<Column> wanted, Clause rest) {
         List<Object> arguments = rest.arguments();
+        // The sorted values are read too, because the condition for the next page needs them.
         List<Column> all = Stream.of(key.stream(), key.stream().map(this::sortedValue), wanted.stream())
                 .flatMap(Function.identity())
                 .distinct()
@@ -474,12 +493,12 @@ final class SqlTable {
         for (int i = 0; i < all.size(); i++) {
             values.put(all.get(i).name(), row.getString(i + 1));
         }
-        List<String> parts = new ArrayList<>();
+        List<String> texts = new ArrayList<>();
         for (Column column : key) {
             String text = String.valueOf(values.get(column.name()));
-            parts.add(column.kind().canonical(text).orElse(text));
+            texts.add(column.kind().canonical(text).orElse(text));
         }
-        return new TableRow(parts, values);
+        return new TableRow(texts, values);
     }
 
     /**
@@ -506,7 +525,7 @@ final class SqlTable {
 
     /**
      * Returns the SQL for a column. A {@code timetz} is converted to UTC as Debezium does, because PostgreSQL treats
-     * the same time in two zones as unequal. That conversion would turn the end of the day into its beginning.
+     * the same time in two zones as unequal. The CASE leaves 24:00 alone, which the conversion would turn into 00:00.
      */
     private String sql(String qualifier, Column column) {
         String quoted = qualifier + name.syntax().quoted(column.name());
