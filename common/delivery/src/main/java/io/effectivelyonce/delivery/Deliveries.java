@@ -47,6 +47,11 @@ import org.slf4j.LoggerFactory;
  * <p>Used only by the delivery thread, on which all callbacks run too. The callbacks of {@code sender.prepare},
  * {@code store.claim} and {@code store.storeResult} may run later, or before those calls return, so each caller changes
  * its state before the call. All times are on the clock {@link #nanos}.
+ *
+ * <p>A claim comes with a <em>lease</em>, which is the time during which no other attempt may claim the event. A
+ * delivery is <em>active</em> until its partition is revoked. Its turn ends with {@link #finish} or {@link #reject},
+ * which give it its outcome, or with {@link #retry}, which puts it back into the queue. If it has the claim,
+ * {@link #storeResult} comes first.
  */
 final class Deliveries<R extends Request> {
     private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
@@ -144,6 +149,7 @@ final class Deliveries<R extends Request> {
         }
         long pause = limits.pauseLeft(now);
         if (pause > 0 && hasFailing() && !isStopped()) {
+            // A duplicate needs no request, so it can get its outcome while the requests pause.
             duplicates.proceed();
         }
         long next = pause > 0 ? pause : queue.untilDue(now);
@@ -152,8 +158,9 @@ final class Deliveries<R extends Request> {
 
     private void beginNext(long now) {
         while (!isStopped() && !preparing && limits.canClaim(claimed.size(), now)) {
-            Optional<Delivery<R>> next =
-                    health.isProbing() && health.allFail() ? queue.nextProbe(now) : queue.next(now);
+            // A probe is a single request that tests whether the receiver works again, after several records failed.
+            boolean needsProbe = health.isProbing() && health.allFail();
+            Optional<Delivery<R>> next = needsProbe ? queue.nextProbe(now) : queue.next(now);
             if (next.isEmpty()) {
                 return;
             }
@@ -180,17 +187,19 @@ final class Deliveries<R extends Request> {
                     preparing = false;
                     claim(delivery);
                 },
-                failure -> {
-                    preparing = false;
-                    health.failed(delivery, failure, now, nanos.getAsLong());
-                    delivery.failures().countAttempt(failure);
-                    if (policy.noAttemptLeft(delivery, now).isPresent()) {
-                        // Only the table can say whether the record is a duplicate, and it records the rejection.
-                        claim(delivery);
-                    } else {
-                        retry(delivery, afterFailure(delivery, failure, nanos.getAsLong()), failure.message());
-                    }
-                });
+                failure -> onPrepareFailed(delivery, failure, now));
+    }
+
+    private void onPrepareFailed(Delivery<R> delivery, AttemptResult failure, long began) {
+        preparing = false;
+        health.failed(delivery, failure, began, nanos.getAsLong());
+        delivery.failures().countAttempt(failure);
+        if (policy.noAttemptLeft(delivery, began).isPresent()) {
+            // Only the table can say whether the record is a duplicate, and it records the rejection.
+            claim(delivery);
+        } else {
+            retry(delivery, afterFailure(delivery, failure, nanos.getAsLong()), failure.message());
+        }
     }
 
     private void claim(Delivery<R> delivery) {
@@ -209,7 +218,9 @@ final class Deliveries<R extends Request> {
     }
 
     /**
-     * Decides from the store's answer whether the request is sent.
+     * Decides from the store's answer whether the request is sent. {@code Given} grants the claim, {@code Sent} means
+     * that the event was delivered earlier, and {@code TooOld} that the store may have forgotten it. Of the answers
+     * that {@code errorFor} doesn't turn into a rejection, the only other one says that another attempt has the claim.
      *
      * @param asked when the store was asked; the lease has begun no earlier
      */
@@ -225,22 +236,25 @@ final class Deliveries<R extends Request> {
         if (rejection.isPresent()) {
             reject(delivery, rejection.get());
         } else if (answer instanceof ClaimResponse.Given given) {
-            delivery.claimed(unfinished.get(delivery), given, asked, nanos.getAsLong());
-            Optional<RecordException> exhausted = policy.noAttemptLeft(delivery, asked);
-            if (exhausted.isPresent()) {
-                storeRejection(delivery, exhausted.get());
-            } else if (delivery.isActive()) {
-                claimed.add(new Claimed<>(delivery, asked + DeliveryConfig.SEND_WITHIN.toNanos()));
-                sendClaimed();
-            } else {
-                // The event is released at once, because the partition's new task waits for it.
-                release(delivery, asked, REVOKED);
-            }
-
+            onGiven(delivery, given, asked);
         } else if (answer instanceof ClaimResponse.TooOld) {
             finish(delivery, Outcome.FILTERED);
         } else {
             retry(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt has claimed its event");
+        }
+    }
+
+    private void onGiven(Delivery<R> delivery, ClaimResponse.Given given, long asked) {
+        delivery.claimed(unfinished.get(delivery), given, asked, nanos.getAsLong());
+        Optional<RecordException> exhausted = policy.noAttemptLeft(delivery, asked);
+        if (exhausted.isPresent()) {
+            storeRejection(delivery, exhausted.get());
+        } else if (delivery.isActive()) {
+            claimed.add(new Claimed<>(delivery, asked + DeliveryConfig.SEND_WITHIN.toNanos()));
+            sendClaimed();
+        } else {
+            // The event is released at once, because the partition's new task waits for it.
+            release(delivery, asked, REVOKED);
         }
     }
 
@@ -293,6 +307,7 @@ final class Deliveries<R extends Request> {
                 delivery.clearDoubt();
                 sendRequest(delivery, now);
             }
+            // The sender asks the receiver whether it has processed the request.
             case RECONCILE -> sender.reconcile(delivery, beginAttempt(delivery, now));
             case SKIP -> storeFailure(delivery, RequestStatus.UNKNOWN, () -> finish(delivery, Outcome.FILTERED));
             case FAIL ->
@@ -302,8 +317,9 @@ final class Deliveries<R extends Request> {
     }
 
     /**
-     * Only this counts as an attempt in the delivery table, and a question to the receiver doesn't. Otherwise two
-     * duplicates of an event would take each other's questions for new requests, and the settling time would never end.
+     * Sends the request, which counts as an attempt in the delivery table. The question of {@code sender.reconcile}
+     * doesn't count. The receiver's "no" to it is trusted only some time after the last attempt, and two duplicates of
+     * an event would restart that time for each other with every question.
      */
     private void sendRequest(Delivery<R> delivery, long now) {
         delivery.attempted();
@@ -340,6 +356,7 @@ final class Deliveries<R extends Request> {
             delivery.addDoubt(sent, now, result.message());
         }
         if (result.atOnce()) {
+            // Such a result needs no pause before the next attempt, and doesn't count as a failure.
             release(delivery, now, result.message());
             return;
         }
@@ -353,6 +370,7 @@ final class Deliveries<R extends Request> {
         if (rejection.isPresent()) {
             storeRejection(delivery, rejection.get());
         } else if (!isStopped() && unknownRequests.endsAttempts() && !policy.isHarmlessToSend(delivery, now)) {
+            // behavior.on.unknown says to skip or to fail, which needs no pause and no further claim.
             decideUnknown(delivery, now);
         } else {
             release(delivery, afterFailure(delivery, result, now), result.message());
@@ -366,8 +384,8 @@ final class Deliveries<R extends Request> {
         } catch (ConnectException timeout) {
             results.fail(timeout); // the thread continues, to record the requests in flight
         }
-        return now
-                + Math.max(delivery.lengthenPause(!policy.limitsAttempts()).toNanos(), policy.requestedPause(result));
+        Duration backoff = delivery.lengthenPause(/* withJitter= */ !policy.limitsAttempts());
+        return now + Math.max(backoff.toNanos(), policy.requestedPause(result));
     }
 
     private void storeRejection(Delivery<R> delivery, RecordException rejection) {
@@ -383,6 +401,7 @@ final class Deliveries<R extends Request> {
      * Stores a result other than {@code sent}. A request in doubt is stored as unknown, whatever {@code status} says.
      */
     private void storeFailure(Delivery<R> delivery, RequestStatus status, Runnable then) {
+        // An attempt that has sent nothing is not counted, or other tasks would see a new request in doubt.
         if (delivery.takeBackAttempt()) {
             unfinished.put(delivery, unfinished.get(delivery).notSent());
         }

@@ -21,6 +21,11 @@ import java.util.random.RandomGenerator;
  * it.
  *
  * <p>None of the methods changes anything. All times are on the clock of {@link System#nanoTime()}.
+ *
+ * <p>Of the outcomes of an attempt, INVALID rejects the record at once. REFUSED means that the receiver refuses this
+ * request, FAILED that it responds with an error that may be temporary, and MISCONFIGURED that it refuses the account,
+ * the address or the method. A "not found" has two readings: while other requests succeed, this record's
+ * <em>address</em> is unknown to the receiver; while none does, a gateway may have lost its <em>route</em>.
  */
 final class RetryPolicy {
 
@@ -31,7 +36,8 @@ final class RetryPolicy {
     private static final int REFUSALS_OF_ADDRESS = 8;
 
     /**
-     * For a record that alone is refused as if the credentials or the configuration were wrong, for the same reason.
+     * For a record that alone is refused as if the credentials or the configuration were wrong, which can also happen
+     * while a new release is rolled out.
      */
     private static final int REFUSALS_OF_CONFIGURATION = 8;
 
@@ -58,8 +64,8 @@ final class RetryPolicy {
     private final int refusalsOfRoute;
 
     /**
-     * Whether there is a delivery table, which is also for receivers where even a second PUT or DELETE has a second
-     * effect.
+     * Whether there is a delivery table. With one, an idempotent method doesn't count as harmless, because the table is
+     * also used for receivers where a second PUT or DELETE has a second effect.
      */
     private final boolean hasTable;
 
@@ -100,11 +106,9 @@ final class RetryPolicy {
 
     /** Advice for the log about a record that waits: the task can't commit past it. */
     String advice(AttemptResult result) {
-        return !hasTable
-                        && !limitsAttempts()
-                        && recordTimeout.isEmpty()
-                        && (result.outcome() == AttemptOutcome.FAILED
-                                || result.outcome() == AttemptOutcome.MISCONFIGURED)
+        boolean retriesForever = !limitsAttempts() && recordTimeout.isEmpty();
+        boolean mayLast = result.outcome() == AttemptOutcome.FAILED || result.outcome() == AttemptOutcome.MISCONFIGURED;
+        return !hasTable && retriesForever && mayLast
                 ? ". If this lasts, set " + DeliveryOptions.RECORD_TIMEOUT
                         + ", because a restart sends the records after this one again"
                 : "";
@@ -114,7 +118,8 @@ final class RetryPolicy {
      * The error with which the record is rejected after this result, which its {@link Failures} include already; empty
      * if it is sent again.
      *
-     * @param oldestAtTimeout the failures of the record that has failed longest, if the time for retries is over
+     * @param oldestAtTimeout the failures of the task's record that has failed longest, which may be another one;
+     *     present only if the time for retries is over, so that the task is about to fail
      */
     Optional<RecordException> rejectionAfter(
             Delivery<?> delivery, AttemptResult result, Optional<Failures> oldestAtTimeout) {
@@ -132,15 +137,18 @@ final class RetryPolicy {
      */
     Optional<RecordException> noAttemptLeft(Delivery<?> delivery, long now) {
         Failures failures = delivery.failures();
-        if (!limitsAttempts()
-                || failures.attempts() < maxAttempts.getAsInt()
-                || !(resendsUnknown || isHarmlessToSend(delivery, now))) {
+        boolean hasAttemptLeft = !limitsAttempts() || failures.attempts() < maxAttempts.getAsInt();
+        if (hasAttemptLeft || needsDecisionOnUnknown(delivery, now)) {
             return Optional.empty();
         }
         String why = "all attempts that " + DeliveryOptions.MAX_ATTEMPTS + " allows have failed ("
                 + failures.lastAttempt().message()
                 + "); when the cause is gone, send the record again as docs/runbook/dead-letters.md says";
         return Optional.of(rejection(why, delivery, failures.lastAttempt()));
+    }
+
+    private boolean needsDecisionOnUnknown(Delivery<?> delivery, long now) {
+        return !resendsUnknown && !isHarmlessToSend(delivery, now);
     }
 
     private RecordException rejection(String why, Delivery<?> delivery, AttemptResult result) {
@@ -168,12 +176,13 @@ final class RetryPolicy {
                 + "; check with the receiver before you send it again, also under a new event id. The failure: " + why;
     }
 
+    /** Returns the reason to reject the record, or empty if it is sent again. */
     private Optional<String> whyInvalid(Failures failures, AttemptResult result, Optional<Failures> oldestAtTimeout) {
         if (result.outcome() == AttemptOutcome.INVALID) {
             return Optional.of(result.message());
         }
         if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(failures, result, oldestAtTimeout)) {
-            // A failure that may follow the work, such as status 500, says nothing against the record.
+            // If the receiver may have processed the request, as with status 500, the reason doesn't blame the record.
             return Optional.of(result.mayBeDone() ? result.message() : statuses.repeatedRefusal(result.message()));
         }
         if (!failures.lastWasError()) {
@@ -191,6 +200,7 @@ final class RetryPolicy {
         return Optional.empty();
     }
 
+    /** Returns how many refusals reject the record, which depends on the kind of its last refusal. */
     private int maxRefusals(Failures failures, AttemptResult refusal, Optional<Failures> oldestAtTimeout) {
         if (refusal.outcome() != AttemptOutcome.REFUSED) {
             return REFUSALS_OF_CONFIGURATION;

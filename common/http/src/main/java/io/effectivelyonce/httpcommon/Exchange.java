@@ -164,12 +164,13 @@ final class Exchange implements AsyncClientExchangeHandler {
     public void produceRequest(RequestChannel channel, HttpContext context) throws HttpException, IOException {
         boolean needsTunnel = route.isTunnel() && HttpCoreContext.cast(context).getSSLSession() == null;
         if (needsTunnel) {
-            channel.sendRequest(route.connect(request), null, context);
+            channel.sendRequest(route.connect(request), /* entityDetails= */ null, context);
         } else if (begin()) {
             request.bodyPublisher().ifPresent(requestBody::begin);
             long length = requestBody.remaining();
             requestHead = route.head(request);
             channel.sendRequest(requestHead, length == 0 ? null : new BasicEntityDetails(length, null), context);
+            // The library calls produce only for a request with a body.
             fullyWritten |= length == 0;
         }
     }
@@ -190,7 +191,8 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     @Override
     public void consumeResponse(HttpResponse response, EntityDetails body, HttpContext context) throws IOException {
-        // Before the request is sent, a response is the proxy's to CONNECT. Only its status 407 becomes the result.
+        // Before the request is sent, a response is the proxy's answer to CONNECT. Of those, status 407 becomes the
+        // result without its body, 200 opens the tunnel, and any other is a failure.
         if (wasSent() || response.getCode() == HttpStatus.SC_PROXY_AUTHENTICATION_REQUIRED) {
             head = response;
             keepsConnection =

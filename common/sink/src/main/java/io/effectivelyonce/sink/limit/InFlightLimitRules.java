@@ -8,11 +8,11 @@ import java.util.Optional;
  * It begins at its ceiling, and follows three rules:
  *
  * <ol>
- *   <li>The limit falls only after failures in a row: more than half as many as requests are in flight, and more than
- *       twice as many as an earlier row had that ended without a lower limit. Timeouts make all requests smaller: if
- *       the server confirmed 400 records while the failed request was in flight, the limit becomes 200. A server that
- *       is too busy gets fewer requests, but no smaller ones than it has accepted: if 300 other records are in flight,
- *       the limit becomes 300.
+ *   <li>The limit falls only after a series of consecutive failures. The series must be longer than half the number of
+ *       requests in flight, and more than twice as long as an earlier series that ended by itself, without a lower
+ *       limit. Timeouts make all requests smaller: if the server confirmed 400 records while the failed request was in
+ *       flight, the limit becomes 200. A server that is too busy gets fewer requests, but no smaller ones than it has
+ *       accepted: if 300 other records are in flight, the limit becomes 300.
  *   <li>The limit goes back if requests take as long as before it fell, since the lower limit has then only lowered the
  *       throughput. If requests took 100 ms before and take 50 ms now, the limit goes back to half of the earlier one.
  *   <li>Successes raise the limit, the more slowly the closer they come to the timeout. With a timeout of 32 s, a
@@ -43,6 +43,14 @@ final class InFlightLimitRules {
      */
     private static final long ACCEPTED_FOR = Duration.ofMinutes(2).toNanos();
 
+    /** A request is fast if it takes less than the timeout divided by this number. */
+    private static final int FAST_DIVISOR = 32;
+
+    // A success raises the limit by one of these fractions of the request's records.
+    private static final double GROWTH_IF_FAST = 1;
+    private static final double GROWTH_IF_SLOWED = 1.0 / 128;
+    private static final double GROWTH_OTHERWISE = 1.0 / 4;
+
     /**
      * A request that has ended.
      *
@@ -67,10 +75,11 @@ final class InFlightLimitRules {
 
     private long changes;
 
-    private int failuresInRow;
+    private int consecutiveFailures;
 
     /**
-     * This many failures in a row leave the limit unchanged, because earlier failures have ended without a lower one.
+     * This many consecutive failures leave the limit unchanged, because earlier failures have ended without a lower
+     * one.
      */
     private int toleratedFailures;
 
@@ -136,14 +145,16 @@ final class InFlightLimitRules {
         }
         limit = Math.min(ceiling, limit + request.records() * growth(request));
         if (isSlowedByLoad(request)) {
+            // The server is close to its timeout, so the next failures are taken more seriously.
             toleratedFailures = Math.max(0, toleratedFailures - 1);
         } else {
             if (!hasFallen) {
-                toleratedFailures = Math.min(MOST_TOLERATED, Math.max(toleratedFailures, 2 * failuresInRow + 1));
+                // Any failures before this success have ended by themselves, so a longer series is tolerated (rule 1).
+                toleratedFailures = Math.min(MOST_TOLERATED, Math.max(toleratedFailures, 2 * consecutiveFailures + 1));
             }
             beforeFall.ifPresent(before -> goBack(before, request));
         }
-        failuresInRow = 0;
+        consecutiveFailures = 0;
         hasFallen = false;
         lastSuccess = Optional.of(request);
         limitAtLastSuccess = limit;
@@ -158,10 +169,10 @@ final class InFlightLimitRules {
 
     /** Returns how much a successful request raises the limit, as a fraction of the records in that request. */
     private double growth(Ended request) {
-        if (request.took() < timeout / 32) {
-            return 1;
+        if (request.took() < timeout / FAST_DIVISOR) {
+            return GROWTH_IF_FAST;
         }
-        return isSlowedByLoad(request) ? 1.0 / 128 : 1.0 / 4;
+        return isSlowedByLoad(request) ? GROWTH_IF_SLOWED : GROWTH_OTHERWISE;
     }
 
     /**
@@ -172,7 +183,9 @@ final class InFlightLimitRules {
         // The earlier limit is estimated as twice the confirmed records, because requests that hang also count
         // against it.
         double earlier = Math.min(ceiling, 2.0 * before.confirmedMeanwhile());
-        limit = Math.max(limit, earlier * Math.min(1, (now.took() + 1.0) / (before.took() + 1.0)));
+        // The added nanosecond avoids a division by zero.
+        double shareOfEarlierTime = Math.min(1, (now.took() + 1.0) / (before.took() + 1.0));
+        limit = Math.max(limit, earlier * shareOfEarlierTime);
         if (limit >= earlier) {
             beforeFall = Optional.empty();
         }
@@ -180,7 +193,8 @@ final class InFlightLimitRules {
 
     void timedOut(Ended request) {
         timeout = request.took();
-        if (++failuresInRow > failuresToTolerate(request)) {
+        consecutiveFailures++;
+        if (consecutiveFailures > failuresToTolerate(request)) {
             keepsRequestsWhole = false;
             fallTo(Math.min(limit, (double) request.confirmedMeanwhile()) / 2);
         }
@@ -188,13 +202,18 @@ final class InFlightLimitRules {
 
     void tooBusy(Ended request) {
         boolean mayBeTooLarge = acceptedSize > 0 && request.records() > acceptedSize;
-        if (++failuresInRow <= failuresToTolerate(request) && !mayBeTooLarge) {
+        consecutiveFailures++;
+        // A request that may be too large is not tolerated, because it could fail every time.
+        if (consecutiveFailures <= failuresToTolerate(request) && !mayBeTooLarge) {
             return;
         }
-        if (limit() > Math.max(1, acceptedSize)) {
+        boolean canFall = limit() > Math.max(1, acceptedSize);
+        if (canFall) {
             keepsRequestsWhole = true;
-            fallTo(Math.max(acceptedSize, Math.max(request.otherRecords(), request.records() / 2)));
-        } else if (failuresInRow > TOO_BUSY_TO_GO_BACK) {
+            // The limit leaves room for the other requests, or for half of this one if that is more.
+            int withoutThisRequest = Math.max(request.otherRecords(), request.records() / 2);
+            fallTo(Math.max(acceptedSize, withoutThisRequest));
+        } else if (consecutiveFailures > TOO_BUSY_TO_GO_BACK) {
             limit = limitAtLastSuccess;
             changes++;
         }
@@ -213,7 +232,7 @@ final class InFlightLimitRules {
         if (!hasFallen) {
             hasFallen = true;
             beforeFall = lastSuccess.filter(request -> !isSlowedByLoad(request));
-            fastest = timeout;
+            fastest = timeout; // The search for the fastest request begins again, from the longest possible time.
         }
         limit = Math.max(1, Math.min(limit, records));
         changes++;
