@@ -21,10 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the place of a sink with the producer's ids or versions, when its stored offset may belong to another topic of
- * the same name, which was recreated or is on another cluster. Such an offset says nothing about which of this topic's
- * records the database has. For a sink with offsets as ids or versions, which stops instead, this class only preserves
- * the checkpoint.
+ * Finds out where a sink must continue if its stored offset may belong to another topic of the same name, which was
+ * recreated or is on another cluster. Such an offset says nothing about which of this topic's records the database has.
+ *
+ * <p>If the sink's ids or versions are offsets, it stops instead ({@code policy.stops()}), and this class only
+ * preserves the checkpoint. If they come from the producer, it may read records again ({@code policy.readsAgain()}), in
+ * these steps:
  *
  * <ol>
  *   <li>A <em>suspicion</em> arises if a record contradicts the stored <em>checkpoint</em>, which is the last offset
@@ -39,6 +41,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@link JdbcOffsetStore} calls this class under its lock. A partition's <em>watermark</em> is the offset below
  * which every record has its outcome.
+ *
+ * <p>The <em>rows</em> are the partition's rows in the offsets table. A {@link Rewind} is a request to seek: it ends
+ * the partition's present <em>assignment</em>, and the next assignment is <em>begun by</em> it. The task can go back to
+ * the oldest record only if {@code auto.offset.reset} is earliest ({@code policy.seeksBeginning()}).
  */
 final class TopicChangeRecovery {
 
@@ -76,7 +82,10 @@ final class TopicChangeRecovery {
         this.clock = clock;
     }
 
-    /** Compares what the task has read with the checkpoint that a transaction has found. */
+    /**
+     * Compares what the task has read with the checkpoint that a transaction has found. Returns whether the transaction
+     * may CONTINUE, must be rolled back to REPEAT, or must be rolled back to LOWER_ROWS first.
+     */
     Decision compareWithCheckpoint(PartitionOffsetState<?> partition, OffsetUpdates updates) {
         StoredCheckpoint stored = updates.storedCheckpoint(partition.name());
         if (policy.stops()) {
@@ -87,7 +96,8 @@ final class TopicChangeRecovery {
         if (scanning.isPresent() && !partition.checkpointState().rowsLowered) {
             // This assignment began with a scan, and the rows still have the offsets of the other topic.
             Scan scan = scanning.get().scan();
-            if (stored.until().next() > 0 && resumeAt(stored) < scan.resumeAt()) {
+            boolean scanSkipsTooMuch = stored.until().next() > 0 && resumeAt(stored) < scan.resumeAt();
+            if (scanSkipsTooMuch) {
                 requestScan(partition, stored, scan.until(), "the database has lost further commits");
             }
             if (assignment.isRewindRequested()) {
@@ -108,8 +118,8 @@ final class TopicChangeRecovery {
     }
 
     /**
-     * Has the transaction repeated without a new checkpoint if the task has contradicted the stored one, which must
-     * remain as evidence.
+     * Returns REPEAT if the task has contradicted a stored checkpoint for the first time. That checkpoint must remain
+     * as evidence, and raising {@code keptUpTo} prevents a new one up to its offset.
      */
     private static Decision keepIfContradicted(PartitionOffsetState<?> partition, StoredCheckpoint stored) {
         for (OffsetCheckpoint checkpoint : stored.checkpoints()) {
@@ -121,7 +131,9 @@ final class TopicChangeRecovery {
         return Decision.CONTINUE;
     }
 
+    /** @param reached the offset at which the task would continue if no commit was lost */
     private void requestScan(PartitionOffsetState<?> partition, StoredCheckpoint stored, long reached, String reason) {
+        // The task has read from offset 0 without a rewind, and nothing suggests a restore of the database since.
         boolean hasReadAll = partition.begin() == 0
                 && partition.assignment().begunBy().isEmpty()
                 && !partition.checkpointState().storedOffsetChanged;
@@ -140,7 +152,8 @@ final class TopicChangeRecovery {
         boolean isLoss =
                 rewind.reason() == Reason.LOST_COMMITS && rewind.newOffset() == rewind.stored() && !rewind.hasScan();
         boolean canScan = policy.readsAgain() && policy.seeksBeginning() && rewind.stored() <= watermark;
-        return isLoss && canScan && checkpointOffset >= 0 && checkpointOffset < rewind.stored()
+        boolean hasEarlierCheckpoint = checkpointOffset >= 0 && checkpointOffset < rewind.stored();
+        return isLoss && canScan && hasEarlierCheckpoint
                 ? rewind.withScan(checkpointOffset, Scan.upTo(rewind.stored()))
                 : rewind;
     }
@@ -152,7 +165,8 @@ final class TopicChangeRecovery {
                 || stored.checkpoint().isContradictedBy(found.offset(), found.newest())) {
             long until = Math.min(assignment.begunBy().orElseThrow().stored(), record.originalKafkaOffset());
             String reason = "Kafka doesn't have the last record that the sink has read before that offset";
-            planScan(assignment.partition(), stored, until, false, reason).ifPresent(assignment::requestRewind);
+            planScan(assignment.partition(), stored, until, /* hasReadAll= */ false, reason)
+                    .ifPresent(assignment::requestRewind);
         }
     }
 
@@ -162,18 +176,23 @@ final class TopicChangeRecovery {
     boolean awaitsRecords(PartitionOffsetState<?> partition) {
         PartitionAssignment assignment = partition.assignment();
         AssignmentOffsets taskOffsets = partition.records().taskOffsets();
-        return taskOffsets.read().equals(ReadPosition.NONE)
+        boolean hasReadNothing = taskOffsets.read().equals(ReadPosition.NONE);
+        return hasReadNothing
                 && taskOffsets.begin() > 0
-                && partition
-                        .checkpointState()
-                        .found
-                        .filter(checkpoint -> checkpoint.highestOffset() > taskOffsets.next())
-                        .isPresent()
+                && isStoredOffsetAhead(partition, taskOffsets)
                 && assignment.isActive()
                 && assignment.begunBy().isEmpty()
                 && !assignment.isRewindRequested()
                 && policy.seeksBeginning()
                 && mayScan(partition.name());
+    }
+
+    private static boolean isStoredOffsetAhead(PartitionOffsetState<?> partition, AssignmentOffsets taskOffsets) {
+        return partition
+                .checkpointState()
+                .found
+                .filter(checkpoint -> checkpoint.highestOffset() > taskOffsets.next())
+                .isPresent();
     }
 
     /**
@@ -186,7 +205,7 @@ final class TopicChangeRecovery {
         partition.checkpointState().idleSince = OptionalLong.of(idleSince);
         if (nanoTime - idleSince >= WAIT_FOR_RECORDS.toNanos()) {
             long next = partition.watermark();
-            Rewind rewind = Rewind.toStored(Reason.NO_RECORDS, next, next);
+            Rewind rewind = Rewind.toStored(Reason.NO_RECORDS, /* stored= */ next, /* origin= */ next);
             partition.assignment().requestRewind(rewind.withScan(Math.max(0, next - LAST_OFFSETS), Scan.upTo(next)));
         }
     }
@@ -216,7 +235,8 @@ final class TopicChangeRecovery {
         }
         Instant resumeAt = Instant.ofEpochMilli(resumeAt(stored));
         boolean fromBeginning = policy.seeksBeginning() && !hasReadAll;
-        // The count now includes this suspicion. The first one beyond the limit is still logged, but causes no scan.
+        // mayScan is asked again, because the count now includes this suspicion. So the first one beyond the limit
+        // is logged but causes no scan, and later ones are ignored above.
         String action = !mayScan(partition) ? LIMIT_REACHED : describeScan(fromBeginning, hasReadAll, resumeAt);
         LOG.warn(
                 "{}: the stored offset {} may belong to another Kafka cluster or to an earlier topic, because {}. {}."
@@ -230,7 +250,7 @@ final class TopicChangeRecovery {
         }
         long from = fromBeginning ? 0 : until;
         Rewind rewind = Rewind.toStored(
-                Reason.ANOTHER_TOPIC, Math.min(from, stored.offset().next()), until);
+                Reason.ANOTHER_TOPIC, Math.min(from, stored.offset().next()), /* origin= */ until);
         return Optional.of(rewind.withScan(from, new Scan(until, resumeAt.toEpochMilli())));
     }
 
@@ -247,6 +267,7 @@ final class TopicChangeRecovery {
                 + " (see docs/runbook/replay.md#replay-a-topic)";
     }
 
+    /** Returns the timestamp from which a scan writes records again, taking the retention of claims into account. */
     private long resumeAt(StoredCheckpoint stored) {
         return stored.resumeAt(
                 policy.retention().map(kept -> clock.millis() - kept.toMillis()).orElse(0L));

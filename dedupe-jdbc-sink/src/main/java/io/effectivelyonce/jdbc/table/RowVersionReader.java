@@ -18,7 +18,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Tells the CLI what the version of its row shows about a change, without writing, locking or altering anything. */
+/**
+ * Tells the CLI what the version of a change's row shows about that change, without writing, locking or altering
+ * anything.
+ *
+ * <p>{@code Higher} means that the change is stale, and {@code NotHigher} that nothing shows that. {@code Cleared}
+ * means that the row has no usable version, and {@code MayBeDeleted} that it is missing without a stored deletion.
+ */
 public final class RowVersionReader {
     private static final int KEYS_PER_QUERY = 500;
 

@@ -31,6 +31,11 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>Each transaction calls {@link #beforeWriting}, {@link #beforeCommit} and {@link #afterCommit}. All writers of a
  * task share one instance, which is thread-safe.
+ *
+ * <p>A verdict has one of four degrees. With {@code SameTopic}, nothing speaks against the topic. {@code Suspected}
+ * means another topic, unless the sink has never seen the record and its producer's clock was ahead. {@code NeedsCheck}
+ * means that the record was made after the sink had read past its offset, unless its timestamp is wrong, which reading
+ * Kafka will tell. {@code AnotherTopic} is the proof.
  */
 final class RecreatedTopicCheck {
     /** How far the clock of a record that the sink has never seen may have been ahead, without stopping its replay. */
@@ -63,7 +68,7 @@ final class RecreatedTopicCheck {
             for (PendingRecord<JdbcEvent> record : records) {
                 stopAtAnotherTopic(record, starts.firstRecordCheckpoint(record));
                 for (OffsetCheckpoint checkpoint : offsets.checkpointsBeforeTransaction(record)) {
-                    beforeApplying(record, checkpoint);
+                    stopOrWarn(record, checkpoint);
                 }
                 if (offsetsAreVersions
                         && topicsCheckedForSharedTable.add(record.record().originalTopic())) {
@@ -73,8 +78,12 @@ final class RecreatedTopicCheck {
         }
     }
 
-    /** A replay applies records that the sink has never seen, so one that is only a little too new gets a warning. */
-    private void beforeApplying(PendingRecord<JdbcEvent> record, OffsetCheckpoint checkpoint) throws RepeatException {
+    /**
+     * Acts on the verdicts {@code NeedsCheck} and {@code AnotherTopic}. A replay may apply records that the sink has
+     * never seen, and whose producer's clock was ahead. So if the timestamp is only a little later than {@code readAt},
+     * by when the sink had read past the checkpoint, the record just gets a warning.
+     */
+    private void stopOrWarn(PendingRecord<JdbcEvent> record, OffsetCheckpoint checkpoint) throws RepeatException {
         TopicVerdict verdict = reused.judge(record, List.of(checkpoint));
         if (verdict instanceof TopicVerdict.SameTopic || verdict instanceof TopicVerdict.Suspected) {
             return;
@@ -153,15 +162,21 @@ final class RecreatedTopicCheck {
                 if (reused.judge(done.entry(), checkpoints) instanceof TopicVerdict.Suspected suspicion) {
                     reused.warnOfDropped(done.entry().record(), suspicion.evidence());
                 } else if (isAboveCheckpoints && offsetsAreVersions && done.outcome() == Outcome.STALE) {
+                    // The sink reads this offset for the first time, and yet the row has a higher offset as its
+                    // version.
                     reused.checkStale(
                             done.entry().record(),
-                            starts.isAdded(done.entry()),
+                            /* newPartition= */ starts.isAdded(done.entry()),
                             () -> done.entry().event().change().versionedRow().flatMap(RecreatedTopicCheck::textKey));
                 }
             }
         }
     }
 
+    /**
+     * Names the key's text columns for a warning. The database may take two spellings of a text as one key, while Kafka
+     * puts them into different partitions, whose offsets can't be compared.
+     */
     private static Optional<String> textKey(RowChange row) {
         List<String> columns = row.key().stream()
                 .filter(column -> column.value().value() instanceof String)

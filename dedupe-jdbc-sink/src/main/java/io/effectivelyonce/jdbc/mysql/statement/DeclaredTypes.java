@@ -17,7 +17,13 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
-/** Looks up the declared types of the columns and routine parameters that one statement refers to. */
+/**
+ * Looks up the declared types of the columns and routine parameters that one statement refers to.
+ *
+ * <p>A <em>scope</em> is one SELECT of the statement, or {@link QueryScopes#STATEMENT} for all that is outside of any
+ * SELECT. An {@link Expression} is a list of tokens, and {@code has(i, texts)} tests whether the token at index i is
+ * one of the texts.
+ */
 final class DeclaredTypes {
     private static final String PARAMETERS = "SELECT dtd_identifier FROM information_schema.parameters"
             + " WHERE specific_schema = coalesce(?, database()) AND specific_name = ? AND routine_type = ?"

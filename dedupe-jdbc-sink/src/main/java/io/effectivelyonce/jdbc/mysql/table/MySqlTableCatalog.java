@@ -94,7 +94,8 @@ final class MySqlTableCatalog implements TableCatalog {
         // An upsert would match any unique key, and would waste an AUTO_INCREMENT number for each row that already
         // exists.
         boolean upserts = keys.size() == 1 && keys.get(0).containsAll(autoIncrement);
-        // Only PostgreSQL's writer acts on the four constants. The binary log may capture any table.
+        // Only PostgreSQL's writer acts on countsRows, hasForeignKeys, partitioned and captured. The last is true,
+        // because change data capture may read any table from the binary log.
         return new TableDefinition(
                 entry.name().sql(),
                 columns,
@@ -208,6 +209,7 @@ final class MySqlTableCatalog implements TableCatalog {
         if (Collations.isExact((MySqlType) shape.type())) {
             return Optional.empty();
         }
+        // $1 keeps the type, such as varchar(40), and the replacement drops any earlier character set and collation.
         String exact = "$1 CHARACTER SET utf8mb4 COLLATE " + MySqlCatalog.exactCollation(connection);
         return Optional.of("ALTER TABLE " + table.sql() + " MODIFY " + BoundSql.quoted(column) + " "
                 + shape.sqlType().replaceFirst("^(\\S+)( CHARACTER SET \\w+)?( COLLATE \\w+)?", exact));

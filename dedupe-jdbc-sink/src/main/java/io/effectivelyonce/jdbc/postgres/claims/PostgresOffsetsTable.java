@@ -127,6 +127,7 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                 + "', '') = ? AND partition = ?";
     }
 
+    /** The parameters are consumer, topic, partition and offset. Unlike {@link #raise}, this may lower the offset. */
     @Override
     public String set() {
         return "INSERT INTO " + config.table().sql() + " (consumer, topic, partition, next_offset) VALUES (?, ?, ?, ?)"
@@ -134,6 +135,7 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                 + " updated_at = excluded.updated_at";
     }
 
+    /** Inserts a row that says where the consumer began, unless it exists. Its topic has the given suffix. */
     @Override
     protected void store(Connection connection, TopicPartition partition, String suffix, Start start)
             throws SQLException {
@@ -148,6 +150,7 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                 Instant.ofEpochMilli(start.millis()).atOffset(ZoneOffset.UTC));
     }
 
+    /** Reads the rows of {@link #store}. The parameters are the consumer and a LIKE pattern for the topic column. */
     @Override
     protected String selectStarts() {
         return "SELECT split_part(topic, ' ', 1), partition, next_offset, (extract(epoch FROM updated_at) * 1000)::bigint FROM "

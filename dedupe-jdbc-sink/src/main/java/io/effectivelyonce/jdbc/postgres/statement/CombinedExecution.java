@@ -22,6 +22,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends consecutive executions of one statement in the fastest way that the statement's plan and the arguments allow:
  * as COPY, with arrays or as sums. An execution, or row, is the list of its arguments as texts.
+ *
+ * <p>With <em>arrays</em>, one INSERT takes an array for each parameter and so writes many rows. With <em>sums</em>,
+ * executions that only add amounts to the same row become one: adding 2 and then 3 becomes adding 5. Sums may in turn
+ * be sent with arrays. The plan has each way only if the catalog proves that it gives the same result.
+ *
+ * <p>The plan's <em>footprint</em> is all that an execution can read or change, and it is present whenever the plan has
+ * a way or a key. Executions with different values of the <em>independent key</em> don't affect each other. The
+ * <em>conflict key</em> is that of an upsert, and must not occur twice in one SQL statement.
  */
 final class CombinedExecution {
     private static final Logger LOG = LoggerFactory.getLogger(CombinedExecution.class);
@@ -59,7 +67,8 @@ final class CombinedExecution {
         if (plan.copy().isPresent() && !plan.hasOnConflict() && rows.size() >= CopyInsert.FEW) {
             plan.copy().get().run(rows);
         } else if (plan.copy().isPresent() && optimistic.isDue(rows.size())) {
-            // If COPY succeeds, none of the rows existed, so ON CONFLICT would have had no effect.
+            // During a backlog, COPY is also tried in the hope that all rows are new. If it succeeds, ON CONFLICT would
+            // have had no effect. If a row exists, the transaction is repeated without COPY.
             optimistic.run(() -> plan.copy().get().run(rows));
         } else {
             return runStatements(rows.stream().map(RowToInsert::textValues).toList());
@@ -73,7 +82,7 @@ final class CombinedExecution {
         // The keys are checked on the sums, which have the same keys as the rows and are far fewer.
         Optional<RowKey> key = plan.independentKey();
         boolean mayReorder = key.isPresent() && mayReorder(key.get(), sums.orElse(rows));
-        // A sum takes the place of its first execution, so the others overtake executions with other keys.
+        // Sums need reordering: the executions on the keys a, b, a become a, b, so the second a overtakes b.
         boolean usesSums = sums.isPresent() && mayReorder;
         List<List<String>> executions = usesSums ? sums.get() : rows;
         if (mayReorder && plan.maySort()) {
@@ -119,6 +128,7 @@ final class CombinedExecution {
             return List.of(rows);
         }
         RowKey key = plan.conflictKey().get();
+        // Without reordering, any consecutive rows may share a batch, until a key occurs again.
         return mayReorder
                 ? DistinctKeyBatches.of(rows, key::of)
                 : DistinctKeyBatches.inOrder(rows, (one, next) -> true, key::of);
@@ -132,6 +142,7 @@ final class CombinedExecution {
             if (SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, e) != FailureCause.TOO_MANY_ROWS) {
                 throw e;
             }
+            // The upsert would have changed a row twice, although the texts of the batch's keys all differ.
             ambiguousKeys = true;
             LOG.info(
                     "This connection now sends {} row by row, because records write one key in several ways.",

@@ -23,6 +23,9 @@ import java.util.OptionalLong;
  * Builds the statements with which a PL/pgSQL loop on the server writes planned rows, one transaction for each row. If
  * a plan depends on the state of its row, the loop first locks the row and compares its state. The loop ends if a
  * trigger or another session has changed that state, and the remaining changes are planned again.
+ *
+ * <p>If the sink <em>remembers deleted</em> rows, it stores the version of each deletion in the table of deleted rows,
+ * so that an older change doesn't bring the row back.
  */
 public final class CommitLoopRowStatements {
     /**
@@ -90,8 +93,8 @@ public final class CommitLoopRowStatements {
         boolean applied = planned.outcome() == Outcome.APPLIED;
         List<Execution> executions = new ArrayList<>();
         if (config.remembersDeleted()) {
-            executions.add(
-                    execution(applied && rowIsMissing && row.deletion() ? Kind.EXCLUSIVE_LOCK : Kind.SHARED_LOCK, row));
+            boolean deletesMissingRow = applied && rowIsMissing && row.deletion();
+            executions.add(execution(deletesMissingRow ? Kind.EXCLUSIVE_LOCK : Kind.SHARED_LOCK, row));
         }
         planned.expected()
                 .ifPresent(state -> executions.add(execution(
@@ -191,7 +194,7 @@ public final class CommitLoopRowStatements {
                         .map(versioning -> "o." + POSTGRES.quoted(versioning.column()))
                         .orElse("NULL::bigint")
                 + " AS version FROM " + command.table().sql() + " AS o WHERE "
-                + RowLookup.equal(command.table(), command.key(), command.key(), 0)
+                + RowLookup.equal(command.table(), command.key(), command.key(), /* first= */ 0)
                 + (config.deletes().isPresent() ? " FOR UPDATE" : " FOR NO KEY UPDATE");
     }
 
