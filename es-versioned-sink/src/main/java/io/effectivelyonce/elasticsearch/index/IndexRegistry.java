@@ -36,6 +36,10 @@ import org.slf4j.LoggerFactory;
  * <p>If the process dies between two requests, the next task makes the remaining ones. Two tasks at the same time make
  * the same changes. If two connectors record different version sources at the same moment, the one whose version source
  * was overwritten notices at its next check, soon after.
+ *
+ * <p>The name of an index may also be that of an alias or a data stream. Its <em>write index</em> is the concrete index
+ * that takes the writes, and a rollover replaces it. The <em>version source</em> says where the sink takes the
+ * documents' versions from. A method that returns an optional {@link NotReady} returns empty if writing may go on.
  */
 public final class IndexRegistry {
     private static final Logger LOG = LoggerFactory.getLogger(IndexRegistry.class);
@@ -45,7 +49,10 @@ public final class IndexRegistry {
     /** How long the mapping behind an alias or a data stream is used for records with a schema. */
     private static final Duration MAPPING_AGE = Duration.ofSeconds(1);
 
-    /** Extends that time for many aliases, or many indices behind one, or a task would do little but read mappings. */
+    /**
+     * With many names, or many indices behind one, a mapping is used this long for each of them. Otherwise a task would
+     * do little but read mappings.
+     */
     private static final Duration AGE_PER_MAPPING = Duration.ofMillis(100);
 
     /**
@@ -84,8 +91,11 @@ public final class IndexRegistry {
             return until - System.nanoTime() > 0;
         }
 
-        /** Takes the result of a later check. A new write index has none of the changes that were requested. */
-        Checked then(Checked next) {
+        /**
+         * Takes the state from a later check. It keeps the due time and the requested changes, unless the check was due
+         * or has found a new write index, which has none of those changes.
+         */
+        Checked updatedBy(Checked next) {
             return isCurrent() && state.hasSameWriteIndex(next.state)
                     ? new Checked(next.state, next.readAt, until, requested)
                     : next;
@@ -123,7 +133,10 @@ public final class IndexRegistry {
         }
     }
 
-    /** A rollover or a moved alias replaces the mapping, and the server accepts the next write all the same. */
+    /**
+     * Returns whether the mapping that was read may still be used. Behind an alias or a data stream it soon expires,
+     * because a rollover or a moved alias replaces it without making any write fail.
+     */
     private boolean isMappingCurrent(Checked last) {
         int mappings = Math.max(checked.size(), last.state().indices().size());
         long allowedAge = Math.max(MAPPING_AGE.toNanos(), AGE_PER_MAPPING.toNanos() * mappings);
@@ -141,8 +154,10 @@ public final class IndexRegistry {
     public void readOnly(String index, SearchCluster cluster) {
         long now = System.nanoTime();
         cluster.ask("GET", IndexState.path(index), "")
-                .ifPresent(found ->
-                        checked.put(index, new Checked(IndexState.of(index, found), now, now, new HashSet<>())));
+                .ifPresent(found -> checked.put(
+                        index,
+                        new Checked(
+                                IndexState.of(index, found), /* readAt= */ now, /* until= */ now, new HashSet<>())));
     }
 
     /**
@@ -228,8 +243,10 @@ public final class IndexRegistry {
             ready.state().writeIndex().ifPresent(concrete -> checkpoints.read(index, concrete.meta()));
             long until = System.nanoTime()
                     + (ready.recordedVersionSource() ? RECHECK_AFTER_NEW_VERSION_SOURCE : RECHECK_AFTER).toNanos();
-            checked.merge(index, new Checked(ready.state(), System.nanoTime(), until, new HashSet<>()), Checked::then);
+            checked.merge(
+                    index, new Checked(ready.state(), System.nanoTime(), until, new HashSet<>()), Checked::updatedBy);
         } else {
+            // The result is LeftToServer: there is no index, and the server creates it with the first write.
             checked.remove(index);
         }
         return Optional.empty();
@@ -245,7 +262,7 @@ public final class IndexRegistry {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        // Any alias can be rolled over by a request, but a sink that writes with versions refuses that.
+        // A sink that writes with versions refuses a rollover, so only one that writes once needs this warning.
         if (writesOnce() && checked.get(index).state().isAliasOrDataStream() && lackingTemplate.add(index)) {
             LOG.warn(
                     "The index behind {} lacks fields of the records' schema. The sink adds them, but after a rollover"
@@ -257,7 +274,10 @@ public final class IndexRegistry {
         return changeMapping(index, missing, "its new fields are left to dynamic mapping", Duration.ZERO);
     }
 
-    /** A first range that another task has overwritten in all attempts is written again with a later request. */
+    /**
+     * Writes the first ranges and reads them back, several times if another task overwrites them. One that is still
+     * missing after all attempts is written again before a later request.
+     */
     private Optional<NotReady> storeFirstRanges(String index) throws InterruptedException {
         Optional<NotReady> problem = Optional.empty();
         for (int attempt = 0;
@@ -287,7 +307,12 @@ public final class IndexRegistry {
                 .filter(change -> !checked.get(index).requested().contains(change));
     }
 
-    /** Reads the index again after the pause, because another task may have changed the mapping as well. */
+    /**
+     * Requests a change unless it was requested already. Reads the index again after the pause, because another task
+     * may have changed the mapping as well.
+     *
+     * @param ifRefused the consequence that the warning names if the server refuses the change
+     */
     private Optional<NotReady> changeMapping(String index, Map<String, Object> change, String ifRefused, Duration pause)
             throws InterruptedException {
         Set<Map<String, Object>> requested = checked.get(index).requested();
