@@ -5,24 +5,25 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Decides when a task needs a new producer, because the brokers may forget its transactional id. See
- * {@link TaskRestarter}.
+ * Decides when a task needs a new producer, because the brokers may forget its transactional id. They do so after a
+ * long <em>silence</em>, which is the time since the last transaction with records, and the producer's next batch then
+ * fails. Only a restart gives a task a new producer, so the task requests one from {@link TaskRestarter}.
  *
  * <p>The task calls {@link #sending} before each batch and {@link #transactionEnded} after it. After an empty poll it
  * asks {@link #becomesTooLong}, and when it stops with an unconfirmed batch it asks {@link #mayExplainFailure}.
  */
 final class ProducerSilence {
-    /** Well within the week that brokers wait by default. */
-    private static final Duration LONGEST = Duration.ofDays(1);
+    /** After this silence the task is restarted. It is well within the week that brokers wait by default. */
+    private static final Duration RESTART_AFTER = Duration.ofDays(1);
 
-    /** Shorter than any broker would wait. */
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    /** No broker forgets an id this soon, so a shorter silence can't explain a failure. */
+    private static final Duration MAY_EXPIRE_AFTER = Duration.ofSeconds(1);
 
     private final InstantSource clock;
     private Instant silentSince;
     /** Whether a transaction has ever ended. Without exactly-once support none does, and there is no id to expire. */
     private boolean transactional;
-    /** Whether the batch in flight is the first after a silence. */
+    /** Whether the batch in flight is the first after a silence of more than {@link #MAY_EXPIRE_AFTER}. */
     private boolean afterSilence;
     /** Whether the task has requested a restart during the present silence. */
     private boolean requested;
@@ -44,7 +45,7 @@ final class ProducerSilence {
 
     /** A batch is handed to Connect. */
     void sending() {
-        afterSilence = exceeds(SHORTEST);
+        afterSilence = isSilentLongerThan(MAY_EXPIRE_AFTER);
     }
 
     /**
@@ -52,7 +53,7 @@ final class ProducerSilence {
      * called.
      */
     boolean becomesTooLong() {
-        return !requested && exceeds(LONGEST);
+        return !requested && isSilentLongerThan(RESTART_AFTER);
     }
 
     void restartRequested() {
@@ -60,14 +61,15 @@ final class ProducerSilence {
     }
 
     /**
-     * Whether the batch that Kafka never confirmed was the first after a silence. Never so for a task's first poll,
-     * which ends the restarts.
+     * Whether the batch that Kafka never confirmed was the first after a silence. This is false for a task's first
+     * poll, because no transaction has ended by then. So a restarted task that fails again at once requests no further
+     * restart.
      */
     boolean mayExplainFailure() {
         return afterSilence;
     }
 
-    private boolean exceeds(Duration limit) {
+    private boolean isSilentLongerThan(Duration limit) {
         return transactional && clock.instant().isAfter(silentSince.plus(limit));
     }
 }

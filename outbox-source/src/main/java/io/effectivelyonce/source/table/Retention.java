@@ -13,14 +13,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Which rows the retention may delete. A row that looks published may be one that another relay gave up, so it also
- * needs one of three proofs: it has the constant status that the source assigns, its published column was written after
- * the source took the table over, or the table has no column in which a relay could have recorded a failure. The last
- * two count only if the database doesn't set the published column itself.
+ * Decides which rows of an outbox the retention may delete. A row that looks published may be one that another relay,
+ * which published the table before this source, gave up. So the row also needs a proof, which is the first of these
+ * that the table allows:
+ *
+ * <ol>
+ *   <li>The row has the constant status that the source assigns, such as {@code status = 'sent'}.
+ *   <li>The table has no column in which a relay could have recorded a failure.
+ *   <li>The row's published column was written after the <em>takeover</em>, when this source began to set that column.
+ * </ol>
+ *
+ * <p>The last two count only if the database doesn't set the published column itself.
+ *
+ * <p>The <em>published column</em> is the timestamp or boolean that is set in published rows. A row is pending while
+ * that column is unset and the row meets the <em>user's condition</em>. The <em>assignments</em> are the user's further
+ * changes to a row that is set as published. The <em>due</em> column has the time from which a row may be published.
  */
 public final class Retention {
     /** The usual names of columns that describe an event, and so say nothing of its delivery. */
-    private static final Pattern OF_THE_EVENT = Pattern.compile(
+    private static final Pattern EVENT_COLUMN_NAMES = Pattern.compile(
             "(?i)(aggregate|event|message)?_?(id|key|type|version|payload)|headers|topic|(created|occurred)_?(at|on)");
 
     private final OutboxTable<?> table;
@@ -43,6 +54,7 @@ public final class Retention {
         return table.published().condition() + " AND (" + proof(connection, state) + ") IS NOT TRUE";
     }
 
+    /** Returns the SQL condition that a row has its proof. No row has one if the takeover is needed and unknown. */
     private String proof(Connection connection, StateTables state) throws SQLException {
         if (!needsTakeover()) {
             return constantStatusCondition().orElse("true");
@@ -58,13 +70,16 @@ public final class Retention {
         return constantStatusCondition().isEmpty() && !otherColumns().isEmpty();
     }
 
-    /** The columns in which another relay may have recorded a failure. */
+    /**
+     * The columns in which another relay may have recorded a failure. Those are all that have no known purpose, such as
+     * the key, the order, or a part of the event that the routing transform may read.
+     */
     List<String> otherColumns() {
         return table.columns().stream()
                 .filter(column -> !column.inKey() && !column.isSerial() && !column.equals(table.order()))
                 .filter(column -> !isPublishedColumn(column) && !rows.due().equals(Optional.of(column)))
                 .map(Column::name)
-                .filter(name -> !OF_THE_EVENT.matcher(name).matches())
+                .filter(name -> !EVENT_COLUMN_NAMES.matcher(name).matches())
                 .filter(name ->
                         config.router().filter(router -> router.mayRead(name)).isEmpty())
                 .toList();
@@ -80,8 +95,8 @@ public final class Retention {
      *       TRUE)}.
      * </ul>
      *
-     * <p>Other constants, such as one that releases a lock, are also found in failed rows. So this is stricter than the
-     * published values of {@link PublishedRows}.
+     * <p>Other constants, such as one that releases a lock, are also found in failed rows. So they don't count here,
+     * although {@link PublishedRows} uses them to tell which rows look published.
      */
     private Optional<String> constantStatusCondition() {
         List<? extends Column> assigned = table.columns().stream()
@@ -94,15 +109,17 @@ public final class Retention {
             return named.map(this::hasConstant);
         }
         String alternatives = rows.conjuncts().stream()
-                .flatMap(part -> constantsThatFail(part, assigned))
+                .flatMap(part -> constantsThatEndWaiting(part, assigned))
                 .collect(joining(" OR "));
         return Optional.of(alternatives).filter(sql -> !sql.isEmpty()).map(sql -> "(" + sql + ")");
     }
 
     /**
-     * For a part of the user's condition that tests one assigned column: the row has its constant, and fails the part.
+     * Takes one of the parts that AND joins in the user's condition. If that part tests only an assigned column,
+     * returns the SQL for a row that has the column's constant and doesn't meet the part. For the part {@code phase =
+     * 0} and the assignment {@code phase = 2}, that is {@code "phase" = 2 AND (phase = 0) IS NOT TRUE}.
      */
-    private Stream<String> constantsThatFail(SqlFragment part, List<? extends Column> assigned) {
+    private Stream<String> constantsThatEndWaiting(SqlFragment part, List<? extends Column> assigned) {
         return assigned.stream()
                 .filter(column -> testsOnly(part, column))
                 .map(column -> hasConstant(column) + " AND (" + part.text() + ") IS NOT TRUE");
