@@ -37,6 +37,11 @@ import picocli.CommandLine.Option;
  * Writes chosen events from this machine. An applied event has a claim, which is the row in which the sink has stored
  * its id. Such an event is repeated by removing its claim. That takes two runs: the first prints the options
  * --applied-before and --repeat, and the second must give them.
+ *
+ * <p>Without --execute, a run only prints its plan. A <em>decision</em> is the stored note that an operator has written
+ * or dismissed a record, and a <em>dismissed</em> record is meant to have no effect. A record's state is <em>done</em>
+ * if the target has its event or a newer version. The superclasses provide {@code sink}, the options {@code execute}
+ * and {@code force}, and {@code steps}, which stores the decisions and runs the sink's task on this machine.
  */
 @Command(
         name = "reapply",
@@ -72,7 +77,13 @@ final class ReapplyCommand extends AbstractWriteCommand {
     @Override
     int repair() {
         search.requireChoice();
+        // A run against another target than the deployed one is a rehearsal, and stores no decisions.
         steps.recogniseRehearsal();
+        checkRepeatOptions();
+        return planAndWrite(findRecords());
+    }
+
+    private void checkRepeatOptions() {
         if (!repeated.isEmpty() && !canRemoveClaims()) {
             throw CommandException.usage(sink.name() + " has no claims to remove; leave out --repeat");
         }
@@ -82,12 +93,19 @@ final class ReapplyCommand extends AbstractWriteCommand {
             throw CommandException.usage(
                     "--applied-before is in the future, so each run would repeat the events; take the time from the plan");
         }
+    }
+
+    private List<ConsumerRecord<byte[], byte[]>> findRecords() {
         List<ConsumerRecord<byte[], byte[]>> records = sink.topics().stream()
                 .flatMap(topic -> search.in(topic, sink.reader(), List.of(sink.records())).stream())
                 .toList();
         if (records.isEmpty()) {
             throw CommandException.refused("no such event is in " + sink.topics() + "; see trace");
         }
+        return records;
+    }
+
+    private int planAndWrite(List<ConsumerRecord<byte[], byte[]>> records) {
         Set<RecordPosition> chosen = records.stream().map(RecordPosition::of).collect(Collectors.toSet());
         SinkEvidence evidence = new SinkEvidence(sink, original -> chosen.contains(RecordPosition.of(original)));
         List<RecordEvidence> found = evidence.assess(records);
@@ -98,13 +116,13 @@ final class ReapplyCommand extends AbstractWriteCommand {
         }
         Preview preview = new Preview(sink, values);
         List<ReportRow> rows = toWrite.stream().map(this::row).toList();
-        report.summary("events", rows, row -> row.has("risk"));
+        report.summary("events", rows, /* urgent= */ row -> row.has("risk"));
         report.summary(
                 "effects",
                 toWrite.stream()
                         .flatMap(each -> preview.of(each.recordToWrite()).orElseThrow().stream())
                         .toList(),
-                row -> false);
+                /* urgent= */ row -> false);
         refuseRisks(rows);
         List<RecordEvidence> claimed =
                 toWrite.stream().filter(RecordEvidence::isClaimed).toList();
@@ -165,9 +183,12 @@ final class ReapplyCommand extends AbstractWriteCommand {
                             why -> leftOut.add(each.row().below("why", "it is left out: " + why)),
                             () -> possible.add(each));
         }
-        report.summary("omitted", leftOut, row -> false);
+        report.summary("omitted", leftOut, /* urgent= */ row -> false);
+        // This adds to each record's evidence the later record that it would undo, which the plan shows as a risk.
         evidence.prepareWriting(possible);
-        // Records are merged by event id only if the sink stores ids. Otherwise each record counts as an event.
+        // A record has a consumer name if the sink stores its event id. Only such records are merged by id, and any
+        // other
+        // record counts as an event of its own.
         Map<Object, RecordEvidence> toWrite = new LinkedHashMap<>();
         possible.forEach(
                 each -> toWrite.putIfAbsent(each.consumerName().isPresent() ? each.id() : each.position(), each));
@@ -179,23 +200,30 @@ final class ReapplyCommand extends AbstractWriteCommand {
      * write.
      */
     private Optional<String> reasonToLeaveOut(RecordEvidence record) {
-        if (!record.state().isDone() && record.dismissal().isPresent() && !search.names(record.raw(), sink.records())) {
+        boolean isStillDismissed =
+                !record.state().isDone() && record.dismissal().isPresent();
+        if (isStillDismissed && !search.names(record.raw(), sink.records())) {
             return Optional.of("it was " + record.dismissal().get() + ". To revoke that, name it with --record");
         }
         if (record.isClaimed() && record.state() == RecordState.SUPERSEDED) {
             return Optional.of(record.why());
         }
         if (record.wouldBeDropped()) {
-            Optional<Instant> at = record.target().at();
-            if (at.isEmpty() || !canRemoveClaims()) {
+            // The sink would drop the record as a duplicate or as stale, so only the removal of a claim can repeat it.
+            Optional<Instant> appliedAt = record.target().at();
+            if (appliedAt.isEmpty() || !canRemoveClaims()) {
                 return Optional.of("this sink would take it for a duplicate ("
                         + record.target().reason() + ")");
             }
             if (appliedBefore.isPresent()
-                    && !at.get().isBefore(appliedBefore.get().toInstant())) {
-                return Optional.of("it was " + Texts.word(record.state()) + " at " + at.get());
+                    && !appliedAt.get().isBefore(appliedBefore.get().toInstant())) {
+                return Optional.of("it was " + Texts.word(record.state()) + " at " + appliedAt.get());
             }
         }
+        return reasonIfFilteredOrInvalid(record);
+    }
+
+    private Optional<String> reasonIfFilteredOrInvalid(RecordEvidence record) {
         try {
             return new Preview(sink, /* showsValues= */ false)
                             .of(record.recordToWrite())
@@ -211,8 +239,8 @@ final class ReapplyCommand extends AbstractWriteCommand {
         if (toWrite.stream().anyMatch(each -> !each.decisions().isEmpty())) {
             steps.requireDecisions();
         }
-        // The task may apply records that are too old, because the plan has already refused those without a claim
-        // unless they are forced.
+        // A record is too old if the sink can no longer recognise its duplicates. The task may apply it all the same,
+        // because the plan lets it through only with a claim or with --force.
         steps.startTask(/* appliesTooOld= */ true);
         Repairs repairs = repairs(evidence);
         return writeEach(

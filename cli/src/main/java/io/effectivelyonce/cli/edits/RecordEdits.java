@@ -30,6 +30,12 @@ import org.apache.kafka.common.TopicPartition;
  * and another address of the sink's server. They are tried on the latest records of each partition. Each method
  * {@code optionsOf…} returns the edited options of one kind. Only if there are any does the caller ask the matching
  * method {@code of…} for the harmful edits.
+ *
+ * <p>A server <em>knows</em> a record if it has the record's event id or version, or a newer version. An edit that the
+ * records can't show to be harmless is returned too, as <em>unchecked</em>.
+ *
+ * @param before the sink with its configuration before the edit
+ * @param after the sink with the edited configuration
  */
 record RecordEdits(Sink before, Sink after) {
     private static final int OFFSETS_PER_PARTITION = 20;
@@ -75,7 +81,10 @@ record RecordEdits(Sink before, Sink after) {
         return found.stream().distinct().toList();
     }
 
-    /** Reads one part of what a sink makes of a record. */
+    /**
+     * Reads one part of what a sink makes of a record, such as its event id. It is empty if the sink filters or rejects
+     * the record.
+     */
     private interface Reading extends BiFunction<RecordInspector, ConsumerRecord<byte[], byte[]>, Optional<?>> {
         default boolean acceptsAny(Sink sink, List<ConsumerRecord<byte[], byte[]>> records) {
             return records.stream()
@@ -119,14 +128,14 @@ record RecordEdits(Sink before, Sink after) {
         return reading.acceptsAny(after, recent)
                 && !reading.acceptsAny(before, recent)
                 && !before.mayHaveHiddenTopics()
-                && before.ranges().stream().allMatch(all -> all.from() == 0)
+                && before.ranges().stream().allMatch(partition -> partition.from() == 0)
                 && !reading.acceptsAny(before, firstRecords());
     }
 
     /** Returns that the edit can't be checked, or nothing if the sink's topics have never had a record. */
     private List<HarmfulEdit> uncheckedIfUsed(List<String> options, String reason) {
         boolean mayHaveWritten =
-                before.mayHaveHiddenTopics() || before.ranges().stream().anyMatch(all -> all.until() > 0);
+                before.mayHaveHiddenTopics() || before.ranges().stream().anyMatch(partition -> partition.until() > 0);
         return mayHaveWritten ? List.of(HarmfulEdit.unchecked(options, reason)) : List.of();
     }
 
@@ -147,6 +156,7 @@ record RecordEdits(Sink before, Sink after) {
      */
     List<HarmfulEdit> ofServer() {
         SinkOffsets offsets = before.offsets();
+        // The start is the offset at which the sink would continue.
         List<ConsumerRecord<byte[], byte[]>> committed = lastBefore(offsets::start);
         List<InspectedRecord> onNew =
                 committed.isEmpty() ? List.of() : after.records().lookUp(committed);
@@ -154,16 +164,18 @@ record RecordEdits(Sink before, Sink after) {
         if (!committed.isEmpty() && knownToNew.size() == committed.size()) {
             return List.of();
         }
-        // This is empty if the old server doesn't answer.
+        Optional<Set<RecordPosition>> ifNoAnswer = Optional.empty();
         Optional<Set<RecordPosition>> knownToOld = before.check(
-                "the old server", () -> Optional.of(knownAmong(before.records().lookUp(committed))), Optional.empty());
+                "the old server", () -> Optional.of(knownAmong(before.records().lookUp(committed))), ifNoAnswer);
+        boolean oldAnswers = knownToOld.isPresent();
         if (knownToNew.isEmpty()) {
             // After a failover the old server doesn't answer, and is then assumed to have had the events.
-            return committed.isEmpty() || knownToOld.equals(Optional.of(Set.of()))
+            boolean oldKnowsNoneEither = oldAnswers && knownToOld.get().isEmpty();
+            return committed.isEmpty() || oldKnowsNoneEither
                     ? uncheckedServer("no recent record has had an effect that the new address could show")
                     : List.of(HarmfulEdit.of(Harm.OTHER_SERVER, optionsOfServer(), ""));
         }
-        if (knownToOld.isEmpty()) {
+        if (!oldAnswers) {
             return knowsEndOfEachPartition(onNew)
                     ? List.of()
                     : uncheckedServer("the old server doesn't answer, and the new one doesn't show the latest event of"
@@ -191,30 +203,35 @@ record RecordEdits(Sink before, Sink after) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether the target knows the last record of each partition, not counting those that leave no trace. */
+    /**
+     * Returns whether the target knows the last record of each partition, not counting those that leave no trace:
+     * filtered records, applied deletes and records with a dead letter.
+     */
     private boolean knowsEndOfEachPartition(List<InspectedRecord> records) {
-        DeadLetterQueue queue = DeadLetterQueue.read(before, original -> false);
+        DeadLetterQueue queue = DeadLetterQueue.read(before, /* wanted= */ original -> false);
         Map<TopicPartition, Boolean> knowsEnd = new HashMap<>();
         for (InspectedRecord record : records) {
             TopicPartition partition = record.position().partition();
             boolean leftNoTrace = record.isDropped()
                     || record.isAppliedDelete()
                     || queue.rejection(DeadLetter.fingerprint(record.raw())).isPresent();
-            knowsEnd.put(
-                    partition, record.isKnownToTarget() || (leftNoTrace && knowsEnd.getOrDefault(partition, false)));
+            // The records are in offset order, so the last one decides. One without a trace keeps the answer so far.
+            boolean knewEndSoFar = knowsEnd.getOrDefault(partition, false);
+            knowsEnd.put(partition, record.isKnownToTarget() || (leftNoTrace && knewEndSoFar));
         }
         return !knowsEnd.containsValue(false);
     }
 
     /** Returns the first records of each partition, provided that Kafka has removed none. */
     private List<ConsumerRecord<byte[], byte[]>> firstRecords() {
-        return lastBefore(all -> OFFSETS_PER_PARTITION);
+        // The partitions begin at offset 0, so the last records before this offset are their first ones.
+        return lastBefore(partition -> OFFSETS_PER_PARTITION);
     }
 
     /** Returns the last records of each partition before the offset that the function gives for that partition. */
     private List<ConsumerRecord<byte[], byte[]>> lastBefore(ToLongFunction<OffsetRange> end) {
         List<OffsetRange> tails = before.ranges().stream()
-                .map(all -> all.before(end.applyAsLong(all)))
+                .map(partition -> partition.before(end.applyAsLong(partition)))
                 .map(range -> range.notBefore(range.until() - OFFSETS_PER_PARTITION))
                 .toList();
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();

@@ -10,6 +10,25 @@ import java.util.Set;
  * <p>A {@link Finding} says what the sink's target shows of a record. {@code record.asRead()} has it for the value in
  * the topic, which a task would read, and {@code record.shows} for the value with an operator's correction. A record
  * has a consumer name if the sink stores its event id, which is called a claim.
+ *
+ * <p>The findings whose names don't explain them are:
+ *
+ * <ul>
+ *   <li>OTHER_CONTENT and REPLACEABLE: the target has the record's version with other contents, which stay or would be
+ *       replaced.
+ *   <li>NOT_APPLIED and UNCOVERED: the sink's table has no row for the event. With UNCOVERED, all its rows are newer
+ *       than the record, so that proves nothing.
+ *   <li>ABSENT: the target itself shows that the effect is absent. With ABSENT_OR_DELETED, another record may have
+ *       deleted the document.
+ *   <li>REPEATABLE, OVERWRITES and UNPROTECTED: the sink records nothing. A second write is then harmless because of an
+ *       idempotency key or a version, undoes later events, or has a second effect.
+ *   <li>STOPS_TASK: the record is too old, and the sink is set to stop for that.
+ * </ul>
+ *
+ * <p>{@code record.state()} is what has become of the record so far. A <em>rejection</em> is its dead letter. A
+ * <em>decision</em> is an operator's stored action on it, such as a write with a corrected value, or a
+ * <em>dismissal</em>, after which it is meant to have no effect. A record is <em>unread</em> if the sink has yet to
+ * read it for the first time.
  */
 public enum ReplayEffect {
     DUPLICATE(Verdict.SAFE, "have no second effect"),
@@ -98,7 +117,9 @@ public enum ReplayEffect {
         if (!record.sink().source().toleratesErrors()) {
             return STOP;
         }
-        return record.rejection().isPresent() || !record.decisions().isEmpty() ? TRIED_AGAIN : UNREADABLE;
+        boolean isKnownToHaveFailed =
+                record.rejection().isPresent() || !record.decisions().isEmpty();
+        return isKnownToHaveFailed ? TRIED_AGAIN : UNREADABLE;
     }
 
     /** Returns the effect of a record that a task would write to the target. */
@@ -106,9 +127,11 @@ public enum ReplayEffect {
         if (record.dismissal().isPresent()) {
             return DISMISSED;
         }
-        if (record.hasDecision(decision -> decision.value().isPresent())) {
+        boolean wasCorrected = record.hasDecision(decision -> decision.value().isPresent());
+        if (wasCorrected) {
             return UNCORRECTED;
         }
+        // If the decisions can't be read, an operator may have written or dismissed the record.
         if (record.sink().decisions().readError().isPresent()) {
             return MAY_REPEAT;
         }
@@ -118,6 +141,7 @@ public enum ReplayEffect {
             // is sent.
             case REPEATABLE -> record.asRead().protectedUntil().isPresent() ? RESENT_WITH_KEY : ofVersioned(record);
             case OVERWRITES, ABSENT_OR_DELETED, REPLACEABLE -> record.isUnread() ? FIRST : OVERWRITE;
+            // NOT_APPLIED, UNCOVERED and ABSENT remain.
             default -> ifTargetLacksIt(record);
         };
     }
@@ -128,14 +152,7 @@ public enum ReplayEffect {
 
     /** Returns the effect of a record that the sink would record in its target, and that the target doesn't show. */
     static ReplayEffect ifTargetLacksIt(RecordEvidence record) {
-        // The delivery table has a row for each request that was rejected while the table was in use. So a request that
-        // is older than all rows was rejected before that, and nothing shows whether it was sent again since. An
-        // invalid record has made no request, unless the CLI has written it.
-        boolean rejectedBeforeTheTable = record.shows(Finding.UNCOVERED)
-                && record.rejection().isPresent()
-                && (record.asRead().finding() != Finding.INVALID
-                        || record.hasDecision(each -> each.kind().writes()));
-        if (rejectedBeforeTheTable || record.hadAnotherId()) {
+        if (wasRejectedBeforeTheTable(record) || record.hadAnotherId()) {
             return MAY_REPEAT;
         }
         return switch (record.state()) {
@@ -149,8 +166,24 @@ public enum ReplayEffect {
     }
 
     /**
-     * Returns whether the sink would write the record after it has read later ones, and would drop those as duplicates.
-     * Tasks write in order, so only then can they undo an event.
+     * The delivery table, in which the HTTP and mail sinks record their requests, has a row for each request that was
+     * rejected while the table was in use. So a request that is older than all rows was rejected before that, and
+     * nothing shows whether it was sent again since.
+     */
+    private static boolean wasRejectedBeforeTheTable(RecordEvidence record) {
+        return record.shows(Finding.UNCOVERED) && record.rejection().isPresent() && mayHaveMadeRequest(record);
+    }
+
+    /** An invalid record has made no request, unless the CLI has written it. */
+    private static boolean mayHaveMadeRequest(RecordEvidence record) {
+        return record.asRead().finding() != Finding.INVALID
+                || record.hasDecision(each -> each.kind().writes());
+    }
+
+    /**
+     * Returns whether the record has no claim, although the sink has been past it. A replay would write it, but drop
+     * the later records that have claims, so its effect would come last. Only such a record can undo an event, because
+     * tasks otherwise write in order.
      */
     static boolean isWrittenLate(RecordEvidence record) {
         // Even an unread record comes late if an operator has acted on it, for example before the offsets moved back.

@@ -26,7 +26,10 @@ final class DebeziumHealth {
     private static final Health RUNNING = Health.fine(Health.State.RUNNING);
     private static final String SNAPSHOT_TABLES = "snapshot.include.collection.list";
 
-    /** Stands for the signal table in {@link #MISSING_GRANTS}, which then finds nothing once the slot is active. */
+    /**
+     * Given to {@link #MISSING_GRANTS} in place of a signal table, this asks only about the first snapshot. The query
+     * tests for it with {@code NOT IN ('', …)}, and then finds nothing once the slot is active.
+     */
     private static final String FIRST_SNAPSHOT_ONLY = "";
 
     /** Debezium fails with this text if the database doesn't have the changes that follow its offset. */
@@ -42,9 +45,10 @@ final class DebeziumHealth {
             WHERE slot_name = ? AND confirmed_flush_lsn IS NULL""";
 
     /**
-     * Finds the grants that a snapshot lacks. If the replication slot is active, the first snapshot is over. A signal
-     * table can then request another one, which reads neither that table nor single partitions. The patterns are in the
-     * outer loop, because PostgreSQL keeps only 32 regular expressions compiled.
+     * Finds the grants that a snapshot lacks. While the replication slot isn't active, the first snapshot may still
+     * run, and needs all listed tables. Afterwards only an incremental snapshot can run, which is requested through
+     * Debezium's signal table, and reads neither that table nor single partitions. The patterns are in the outer loop,
+     * because PostgreSQL keeps only 32 regular expressions compiled.
      *
      * <p>The parameters are the patterns of the tables, the slot, and the signal table or {@link #FIRST_SNAPSHOT_ONLY}.
      * Each row of the result is a GRANT statement.

@@ -32,6 +32,15 @@ import java.util.regex.Pattern;
 /**
  * Checks that each outbox row of a period is in its topic, is in the quarantine topic, or is still waiting to be
  * published.
+ *
+ * <p>The check reads the rows from the database into {@code search.sought}. The {@link TopicSearch} reads Kafka, counts
+ * each row that it finds in the {@link Tally}, and removes it from that map. {@link #countAbsent} judges the rows that
+ * remain. The grades WRONG and UNKNOWN fail the run, as does {@code tally.fail}, whereas {@code tally.leaveOut} only
+ * reports what wasn't checked.
+ *
+ * <p>The <em>period</em> lasts from {@code since} until now, and an outbox's <em>period column</em> has the time by
+ * which its rows are chosen. The <em>router</em> is the transform whose options say which topic and event id a row's
+ * record gets.
  */
 final class OutboxCheck {
     /** At most this many rows are held in memory for one search of the topics. */
@@ -130,7 +139,8 @@ final class OutboxCheck {
         if (names.isEmpty()) {
             throw new CommandException(INCLUDED + " names no outbox");
         }
-        // The predicate isn't evaluated, but it can't choose a table that the router would be unable to route.
+        // A Connect predicate may tell the outbox from the other tables, but the CLI doesn't evaluate it. Instead, each
+        // table that has the router's column for the topic counts as an outbox.
         boolean needsPredicate = names.size() > 1 && router.containsKey("predicate") && !router.containsKey(INCLUDED);
         List<OutboxReader> readers = names.stream()
                 .map(name -> new SqlTable(database, name))
@@ -156,26 +166,23 @@ final class OutboxCheck {
     private boolean check(List<OutboxReader> outboxes, Instant since) {
         Set<String> names = topics.names();
         TopicReader reader = run.cluster.reader(connector, names, /* committedOnly= */ true);
-        // These are the ids of the first records. An id is removed when its row is found.
-        Set<String> firstIds = new HashSet<>();
+        // This begins with the event ids of the period's first records. An id is removed when its row is found.
+        Set<String> idsWithoutRow = new HashSet<>();
         reader.firstOfEach(reader.ranges(names, since))
-                .forEach(record -> topics.idOf(record).ifPresent(firstIds::add));
-        if (firstIds.isEmpty() && !run.mayRun(connector)) {
+                .forEach(record -> topics.idOf(record).ifPresent(idsWithoutRow::add));
+        if (idsWithoutRow.isEmpty() && !run.mayRun(connector)) {
             tally.fail("the rows from before the period", "It doesn't run, and has published nothing in the period");
         }
         boolean hasOlderRows = false;
         for (OutboxReader outbox : outboxes) {
             Instant start = since;
-            for (OutboxEvent first : outbox.findIfCheap(firstIds)) {
-                firstIds.remove(first.id());
+            for (OutboxEvent first : outbox.findIfCheap(idsWithoutRow)) {
+                idsWithoutRow.remove(first.id());
                 start = first.time().filter(start::isAfter).orElse(start);
-                if (!polled && outbox.periodColumn.isPresent() && first.time().isEmpty()) {
-                    String column = outbox.periodColumn.get().name();
-                    tally.fail("the rows without a time", "New rows of " + outbox.table + " have no " + column);
-                }
+                reportIfWithoutTime(outbox, first);
             }
             outbox.read(start, page -> {
-                page.forEach(event -> firstIds.remove(event.id()));
+                page.forEach(event -> idsWithoutRow.remove(event.id()));
                 addToSearch(outbox, page);
             });
             hasOlderRows |= outbox.hasRowBefore(start);
@@ -184,18 +191,36 @@ final class OutboxCheck {
         if (polled) {
             countUnpublished(since);
         }
+        reportTopicsWithoutSink();
+        boolean hasCountedRows = tally.total() > 0;
+        reportDeletedRows(/* hasRecordWithoutRow= */ !idsWithoutRow.isEmpty(), hasOlderRows, hasCountedRows);
+        return hasOlderRows || hasCountedRows;
+    }
+
+    private void reportIfWithoutTime(OutboxReader outbox, OutboxEvent row) {
+        if (!polled && outbox.periodColumn.isPresent() && row.time().isEmpty()) {
+            String column = outbox.periodColumn.get().name();
+            tally.fail("the rows without a time", "New rows of " + outbox.table + " have no " + column);
+        }
+    }
+
+    private void reportTopicsWithoutSink() {
         search.oldestFound.keySet().stream()
                 .filter(topic -> !run.hasReader(topic) && !topic.equals(topics.quarantine()))
                 .forEach(topic -> tally.leaveOut("the effects of the topic " + topic + ", which no known sink reads"));
-        if (!firstIds.isEmpty() && (!hasOlderRows || tally.total() == 0)) {
+    }
+
+    /** An outbox that has rows both from before the period and in it is taken to keep its rows long enough. */
+    private void reportDeletedRows(boolean hasRecordWithoutRow, boolean hasOlderRows, boolean hasCountedRows) {
+        boolean keepsRowsLongEnough = hasOlderRows && hasCountedRows;
+        if (hasRecordWithoutRow && !keepsRowsLongEnough) {
             String why =
                     "Its topics have events of the period whose rows are gone, so a lost event would leave no trace."
                             + " Keep rows for longer than the period, or name only the other connectors";
             tally.fail("the rows that were deleted", why);
-        } else if (!hasOlderRows && tally.total() == 0) {
+        } else if (!hasOlderRows && !hasCountedRows) {
             tally.leaveOut("rows that were deleted, as the outbox has none of the period or before it");
         }
-        return hasOlderRows || tally.total() > 0;
     }
 
     private void addToSearch(OutboxReader outbox, List<OutboxEvent> page) {
@@ -214,8 +239,9 @@ final class OutboxCheck {
     }
 
     /**
-     * Learns which rows the source has finished before it searches for the last time, so that no row that is published
-     * meanwhile looks missing.
+     * Searches Kafka for the sought rows, counts those that are absent, and empties the map for the next rows. Before
+     * the last search, it learns which rows the source has finished, so that no row that is published meanwhile looks
+     * missing.
      */
     private void findInKafka(OutboxReader outbox) {
         if (search.sought.isEmpty()) {
@@ -230,6 +256,7 @@ final class OutboxCheck {
             sourceLags = !new CatchUpWaiter(run, connector, database).awaitDebezium(searched, search::searchNew);
         }
         search.searchLast(/* alsoOlder= */ !sourceLags);
+        // A source that lags because it doesn't run has yet to publish these rows.
         if (sourceLags && !run.mayRun(connector)) {
             tally.add(Grade.PENDING, RowOutcome.WAITING, search.sought.size());
         } else {
@@ -295,6 +322,7 @@ final class OutboxCheck {
      */
     private void countAbsent(OutboxReader outbox, OutboxEvent event) {
         String absent = "it is not in " + event.topic();
+        // A row without a time may be of any age, so it counts as older than all others.
         Instant time = event.time().orElse(Instant.EPOCH);
         Instant earliest = time.minus(outbox.timeTolerance()).minus(Verification.CLOCK_SKEW);
         if (sourceLags) {
