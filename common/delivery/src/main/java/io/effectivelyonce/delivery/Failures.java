@@ -16,14 +16,18 @@ import java.util.OptionalLong;
  * </ul>
  *
  * <p>All times are on the clock of {@link System#nanoTime()}.
+ *
+ * <p>The record is <em>suspected</em> unless an outage explains its failure ({@link #suspectsRecord}). The caller
+ * passes the result of a request to {@link #add}, which classifies it. {@link #countAttempt} is independent of that,
+ * because an attempt can also fail before there is a request.
  */
 final class Failures {
 
     /** When the previous failure ended. */
     private OptionalLong lastEnded = OptionalLong.empty();
 
-    /** When the first attempt was sent to which the receiver responded with an error. */
-    private OptionalLong firstErrorSent = OptionalLong.empty();
+    /** When the first attempt was sent that got a negative response from the receiver itself. */
+    private OptionalLong firstNegativeSent = OptionalLong.empty();
 
     private boolean lastWasRefusal;
     private boolean lastWasError;
@@ -37,21 +41,25 @@ final class Failures {
     /** Adds an attempt that was sent at {@code sent} and has failed now. */
     void add(AttemptResult result, ReceiverHealth health, long sent, long now) {
         AttemptOutcome outcome = result.outcome();
-        if (outcome.isError() && firstErrorSent.isEmpty()) {
-            firstErrorSent = OptionalLong.of(sent);
+        // A negative response comes from the receiver itself. Unlike an error, it need not count against the record.
+        boolean isNegativeResponse = outcome.isError();
+        if (isNegativeResponse && firstNegativeSent.isEmpty()) {
+            firstNegativeSent = OptionalLong.of(sent);
         }
         // The record fails alone if another request has succeeded since its previous failure. Then there is no outage.
         boolean failsAlone = lastEnded.stream().anyMatch(health::succeededAfter);
-        othersSucceeded = firstErrorSent.stream().anyMatch(health::succeededAfter);
+        othersSucceeded = firstNegativeSent.stream().anyMatch(health::succeededAfter);
         boolean suspectsRecord = suspectsRecord(outcome, health);
         boolean isRefusal = switch (outcome) {
             case REFUSED -> true;
+            // A refused account, address or credential concerns all records, unless this one fails alone.
             case MISCONFIGURED, FORBIDDEN -> failsAlone && !result.isThrottling();
             default -> false;
         };
-        boolean isError = suspectsRecord
-                && (isRefusal || outcome.isError() || (failsAlone && outcome == AttemptOutcome.UNAVAILABLE))
-                && result.pause().isEmpty();
+        boolean isUnavailableForItAlone = failsAlone && outcome == AttemptOutcome.UNAVAILABLE;
+        boolean mayBeCausedByRecord = isRefusal || isNegativeResponse || isUnavailableForItAlone;
+        boolean isError =
+                suspectsRecord && mayBeCausedByRecord && result.pause().isEmpty();
 
         if (isError && lastWasError) {
             errorNanos += now - lastEnded.getAsLong();
@@ -65,16 +73,17 @@ final class Failures {
     /** Whether the record may be the cause of this failure, rather than an outage of the receiver. */
     private boolean suspectsRecord(AttemptOutcome outcome, ReceiverHealth health) {
         if (outcome == AttemptOutcome.DEFERRED) {
-            // A full server can accept a few mails and be full again, so a success counts only until a new record
-            // fails.
+            // DEFERRED usually concerns all records, as when a mail server is full. Such a server can accept a few
+            // mails
+            // and be full again, so a success counts only until another record fails for its first time.
             return othersSucceeded && !health.hasNewFailures();
         }
-        // Whatever fails now, a record that failed while others succeeded is suspected. Waiting would hold the offset
-        // below those others.
+        // It is an outage if several different records have all failed in a row. Even then, a record that has failed
+        // while others succeeded stays suspected, because waiting for it would keep their offsets from being committed.
         return othersSucceeded || !health.allFail();
     }
 
-    /** Whether another request has succeeded between the record's first error and its last attempt. */
+    /** Whether another request has succeeded between the record's first negative response and its last attempt. */
     boolean othersSucceeded() {
         return othersSucceeded;
     }
@@ -103,7 +112,6 @@ final class Failures {
 
     /** Counts a failed attempt towards {@code record.max.attempts}, whoever is at fault, unless it was throttled. */
     void countAttempt(AttemptResult result) {
-
         if (!result.isThrottling()) {
             attempts++;
             lastAttempt = result;

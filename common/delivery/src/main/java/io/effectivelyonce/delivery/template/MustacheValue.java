@@ -22,7 +22,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *
  * @param found what {@code tag} has selected
  * @param item the object of the innermost section that has one; missing outside of such sections
- * @param section the innermost section that formats this tag
+ * @param section the innermost section that applies a format to this tag, as opposed to one that repeats or tests a
+ *     value
  */
 record MustacheValue(
         RecordFormatter formatter,
