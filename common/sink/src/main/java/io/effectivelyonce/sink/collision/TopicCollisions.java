@@ -17,13 +17,17 @@ import java.util.Optional;
  *
  * <p>A <em>use</em> is an option by which the sink makes ids or versions from offsets. Its <em>scope</em> divides the
  * topics into groups whose offsets meet, such as the topics of one table. Two topics collide if they are in one group.
+ * A scope {@code ByName} groups the topics by the target that their names give after the transforms, and any other
+ * scope has a single group.
  */
 public final class TopicCollisions {
     /** Ends a remedy, because an edit that changes ids can repeat events. */
     public static final String IF_WRITTEN =
             ". If the sink has already written, follow " + MessageParts.COLLIDING_TOPICS;
 
-    /** Whether a scope needs more than the name is the same for all topics, so any name can be used to ask. */
+    /**
+     * A scope either finds the target from a topic's name for all topics or for none, so any name serves to ask which.
+     */
     private static final String ANY_TOPIC = "topic";
 
     private static final String GROUP_OF_ALL_TOPICS = "";
