@@ -20,6 +20,11 @@ import java.util.Set;
  * Builds the advice with which an operator keeps the event ids of a table that the sink has refused. The table is
  * altered if that is enough. Otherwise this consumer's ids are copied to a new table, and the old table stays as it is,
  * because other consumers may still need it.
+ *
+ * <p>A <em>claim</em> is the row with the id of an event that a consumer has applied. The old table is often an
+ * application's own, and a {@link ClaimsLayout} lists its columns and unique keys. A column is <em>convertible</em> if
+ * its values can be turned into text ids, and <em>numbered</em> if the database generates them. With a retention, old
+ * claims are removed, and the <em>cutoff</em> is the day before which they may be gone.
  */
 public abstract class ClaimsMigration {
     protected final ClaimsConfig config;
@@ -100,9 +105,11 @@ public abstract class ClaimsMigration {
             return migrationByHand();
         }
         Optional<ClaimsColumn> consumer = consumerColumn(layout, id.get());
-        if (consumer.isEmpty() && !layout.keys().contains(Set.of(id.get().name()))) {
+        // If an id can occur twice, the table may serve several consumers, and no column tells them apart.
+        if (consumer.isEmpty() && !isUnique(layout, id.get())) {
             return migrationByHand();
         }
+        // Only a column of UUIDs can fill a table of UUIDs. Any other ids become text.
         EventIdType type = id.get().kind() == Kind.UUID ? config.type() : EventIdType.TEXT;
         TableName newTable = config.table().with("_" + type.columnType());
         return explanation(id.get(), consumer, newTable, type)
@@ -149,7 +156,8 @@ public abstract class ClaimsMigration {
             TableName newTable,
             EventIdType type,
             boolean hasCutoff) {
-        Optional<RetentionConfig> unpartitioned = config.retention().map(how -> new RetentionConfig(false, how.keep()));
+        Optional<RetentionConfig> unpartitioned =
+                config.retention().map(how -> new RetentionConfig(/* daily= */ false, how.keep()));
         return definition(config.in(newTable, type, unpartitioned)) + "; "
                 + insertOfIds(layout, id, consumer, newTable, type)
                 + (hasCutoff && unpartitioned.isPresent() ? "; " + insertOfCutoff(newTable) : "");
@@ -165,7 +173,10 @@ public abstract class ClaimsMigration {
                 + definition(config.in(newTable, config.type(), config.retention()));
     }
 
-    /** Returns the column that is named for the event's id, or else a key that is the only possible id. */
+    /**
+     * Returns the column that is named for the event's id, or else the only unique column, if no other column could
+     * hold an id.
+     */
     private static Optional<ClaimsColumn> idColumn(ClaimsLayout layout) {
         for (String name : List.of(EVENT_ID, "eventid", "message_id", "messageid")) {
             if (layout.column(name).isPresent()) {
@@ -173,12 +184,16 @@ public abstract class ClaimsMigration {
             }
         }
         List<ClaimsColumn> keys = layout.columns().stream()
-                .filter(column -> !column.numbered() && layout.keys().contains(Set.of(column.name())))
+                .filter(column -> !column.numbered() && isUnique(layout, column))
                 .toList();
         // Beside another column that could hold an id, the key may be one that the application has generated.
         long candidates =
                 layout.columns().stream().filter(ClaimsColumn::isConvertible).count();
         return keys.size() == 1 && candidates == 1 ? Optional.of(keys.get(0)) : Optional.empty();
+    }
+
+    private static boolean isUnique(ClaimsLayout layout, ClaimsColumn column) {
+        return layout.keys().contains(Set.of(column.name()));
     }
 
     /** Returns the column that is named for the consumer, such as {@code consumer_group} or {@code handler}. */
@@ -192,7 +207,10 @@ public abstract class ClaimsMigration {
                 .findFirst();
     }
 
-    /** Claims keep their times, because operators' decisions refer to a claim by its time. */
+    /**
+     * Claims keep their times, because the CLI recognises the claim of a dismissed event by its time. GROUP BY 2 groups
+     * by the converted id, so that an id with several rows gets one claim.
+     */
     private String insertOfIds(
             ClaimsLayout layout,
             ClaimsColumn id,
@@ -210,6 +228,10 @@ public abstract class ClaimsMigration {
                 + " GROUP BY 2";
     }
 
+    /**
+     * In PostgreSQL, the cutoff of the empty consumer applies to all consumers. HAVING keeps the statement from
+     * inserting a null if there is no cutoff.
+     */
     private String insertOfCutoff(TableName newTable) {
         return "INSERT INTO " + ClaimsTable.cutoffTableOf(newTable).sql() + " SELECT " + consumerLiteral()
                 + ", max(forgotten_before) FROM "

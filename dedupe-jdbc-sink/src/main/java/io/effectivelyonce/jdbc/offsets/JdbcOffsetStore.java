@@ -33,9 +33,16 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * The check runs even if the connection didn't break, because a pooler may have switched to another server.
  *
  * <p>A writer calls {@link #updatesFor} before a transaction, {@link #verify} and {@link #ensureLossWouldShow} inside
- * it, and {@link #committed} after it. Four terms recur:
+ * it, and {@link #committed} after it. The two checks return whether the transaction may continue, or must be rolled
+ * back and repeated. These terms recur:
  *
  * <ul>
+ *   <li>An {@link OffsetUpdate} is one row that a transaction writes or only checks. {@code update.next()} is the value
+ *       to write, which is empty for a check, and {@code updates.before(…)} is the value that the transaction has
+ *       found.
+ *   <li>An <em>assignment</em> is the time for which the task reads a partition without going back. A <em>rewind</em>
+ *       ends it, and begins another one at an earlier offset. The rewind's <em>origin</em> is the offset at which the
+ *       task would have continued, and its <em>scan</em> is the first records after it, which are read but not written.
  *   <li>A <em>counter row</em> has a value that rises with each transaction, and so shows a lost commit where the
  *       partition's offset doesn't rise ({@link ConfirmedRows}).
  *   <li>A <em>checkpoint</em> is the last offset that the sink has read, with the newest timestamp up to there. A
@@ -57,6 +64,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(30);
 
     private static final Duration NOTHING_TO_DO = Duration.ofHours(1);
+
+    /** The value of a row that the table lacks. It is lower than any offset or counter. */
+    private static final long NO_ROW = -1;
 
     private final CheckpointPolicy policy;
     private final TopicChangeRecovery topicChanges;
@@ -133,6 +143,11 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 : partition.rows().confirmed();
     }
 
+    /**
+     * Checks the first record after a rewind. With the reason GAP, the task had begun above the stored offset, and has
+     * gone back to see whether a record lies between the two. After lost commits, a scan begins with the record that
+     * the checkpoint describes, which shows whether the topic is still the same.
+     */
     @Override
     public synchronized void checkFirstRecord(PartitionAssignment assignment, SinkRecord record) {
         Rewind rewindDone = assignment.begunBy().orElseThrow();
@@ -203,7 +218,10 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         lastCheck = clock.nanoTime();
     }
 
-    /** Returns the rows of the offsets table that a transaction with these records must write and check. */
+    /**
+     * Returns the rows of the offsets table that a transaction with these records must write and check. The intervals
+     * until the next check and the next write of only offsets begin with this call, if the transaction includes them.
+     */
     public synchronized OffsetUpdates updatesFor(List<PendingRecord<E>> records) {
         removeRevoked();
         boolean checkIsDue = untilCheck().isZero();
@@ -224,7 +242,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             if (!ofPartition.isEmpty() || partition.hasAdvanced()) {
                 updates.addAll(
                         partition.rows().write(ofPartition, partition.records().safeAfter(ofPartition)));
-                // The position becomes the new checkpoint, unless the stored one has to remain as evidence.
+                // The position becomes the new checkpoint. Up to keptUpTo it does not, because a record has
+                // contradicted
+                // the stored checkpoint, which has to remain as evidence.
                 ReadPosition position = partition.records().positionAfter(ofPartition);
                 if (position.offset() > partition.checkpointState().keptUpTo) {
                     positions.put(partition.name(), position);
@@ -275,8 +295,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Returns the established rows that a transaction for these assignments must find. If the row of one of them is
-     * younger, the rows of the task's other partitions tell a failover from an emptied table.
+     * Returns the established rows that a transaction for these assignments must find. A row that isn't established yet
+     * can be lost by a failover. If there is one, the established rows of all the task's partitions are returned,
+     * because they are missing too only if the table was emptied.
      */
     synchronized List<TopicPartition> requiredRows(List<PartitionAssignment> assignments) {
         boolean allEstablished =
@@ -293,6 +314,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
      * requests the rewinds that they call for.
      */
     synchronized Decision verify(OffsetUpdates updates) {
+        // Another transaction may have lowered rows since this one was planned.
         if (!updates.isCurrent()) {
             return Decision.REPEAT;
         }
@@ -328,14 +350,18 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                     .requestRewind(topicChanges.includeCheckpointRecord(rewind.get(), stored, partition.watermark()));
             return Decision.REPEAT;
         }
-        if (!update.isCounterRow()) {
-            return Decision.CONTINUE;
-        }
-        // Counter rows hold clock values, and the clock of the partition's previous owner may have been ahead.
-        // This transaction is then repeated with a higher value.
-        long found = updates.before(update).orElse(-1);
+        return update.isCounterRow() ? verifyCounterRises(partition, update, updates) : Decision.CONTINUE;
+    }
+
+    /**
+     * Counter rows hold clock values, and the clock of the partition's previous owner may have been ahead. The
+     * transaction is then repeated with a higher value.
+     */
+    private Decision verifyCounterRises(PartitionOffsetState<E> partition, OffsetUpdate update, OffsetUpdates updates) {
+        long found = updates.before(update).orElse(NO_ROW);
         partition.rows().raiseCounterRowsAbove(found);
-        return update.next().orElse(Long.MAX_VALUE) > found ? Decision.CONTINUE : Decision.REPEAT;
+        boolean risesOrIsOnlyChecked = update.next().orElse(Long.MAX_VALUE) > found;
+        return risesOrIsOnlyChecked ? Decision.CONTINUE : Decision.REPEAT;
     }
 
     synchronized int generation() {
@@ -351,8 +377,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Has the transaction repeated with a counter row if it applies events below a stored offset that it may not raise,
-     * because a failover could then lose those events unnoticed.
+     * Makes sure that the loss of this transaction would show. If it applies events below the stored offset, as in a
+     * replay, that offset may stay the same, and a failover could lose those events unnoticed. The transaction is then
+     * repeated with a counter row.
      */
     synchronized Decision ensureLossWouldShow(
             OffsetUpdates updates, Supplier<? extends List<? extends PendingRecord<?>>> newEvents) {
@@ -362,10 +389,10 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             if (partition == null || update.isCounterRow()) {
                 continue;
             }
-            long stored = updates.before(update).orElse(-1);
-            boolean unprotected =
+            long stored = updates.before(update).orElse(NO_ROW);
+            boolean lossMayNotShow =
                     partition.rows().isAheadWithoutCounterRow(update, stored) && !updates.surelyRaises(update);
-            if (unprotected && hasEventBelow(newEvents.get(), update.assignment(), stored)) {
+            if (lossMayNotShow && hasEventBelow(newEvents.get(), update.assignment(), stored)) {
                 partition.rows().useCounterRowUpTo(stored);
                 decision = Decision.REPEAT;
             }

@@ -23,9 +23,13 @@ import org.slf4j.LoggerFactory;
  * read again afterwards, which versions make harmless. The first waiting record stays pending, so no offset beyond it
  * is committed.
  *
- * <p>The task alternates between waiting and scanning ahead, each for the same interval. The next interval is twice as
- * long, unless the scan has dropped fewer records than the scan before it, so that it eventually exceeds the timeout of
- * the waiting records.
+ * <p>One such reading is a <em>scan</em>. A scan of a given length begins once the first record has waited for that
+ * long, and ends with a rewind to that record. The next scan is twice as long, so that the wait eventually exceeds the
+ * timeout of the waiting records. Only if a scan has dropped fewer records than the one before it does the length stay
+ * the same.
+ *
+ * <p>An <em>assignment</em> is the time for which the task reads a partition without going back, so a rewind ends it. A
+ * record <em>overtakes</em> an earlier one of its row if it is written first, which makes the earlier one stale.
  */
 final class ReadAhead {
     private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);
@@ -88,8 +92,8 @@ final class ReadAhead {
     }
 
     /**
-     * Returns the new records that may overtake dropped records, because they replace a whole row. Any other record
-     * could need the values of a dropped record, so it is dropped too.
+     * Returns the new records that may be written, and drops the others. During a scan of its partition, a record may
+     * be written only if it replaces its whole row. Any other record could need the values of a dropped record.
      */
     List<PendingRecord<JdbcEvent>> admit(List<PendingRecord<JdbcEvent>> batch) {
         if (scans.isEmpty()) {
@@ -119,12 +123,16 @@ final class ReadAhead {
             madeRoom |= makeRoom(partition);
         }
         for (Scan scan : scans.values()) {
-            if (!scan.ended
-                    && (hasElapsed(scan.length, scan.begin) || (!madeRoom && hasElapsed(QUIET, scan.lastRecord)))) {
+            if (!scan.ended && isOver(scan, madeRoom)) {
                 end(scan);
             }
         }
         return madeRoom;
+    }
+
+    /** A partition that has only just got room was paused, so its silence doesn't show that its end is reached. */
+    private boolean isOver(Scan scan, boolean madeRoom) {
+        return hasElapsed(scan.length, scan.begin) || (!madeRoom && hasElapsed(QUIET, scan.lastRecord));
     }
 
     private Map<PartitionAssignment, List<PendingRecord<JdbcEvent>>> waitingByPausedPartition() {
@@ -142,7 +150,8 @@ final class ReadAhead {
         PendingRecord<JdbcEvent> first = partition.get(0);
         if (scans.containsKey(first.assignment())) {
             drop(partition);
-        } else if (partition.stream().allMatch(WaitingRecords::waitsAlone) && beginIfDue(first)) {
+        } else if (mayAllBeOvertaken(partition) && beginIfDue(first)) {
+            // The new scan keeps the first record, which holds back the offset.
             drop(partition.subList(1, partition.size()));
         } else {
             return false;
@@ -151,6 +160,12 @@ final class ReadAhead {
         return true;
     }
 
+    /** That holds if each record has a version, and either has its whole row or deletes it. */
+    private static boolean mayAllBeOvertaken(List<PendingRecord<JdbcEvent>> records) {
+        return records.stream().allMatch(WaitingRecords::waitsAlone);
+    }
+
+    /** Begins a scan if the record has waited for the length of that scan, and returns whether it has begun one. */
     private boolean beginIfDue(PendingRecord<JdbcEvent> first) {
         FinishedScan last = lastScanOrForget(first);
         Duration length = last == null ? firstLength : last.nextLength();
@@ -175,6 +190,10 @@ final class ReadAhead {
                 first.assignment().partition(), (partition, scan) -> first.offset() > scan.lastDropped() ? null : scan);
     }
 
+    /**
+     * Counts the records in their scans, and tells the offset store and the task to forget them until they are read
+     * again.
+     */
     private void drop(List<PendingRecord<JdbcEvent>> records) {
         for (PendingRecord<JdbcEvent> record : records) {
             Scan scan = scans.get(record.assignment());

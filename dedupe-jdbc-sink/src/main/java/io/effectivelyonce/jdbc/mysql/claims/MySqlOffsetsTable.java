@@ -30,23 +30,28 @@ import org.apache.kafka.common.TopicPartition;
  * }</pre>
  *
  * <p>A <em>counter row</em> rises with each transaction, so that a lost commit shows. A <em>write-once row</em> says
- * where the consumer began. The checkpoint reveals another topic of the same name.
+ * where the consumer began. The <em>checkpoint</em> is the last offset that the sink has read, with the newest
+ * timestamp up to there. A record that contradicts it suggests that the topic was recreated.
  */
 public final class MySqlOffsetsTable extends OffsetsTable {
     /** Reads the binary column as text. */
     private static final String TOPIC = "convert(topic USING utf8mb4)";
 
+    /** A row of {@link #upsert} takes the consumer, the topic, the partition and the offset. */
     private static final int PARAMETERS_PER_ROW = 4;
+
+    private static final int MICROS_PER_MILLI = 1_000;
 
     public MySqlOffsetsTable(OffsetsConfig config) {
         super(config, new MySqlDatabase());
     }
 
     /**
-     * Reads the previous offsets, and writes the new ones. No offset is lowered, because a task that has lost its
-     * partition may still be writing.
+     * Reads the previous content of the rows into {@code offsets}, where the caller checks it for lost commits, and
+     * writes the new offsets. No offset is lowered, because a task that has lost its partition may still be writing.
      */
     void update(Connection connection, OffsetUpdates offsets) throws SQLException {
+        // A key's topic includes the suffix. The value is empty for a row that is only read.
         Map<TopicPartition, OptionalLong> rows = offsets.rows();
         if (!rows.isEmpty()) {
             readPrevious(connection, offsets, rows.keySet());
@@ -66,6 +71,9 @@ public final class MySqlOffsetsTable extends OffsetsTable {
         }
     }
 
+    /**
+     * Hands {@code offsets} the topic, the partition, the offset and the time in milliseconds of each row that exists.
+     */
     private void readPrevious(Connection connection, OffsetUpdates offsets, Set<TopicPartition> rows)
             throws SQLException {
         List<Object> keys = new ArrayList<>(List.of(config.consumer()));
@@ -80,6 +88,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
         }
     }
 
+    /** Returns an INSERT of this many rows, to which the caller appends the assignments for a row that exists. */
     private String upsert(int rows) {
         return "INSERT INTO " + name.sql() + " (consumer, topic, `partition`, next_offset) VALUES "
                 + Sql.repeated(rows, "(?, ?, ?, ?)") + " ON DUPLICATE KEY UPDATE ";
@@ -101,7 +110,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
                 "updated_at " + EpochMicrosSql.TYPE);
     }
 
-    /** Inserts a write-once row. If the row exists, the statement changes nothing. */
+    /** Inserts a write-once row with the start's offset and time. If the row exists, the statement changes nothing. */
     @Override
     protected void store(Connection connection, TopicPartition partition, String suffix, Start start)
             throws SQLException {
@@ -114,10 +123,13 @@ public final class MySqlOffsetsTable extends OffsetsTable {
                 partition.topic() + suffix,
                 partition.partition(),
                 start.offset(),
-                start.millis() * 1_000);
+                start.millis() * MICROS_PER_MILLI);
     }
 
-    /** The query cuts the topic at its first space, and so returns the topic's name without the suffix. */
+    /**
+     * Returns the query for the rows whose topic matches a LIKE pattern, such as the write-once rows. It selects the
+     * topic's name, which it cuts off before the suffix, the partition, the offset and the time in milliseconds.
+     */
     @Override
     protected String selectStarts() {
         return "SELECT substring_index(" + TOPIC + ", ' ', 1), `partition`, next_offset, "
@@ -125,13 +137,16 @@ public final class MySqlOffsetsTable extends OffsetsTable {
                 + " WHERE consumer = ? AND topic LIKE ?";
     }
 
+    /** Returns the statement that sets one offset. Unlike {@link #update}, it can also lower the offset. */
     @Override
     protected String set() {
         return upsert(1) + "updated_at = now(6), next_offset = VALUES(next_offset)";
     }
 
     /**
-     * The statement removes a counter row's suffix before it compares the topic, and so deletes the counter rows too.
+     * Returns the statement that deletes a partition's offset and its counter rows. {@code ANY_COUNTER} is the pattern
+     * of a counter row's suffix, which is removed before the topic is compared. The cast makes that comparison
+     * case-sensitive.
      */
     @Override
     protected String remove() {

@@ -25,17 +25,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The table of deleted rows in MySQL and MariaDB, which stores their versions. {@code table_name} is the target table's
- * name in SQL. It includes the database only if that differs from that of the table of deleted rows, so that a dump can
- * be restored under any name. {@code row_key} is a JSON array of the key's encoded values, and is only for people to
- * read.
+ * The table of deleted rows in MySQL and MariaDB, which stores their versions, so that an older event can't restore a
+ * deleted row. A <em>target table</em> is one that the sink writes, and an <em>entry</em> is the version of one of its
+ * deleted rows.
+ *
+ * <p>{@code table_name} is the target table's name in SQL. It includes the database only if that differs from that of
+ * the table of deleted rows, so that a dump can be restored under any name. {@code row_key} is a JSON array of the
+ * key's encoded values, and is only for people to read.
  *
  * <p>A version is found by {@code key_hash}, the SHA-256 of the key's values in UTF-8, each preceded by its length in
- * bytes and a colon. If {@link KeyNormalizer} changes the key, the version is stored under both hashes: the normalized
- * key finds other spellings, and the original key outlasts a change of the collation. The row with the empty hash
- * serves as the lock for its target table.
+ * bytes and a colon. {@link KeyNormalizer} gives the spellings that the table takes as equal, such as "A" and "a", one
+ * form. If that changes the key, the version is stored under both hashes: the normalized key finds other spellings, and
+ * the original key outlasts a change of the collation. The row with the empty hash serves as the lock for its target
+ * table.
  */
 final class MySqlDeletedRowsTable extends DeletedRowsTable {
+    /** A statement has at most this many hashes or rows. {@code runner.split} also limits its size in bytes. */
     private static final int MOST_ROWS = 500;
 
     private final SqlRunner runner;
@@ -67,8 +72,10 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
     }
 
     /**
-     * Locks the target table's lock row, and inserts that row if it is missing, which locks it exclusively. The row's
-     * date in the year 9999 keeps it from being deleted together with old versions.
+     * Locks the target table's entries until the transaction ends. The exclusive lock is for deleting a row that
+     * doesn't exist, and so can't be locked itself. The lock is taken on the row with the empty hash. If that row is
+     * missing, it is inserted, which locks it exclusively. The row's date in the year 9999 keeps it from being deleted
+     * together with old versions.
      *
      * <pre>{@code
      * SELECT key_hash, version FROM deleted_rows WHERE table_name = ? AND key_hash = '' LOCK IN SHARE MODE
@@ -78,10 +85,8 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
      */
     @Override
     public void lock(TableDefinition table, boolean exclusive) throws SQLException {
-        if (runner.query(
-                        selectWhereKeyHash(table).add("= '' " + (exclusive ? "FOR UPDATE" : "LOCK IN SHARE MODE")),
-                        row -> {})
-                == 0) {
+        BoundSql lockRow = selectWhereKeyHash(table).add("= '' " + (exclusive ? "FOR UPDATE" : "LOCK IN SHARE MODE"));
+        if (!findsRow(lockRow)) {
             runner.update(insertUpToValues()
                     .bind(nameOf(table))
                     .add(", '', '[]', 0, '9999-12-31') ON DUPLICATE KEY UPDATE version = 0"));
@@ -114,7 +119,8 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
     }
 
     /**
-     * Stores each version under all hashes of its key, in the order of the hashes.
+     * Stores each version under all hashes of its key, in the order of the hashes, so that all tasks lock the entries
+     * in the same order.
      *
      * <pre>{@code
      * INSERT INTO deleted_rows (table_name, key_hash, row_key, version, deleted_at) VALUES (?,?,?,?,now(6)),(?,?,?,?,now(6))
@@ -134,24 +140,28 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
                         List.of(
                                 table,
                                 HexFormat.of().parseHex(hash),
-                                JsonEncoder.of(null, row.key()),
+                                JsonEncoder.of(/* schema= */ null, row.key()),
                                 row.version().orElseThrow()));
             }
         }
         for (List<List<Object>> part : runner.split(List.copyOf(rows.values()), MOST_ROWS, RowStatementBuilder::size)) {
             BoundSql sql = insertUpToValues();
-            sql.list(part.size(), "),(", i -> {
-                part.get(i).forEach(value -> sql.bind(value).add(","));
-                sql.add("now(6)");
-            });
+            sql.list(
+                    part.size(),
+                    /* separator= */ "),(",
+                    i -> {
+                        part.get(i).forEach(value -> sql.bind(value).add(","));
+                        sql.add("now(6)");
+                    });
             runner.update(sql.add(
                     ") ON DUPLICATE KEY UPDATE version = greatest(version, VALUES(version)), deleted_at = now(6)"));
         }
     }
 
     /**
-     * Returns a remedy if the new type encodes the key differently and the table has entries. A whole number has the
-     * same encoding as its text. SQL can't spell a fraction as the sink does.
+     * Returns a remedy if entries would no longer be found after a key column has got this type, because it spells the
+     * key differently. Whole numbers and the family OTHER (such as enum) are spelled as their text, so they need no
+     * remedy. Only dates can be converted by a statement, because SQL can't spell a fraction as the sink does.
      */
     @Override
     protected Optional<String> remedyForNewKeyType(TableDefinition table, List<String> key, String column, String type)
@@ -160,7 +170,7 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
         boolean changesEncoding = oldType.family() != MySqlType.Family.INTEGER
                 && oldType.family() != MySqlType.Family.OTHER
                 && oldType.family() != oldType.changedTo(type).family();
-        if (!changesEncoding || runner.query(selectWhereKeyHash(table).add("<> '' LIMIT 1"), row -> {}) == 0) {
+        if (!changesEncoding || !hasEntries(table)) {
             return Optional.empty();
         }
         return Optional.of(
@@ -169,7 +179,19 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
                         : "After a replay or a re-drive of older events, look for extra rows with verify --rows.");
     }
 
-    /** Returns the statement that stores each entry again, with the date in this key column as its midnight. */
+    private boolean hasEntries(TableDefinition table) throws SQLException {
+        return findsRow(selectWhereKeyHash(table).add("<> '' LIMIT 1"));
+    }
+
+    private boolean findsRow(BoundSql query) throws SQLException {
+        int rowsFound = runner.query(query, row -> {});
+        return rowsFound != 0;
+    }
+
+    /**
+     * Returns the statement that stores each entry again, with the date in this key column as its midnight. It computes
+     * {@code key_hash} in SQL, and must agree with {@link #hash}.
+     */
     private String addMidnightSql(TableDefinition table, List<String> key, String column) throws SQLException {
         List<String> values = new ArrayList<>();
         List<String> hashed = new ArrayList<>();
@@ -211,15 +233,16 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
 
     /** Returns for each change the hash of its key, and also the hash of its normalized key if that differs. */
     private List<List<String>> hashes(List<EncodedChange> rows) throws SQLException {
-        List<List<String>> comparable = KeyNormalizer.of(runner, rows);
+        List<List<String>> normalized = KeyNormalizer.of(runner, rows);
         return IntStream.range(0, rows.size())
-                .mapToObj(i -> Stream.of(rows.get(i).key(), comparable.get(i))
+                .mapToObj(i -> Stream.of(rows.get(i).key(), normalized.get(i))
                         .distinct()
                         .map(MySqlDeletedRowsTable::hash)
                         .toList())
                 .toList();
     }
 
+    /** Returns {@code key_hash} in hexadecimal. {@link #addMidnightSql} computes the same hash in SQL. */
     private static String hash(List<String> key) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");

@@ -35,10 +35,18 @@ import java.util.UUID;
  * default now(), primary key (event_id, consumer[, event_day]))}. The column event_day exists if claims expire or the
  * table is partitioned, and is part of the key only if the table is partitioned. An existing table may differ from that
  * as far as {@link ClaimsLayout} describes.
+ *
+ * <p>A <em>claim</em> is the row with the id of an event that a consumer has applied. With a retention, old claims are
+ * removed, and {@code config.daily()} says that the table has a partition for each day. A second table then holds the
+ * <em>cutoff</em>, which is the day before which claims may be gone. Its row with the empty consumer applies to all
+ * consumers.
  */
 public final class PostgresClaimsTable extends ClaimsTable {
 
-    /** Days are sent as numbers, which the server doesn't have to parse. */
+    /**
+     * Turns the query's column {@code day} into a date. Days are sent as numbers since 1970, which the server doesn't
+     * have to parse.
+     */
     private static final String DAY = "date '1970-01-01' + day";
 
     /** This query sets the time zone for the rest of the transaction. */
@@ -130,7 +138,10 @@ public final class PostgresClaimsTable extends ClaimsTable {
         return "INSERT INTO " + config.table().sql() + " (" + names + ") SELECT " + selected;
     }
 
-    /** Returns the SQL for a random UUID, a random negative number or the time, as the column needs it. */
+    /**
+     * Returns the SQL for a random UUID, a random negative number or the time, as the column needs it. The shifted 1
+     * sets the sign bit, because the application's own sequence never hands out a negative number.
+     */
     private static String newValue(ClaimsColumn column) {
         return switch (column.kind()) {
             case UUID -> "gen_random_uuid()";
@@ -219,6 +230,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
                         .map(LocalDate::parse);
     }
 
+    /** Returns those of the ids that have a claim, each with the time of its claim if the table shows one. */
     @Override
     protected Map<EventId, Optional<Instant>> find(Connection connection, List<EventId> ids) throws SQLException {
         // The row is read as JSON, because a table that was created by hand may lack the column processed_at, or have a
@@ -238,6 +250,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
         return found;
     }
 
+    /** Deletes the claims of this id that were made before the given time, and returns their number. */
     @Override
     protected int forget(Connection connection, EventId id, Instant before) throws SQLException {
         List<String> deleted = new ArrayList<>();
@@ -269,11 +282,12 @@ public final class PostgresClaimsTable extends ClaimsTable {
             message.setFetchSize(ConnectionFactory.ALL_ROWS);
             Sql.bind(message, arguments);
             MultiStatementResult results = new MultiStatementResult(message);
-            results.rows(zone -> {});
+            results.rows(resultOfSetTimeZone -> {});
             results.rows(reader);
         }
     }
 
+    /** Returns the FROM and WHERE for the claims of some ids. Its parameters are the consumer and the array of ids. */
     private String fromIds() {
         return " FROM " + config.table().sql() + " AS claim WHERE consumer = ? AND event_id = ANY (?::"
                 + config.type().columnType() + "[])";

@@ -17,8 +17,9 @@ import java.util.Set;
  * tables' definitions are read, and compared after a transaction has written to the tables. The transaction's locks
  * then block migrations until it ends, so an equal digest proves that the definitions were valid for its writes.
  *
- * <p>With statements, a difference leads to a new connection, because a session keeps its prepared statements and
- * compiled triggers. Table mode reads the table again, and reconnects only if a column has another type.
+ * <p>If the sink runs the user's statements, a difference leads to a new connection, because a session keeps its
+ * prepared statements and compiled triggers. In table mode, where the sink builds the statements itself, it reads the
+ * table again, and reconnects only if a column has another type.
  *
  * @param digests for the SQL name of each table, a digest of the ids of the transactions that wrote the table's catalog
  *     rows

@@ -30,6 +30,10 @@ public final class BlockedChangeFinder {
      * Selects the constraints of a table and its partitions, as far as the role may read all rows of the other table.
      * All three parameters are the table's name. The five columns are the components of {@link Constraint}, in their
      * order.
+     *
+     * <p>{@code conparentid = 0} leaves out the copies of a foreign key in partitions, and the replication role
+     * "replica" turns foreign keys off. The delete types 'a' and 'r' are NO ACTION and RESTRICT. The slice of
+     * {@code indkey} leaves out the INCLUDE columns of an index.
      */
     private static final String CONSTRAINTS = """
             WITH family AS (SELECT target AS id FROM to_regclass(?) AS target UNION SELECT relid FROM pg_partition_tree(to_regclass(?))),
@@ -98,8 +102,9 @@ public final class BlockedChangeFinder {
     }
 
     /**
-     * Deletes the outdated rows of changes that wait for unique values, and returns the changes whose rows were
-     * deleted. The list may have only one change for each row.
+     * Deletes the rows whose next changes wait for unique values, so that their old values become free, as two rows
+     * need that swap values. The changes insert the rows again later. Returns the changes whose rows were deleted. The
+     * list may have only one change for each row.
      */
     public List<RowChange> removeOutdated(List<RowChange> changes) throws SQLException, DatabaseException {
         List<RowChange> removed = new ArrayList<>();
@@ -129,6 +134,8 @@ public final class BlockedChangeFinder {
         }
         boolean sameTable = constraint.otherTable().equals(table.sql());
         String condition = blockingCondition(constraint, table, key, sameTable);
+        // Children can block only a delete, and remembersDeleted() says that deletes have versions and really remove
+        // rows.
         List<RowChange> affected = changes.stream()
                 .filter(change -> constraint.kind() == Kind.CHILDREN
                         ? change.deletion() && config.remembersDeleted()

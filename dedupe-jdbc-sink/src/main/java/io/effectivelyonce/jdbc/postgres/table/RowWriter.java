@@ -32,6 +32,11 @@ import java.util.stream.Collectors;
  * <p>Writes have the same <em>form</em> if they have the same kind, table and columns, and only those can share a
  * statement. The order of different rows is kept wherever foreign keys, change data capture, a sequence or
  * {@link RowBatching} would show it.
+ *
+ * <p>A <em>step</em> is a planned write with the key of its row. A table is <em>captured</em> if change data capture
+ * may read it. An <em>ordered default</em> is one whose value depends on the order of the inserts, as a sequence's
+ * does. <em>Appending</em> triggers only insert into other tables, such as an audit table. Wherever {@code locked} is
+ * true, the rows were read and locked before, so each write must affect exactly one row.
  */
 final class RowWriter {
     /** Fewer rows than this aren't worth a separate round trip. */
@@ -61,7 +66,6 @@ final class RowWriter {
     /**
      * Performs the planned writes, which may be for several tables.
      *
-     * @param locked whether each write must affect exactly one row, as it must if the rows were locked before
      * @throws DatabaseException a conflict, if a write of a locked row affected no row
      */
     void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
@@ -78,9 +82,12 @@ final class RowWriter {
                 continue;
             }
             TableDefinition table = step.write().definition();
+            // These steps are written as soon as the table changes. All others are collected by table, and written
+            // last.
             if (keepOrder || table.hasForeignKeys() || table.captured()) {
-                if (!inEventOrder.isEmpty()
-                        && !inEventOrder.get(0).write().definition().sql().equals(table.sql())) {
+                boolean tableChanges = !inEventOrder.isEmpty()
+                        && !inEventOrder.get(0).write().definition().sql().equals(table.sql());
+                if (tableChanges) {
                     writeTable(inEventOrder, locked);
                     inEventOrder.clear();
                 }
@@ -96,6 +103,8 @@ final class RowWriter {
         for (List<WritePlanner.Step> table : anyOrder.values()) {
             writeTable(table, locked);
         }
+        // Combined writes rely on the tables into which triggers append. If one was altered, the transaction is
+        // repeated.
         if (steps.size() > 1) {
             for (RowBatching table : tables) {
                 table.appending().checkCurrent(connection);
@@ -108,22 +117,29 @@ final class RowWriter {
         return batching.apply(table).keepsOrder();
     }
 
+    private boolean needsEventOrder(TableDefinition table) {
+        return table.captured() || keepsOrder(table);
+    }
+
     private void writeTable(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
         TableDefinition table = steps.get(0).write().definition();
         target = "table " + table.sql();
         if (batching.apply(table).rowByRow().isPresent()) {
+            // A trigger, a rule or row security may change the count of affected rows, which then can't be checked.
             oneByOne(steps.stream().map(WritePlanner.Step::write).toList(), locked && table.countsRows());
             return;
         }
         boolean usesOrderedDefault =
                 steps.stream().anyMatch(step -> step.write().usesOrderedDefault());
-        if (table.captured()
-                || keepsOrder(table)
-                || (usesOrderedDefault
-                        && steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE))) {
+        // After a delete, a later write of the same key inserts the row again, and takes a number too.
+        boolean mayNumberRowAgain = usesOrderedDefault
+                && steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE);
+        if (needsEventOrder(table) || mayNumberRowAgain) {
             writeInOrder(steps, locked);
             return;
         }
+        // Different texts can name one row, so the server compares the keys, unless the rows were found when they were
+        // locked.
         List<WritePlanner.Step> withComparableKeys =
                 locked ? steps : KeyComparison.withComparableKeys(connection, steps);
         if (batching.apply(table).skipsOverwritten()) {
@@ -134,9 +150,12 @@ final class RowWriter {
     }
 
     /**
-     * Performs the necessary writes, and lets the server check the values of those upserts that later ones overwrite.
-     * The check takes longer than the writes, and locks no row. So a backlog is checked first, which leaves the rows to
-     * other sessions meanwhile. That assumes that the rows exist, because the check would insert a missing one.
+     * Skips the upserts that later ones of the batch overwrite, but lets the server check their values, so that an
+     * invalid record still fails.
+     *
+     * <p>The check takes longer than the writes, and locks no row. So a large batch is checked before the writes lock
+     * its rows. That works only if the rows exist. Otherwise the transaction is repeated, and {@link #assumeRowsExist}
+     * chooses the other order for a while.
      */
     private void writeAndCheck(OverwrittenUpserts upserts, boolean usesOrderedDefault, boolean locked)
             throws SQLException, DatabaseException {
@@ -176,6 +195,7 @@ final class RowWriter {
             writeInOrder(rounds.get(0), locked);
             round = 1;
         }
+        // Rounds only get smaller, so once a later round is too small, the rest is written one by one.
         while (round < rounds.size() && (round == 0 || rounds.get(round).size() >= MIN_COMBINED_ROWS)) {
             writeRound(rounds.get(round), locked);
             round++;
@@ -197,8 +217,8 @@ final class RowWriter {
         for (List<WritePlanner.Step> run :
                 DistinctKeyBatches.inOrder(steps, WritePlanner.Step::hasFormOf, RowWriter::rowKeyOrNull)) {
             List<RowWrite> writes = run.stream().map(WritePlanner.Step::write).toList();
-            // A run of all writes stays one statement, because KeyComparison relies on the server to refuse a repeated
-            // row.
+            // A short run is written row by row, unless it has all the writes. KeyComparison may then have left the
+            // keys uncompared, and relies on the server to refuse a statement that names a row twice.
             if (writes.size() < Math.min(MIN_COMBINED_ROWS, steps.size())) {
                 single.addAll(writes);
             } else {
@@ -210,6 +230,7 @@ final class RowWriter {
         oneByOne(single, locked);
     }
 
+    /** Returns null for a write without a key, which can't concern the same row as another write. */
     private static Object rowKeyOrNull(WritePlanner.Step step) {
         return step.write().keyColumns() == 0 ? null : step.key();
     }
@@ -248,7 +269,7 @@ final class RowWriter {
     private void writeAsOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
         RowWrite first = writes.get(0);
         TableDefinition table = first.definition();
-        if ((table.captured() || keepsOrder(table)) && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
+        if (needsEventOrder(table) && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
             // In a multi-row UPDATE or DELETE, the join plan would decide the order of the writes.
             executeOneStatementPerRow(writes, locked);
             return;
@@ -279,8 +300,8 @@ final class RowWriter {
 
     /** Runs one statement for each write, in the given order. Adjacent writes of one form share a round trip. */
     private void oneByOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
-        for (List<RowWrite> run :
-                DistinctKeyBatches.inOrder(writes, (one, next) -> one.form().equals(next.form()), write -> null)) {
+        for (List<RowWrite> run : DistinctKeyBatches.inOrder(
+                writes, (one, next) -> one.form().equals(next.form()), /* key= */ write -> null)) {
             executeOneStatementPerRow(run, locked);
         }
     }
