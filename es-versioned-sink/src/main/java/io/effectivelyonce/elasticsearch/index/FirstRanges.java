@@ -15,8 +15,17 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * Keeps a {@link FirstRange} for each partition in the {@code _meta} of the indices whose ids or versions are made of
  * its offsets. A range is written before the partition's first document, and changes only if the topic is recreated.
  * Thread-safe.
+ *
+ * <p>A <em>first range</em> is the first offsets that a task has read from a partition without a gap, with their newest
+ * timestamp. A newer record at one of these offsets suggests that the topic was recreated, so that its offsets repeat
+ * the ids or versions of other documents.
+ *
+ * <p>The task calls {@link #read} and {@link #writes} for a record. Before the document is sent,
+ * {@link #updateAndGetMappingChange} is called for its index. The index is then <em>ready</em>, and the three queries
+ * have their answers.
  */
 public final class FirstRanges {
+    /** The name under which {@code _meta} has the ranges. */
     private static final String ENTRY = "offsets";
 
     /** What this task has read of each partition, from which a missing range is made. */
@@ -24,7 +33,7 @@ public final class FirstRanges {
 
     /**
      * For each index the partitions that this task writes to it. Their ranges are kept here too, in case the index
-     * doesn't store them.
+     * doesn't store them. A range is empty from {@link #writes} until the index is ready.
      */
     private final Map<String, Map<TopicPartition, Optional<FirstRange>>> ranges = new HashMap<>();
 
@@ -124,9 +133,11 @@ public final class FirstRanges {
                 newPartitions.computeIfAbsent(index, absent -> new HashSet<>()).add(entry.getKey());
             }
             Run run = runs.get(entry.getKey());
+            // comparedWith sets the flag recreated if this task's first record is in the range, but newer than all its
+            // records.
             FirstRange range = FirstRange.parse(stored.get(name))
                     .or(entry::getValue)
-                    .orElseGet(() -> new FirstRange(run.from(), run.to(), run.newest(), false))
+                    .orElseGet(() -> new FirstRange(run.from(), run.to(), run.newest(), /* recreated= */ false))
                     .comparedWith(run.from(), run.firstTimestamp());
             entry.setValue(Optional.of(range));
             wanted.put(name, range.json());
@@ -142,6 +153,7 @@ public final class FirstRanges {
         }
     }
 
+    /** Returns the topic of a range's name, such as {@code orders} for {@code orders-0}. */
     private static String topic(Object rangeName) {
         String name = rangeName.toString();
         return name.substring(0, Math.max(0, name.lastIndexOf('-')));
