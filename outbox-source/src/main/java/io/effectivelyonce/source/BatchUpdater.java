@@ -20,15 +20,22 @@ import org.slf4j.LoggerFactory;
 /**
  * Sets the rows of a batch as published, by an UPDATE or a DELETE, and checks that they are no longer pending.
  * Otherwise they would be published without end.
+ *
+ * <p>A row is <em>pending</em> while the source's query selects it. {@link ReadRows} has three things for each row as
+ * it was read: its key, a <em>digest</em> of its values, and the id of the transaction that wrote it. A row is updated
+ * only if it is unchanged, which its transaction id shows cheaply, and otherwise its digest. A key alone isn't enough,
+ * because after a failover a serial key can belong to another event.
  */
 final class BatchUpdater {
     private static final Logger LOG = LoggerFactory.getLogger(BatchUpdater.class);
 
     /**
-     * Of a large batch whose rows were all changed, only so many are read again. A later row that still waits leads the
-     * next batch.
+     * If the update has reached every row of a batch, only this many are checked afterwards. Should one of the others
+     * still be pending, it comes first in the next batch, and is checked then.
      */
     private static final int MAX_ROWS_CHECKED = 128;
+
+    private static final String SERIALIZATION_FAILURE = "40001";
 
     private final RepeatedWarning changedRowsWarning = new RepeatedWarning(InstantSource.system());
     private final Connection connection;
@@ -45,7 +52,8 @@ final class BatchUpdater {
      * Sets those rows of a batch as published that are still as they were read. This must be the first change of its
      * transaction, because it may roll the transaction back and begin it again.
      *
-     * @param removeStoredBatch whether to delete the batch's row from {@code outbox_source_batches}
+     * @param removeStoredBatch whether to delete the batch's row from {@code outbox_source_batches}, the table in which
+     *     the source keeps its unfinished batches
      */
     void setAsPublished(Outbox outbox, String batch, ReadRows read, boolean removeStoredBatch) throws SQLException {
         // A server that lacks the batch has lost commits, and gives out the ids of their transactions again.
@@ -54,20 +62,14 @@ final class BatchUpdater {
         ReadRows rows = serverHasBatch ? read : read.withoutTransactionIds();
         RowUpdater updater = outbox.updater();
         int updated = updater.setAsPublished(connection, rows);
-        ReadRows checked = updated == rows.ids().size() ? rows.only(i -> i < MAX_ROWS_CHECKED) : rows;
+        ReadRows checked = updated == rows.ids().size() ? rows.only(position -> position < MAX_ROWS_CHECKED) : rows;
         if (!updater.pending(connection, checked.keys()).isEmpty()) {
             // Either others have changed these rows, or the update doesn't work. To tell which, find the rows that
             // were unchanged before the update, and repeat it: none of those rows may be pending afterwards.
             LOG.debug("Repeating the update of batch {}: some of its rows are still pending", batch);
             connection.rollback();
             dialect.begin(connection);
-            if (!dialect.describe(connection, config)
-                    .table()
-                    .key()
-                    .equals(outbox.table().key())) {
-                // The old key may no longer be unique. The retry reads the definition again.
-                throw new SQLException("the table's primary key has changed", "40001");
-            }
+            failIfPrimaryKeyChanged(outbox);
             List<List<String>> unchanged = updater.unchanged(connection, rows);
             updated = updater.setAsPublished(connection, rows);
             failIfStillPending(outbox, updater.pending(connection, unchanged));
@@ -77,6 +79,18 @@ final class BatchUpdater {
         }
         if (updated < rows.ids().size()) {
             warnOfChanged(outbox, rows.ids().size() - updated);
+        }
+    }
+
+    /**
+     * The old key may no longer be unique. The SQLSTATE makes the task retry, and the retry reads the definition again.
+     */
+    private void failIfPrimaryKeyChanged(Outbox outbox) throws SQLException {
+        if (!dialect.describe(connection, config)
+                .table()
+                .key()
+                .equals(outbox.table().key())) {
+            throw new SQLException("the table's primary key has changed", SERIALIZATION_FAILURE);
         }
     }
 
@@ -93,18 +107,23 @@ final class BatchUpdater {
         return ReadRows.NONE;
     }
 
+    /**
+     * Returns whether any of the rows is found unchanged by its old key. That key may not fit the new key columns, by
+     * its number of values or by their types, and then finds nothing.
+     */
     private boolean findsAny(Outbox outbox, ReadRows rows) throws SQLException {
         if (rows.keys().get(0).size() != outbox.table().key().size()) {
             return false;
         }
         try {
             return !outbox.updater().unchanged(connection, rows).isEmpty();
-        } catch (IllegalArgumentException noNumberOrBytes) {
+        } catch (IllegalArgumentException keyDoesNotFitType) {
             return false;
         } catch (SQLException e) {
             if (SqlStateClassifier.causeOf(config.connection().kind(), e).kind() != DatabaseException.Kind.RECORD) {
                 throw e;
             }
+            // The server has refused a key's value, which may have aborted the transaction.
             connection.rollback();
             dialect.begin(connection);
             return false;
@@ -112,7 +131,7 @@ final class BatchUpdater {
     }
 
     private void warnOfChanged(Outbox outbox, int rows) {
-        if (changedRowsWarning.isDue("")) {
+        if (changedRowsWarning.isDue(/* newReason= */ "")) {
             LOG.warn(
                     "{} published rows of {} were changed or deleted before the task could set them as"
                             + " published. The rows that are still pending are published again. That is expected after a"

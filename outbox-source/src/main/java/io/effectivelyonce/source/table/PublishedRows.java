@@ -15,6 +15,10 @@ import java.util.function.Predicate;
  * <p>A <i>published value</i> is one that {@code published.assignments} gives a column to tell the row's state, as in
  * {@code status = 'sent'}. An <i>unset value</i> is what {@code pending.condition} expects in a column that the source
  * fills later: null, 0 or an empty text, as in {@code sent_by IS NULL}.
+ *
+ * <p>The <i>published column</i> is the one that the source fills when it publishes a row, such as
+ * {@code published_at}. The <i>user's condition</i> is {@code pending.condition}, and its <i>conjuncts</i> are the
+ * parts that AND joins.
  */
 public final class PublishedRows {
     /** Mappers and MySQL write the year 0, 1 or 1970 for a time that isn't set. */
@@ -23,7 +27,9 @@ public final class PublishedRows {
     /** A later time counts as unset too, such as the year 9999. No time zone is a day ahead. */
     static final String BEFORE_TOMORROW = " < current_timestamp + interval '1' day";
 
+    /** The options that say which rows are pending, and what the source assigns to publish one. */
     private final PendingRows<?> rows;
+
     private final List<? extends Column> columns;
     /**
      * The condition that a row has the published values, such as {@code "status" = ('sent')}; empty if there are none.
@@ -33,6 +39,8 @@ public final class PublishedRows {
     PublishedRows(PendingRows<?> rows, List<? extends Column> columns) {
         this.rows = rows;
         this.columns = columns;
+        // The columns that decide whether a row is pending come first. Otherwise those count that look like a row's
+        // state.
         this.hasPublishedValues = hasPublishedValuesIn(rows::tests)
                 .or(() -> hasPublishedValuesIn(UnconfiguredColumns::looksLikeRowState));
     }
@@ -61,8 +69,11 @@ public final class PublishedRows {
                 .flatMap(all -> all.valueOf(column.name()))
                 .filter(value -> !column.isTimestamp() && !value.text().matches("(?i)null|default"))
                 .filter(value -> !value.mentions(column.name()))
-                .filter(value -> value.dependsOnlyOn(List.of())
-                        || isNoLongerUnset(column).isEmpty());
+                .filter(value -> isConstant(value) || isNoLongerUnset(column).isEmpty());
+    }
+
+    private static boolean isConstant(SqlFragment value) {
+        return value.dependsOnlyOn(List.of());
     }
 
     /**
@@ -109,13 +120,18 @@ public final class PublishedRows {
         });
     }
 
+    /**
+     * A part of the user's condition may stop holding if it reads a column that the source assigns, or compares a
+     * timestamp with something outside of the row, such as the clock.
+     */
     private boolean stillHoldsAfterPublishing(SqlFragment part) {
-        boolean constant = part.dependsOnlyOn(columns.stream().map(Column::name).toList());
+        boolean readsOnlyTheRow =
+                part.dependsOnlyOn(columns.stream().map(Column::name).toList());
         return columns.stream()
                 .filter(column -> part.mentions(column.name()))
                 .noneMatch(column -> rows.sets(column)
                         || rows.publishedColumn().filter(column::equals).isPresent()
-                        || (column.isTimestamp() && !constant));
+                        || (column.isTimestamp() && !readsOnlyTheRow));
     }
 
     /** The condition for published rows. It is never null. */
@@ -129,8 +145,8 @@ public final class PublishedRows {
     }
 
     /**
-     * The condition for those of them that meet the user's condition, so that only their published column keeps them
-     * from being published.
+     * The condition for those rows of {@link #leftAlone} that meet the user's condition, so that only their published
+     * column keeps them from being published.
      */
     String heldByPublishedColumn() {
         return rows.condition()
