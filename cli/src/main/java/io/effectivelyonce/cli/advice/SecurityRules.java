@@ -32,11 +32,12 @@ final class SecurityRules {
 
     private static final String URL_ENABLES_SSL = ".*[?&]ssl=true.*";
 
-    private static final String RISK =
+    /** Begins an advice that a remedy completes. FILE stands for the certificate of the authority. */
+    private static final String IMPOSTOR_RISK =
             "another server could pose as the database; once the database has a certificate for"
                     + " its host name and the workers' owner has installed the authority's FILE, ";
 
-    private static final String TRUSTS_ALL = "org.postgresql.ssl.NonValidatingFactory";
+    private static final String TRUST_ALL_FACTORY = "org.postgresql.ssl.NonValidatingFactory";
     private static final String REMOVE_FACTORY =
             "remove the sslfactory, which accepts every certificate, and in the same change ";
 
@@ -44,8 +45,7 @@ final class SecurityRules {
 
     static Optional<String> secrets(Settings settings) {
         List<String> visible = settings.connector().config().keySet().stream()
-                .filter(option -> settings.has(option)
-                        && !settings.connector().written(option).contains("${"))
+                .filter(option -> settings.has(option) && !hasProviderReference(settings, option))
                 .filter(option -> option.matches(SECRET_OPTION)
                         || (option.matches(MIXED_OPTION)
                                 && settings.connector().written(option).matches(NAMES_SECRET)))
@@ -58,18 +58,24 @@ final class SecurityRules {
                         + "use a reference, as in docs/reference/deployment.md#secrets");
     }
 
+    private static boolean hasProviderReference(Settings settings, String option) {
+        return settings.connector().written(option).contains("${");
+    }
+
+    /** Debezium hands options with either prefix, {@code database.} or {@code driver.}, to the JDBC driver. */
     static Optional<String> tlsOfDebezium(Settings source) {
         String prefix = source.has("driver.sslmode") ? "driver." : "database.";
         if (source.is("database.hostname", SAME_MACHINE)) {
             return Optional.empty();
         }
         if (trustsAll(source, "database.") || trustsAll(source, "driver.")) {
-            return Optional.of(RISK + REMOVE_FACTORY + setOptions(prefix));
+            return Optional.of(IMPOSTOR_RISK + REMOVE_FACTORY + remedyByOptions(prefix));
         }
-        return adviseIf(!isVerified(source, prefix) && !hasFactory(source, "driver."), RISK + setOptions(prefix));
+        boolean mayVerifyServer = hasVerifyFullOrFactory(source, prefix) || hasFactory(source, "driver.");
+        return adviseIf(!mayVerifyServer, IMPOSTOR_RISK + remedyByOptions(prefix));
     }
 
-    /** While a server doesn't offer STARTTLS, the mails only wait. */
+    /** Following this advice too early loses no mail, because mails wait while the server doesn't offer STARTTLS. */
     static Optional<String> tlsOfMailServer(Settings sink) {
         return adviseIf(
                 sink.is("smtp.security", "none") && !sink.is("smtp.host", SAME_MACHINE),
@@ -77,7 +83,11 @@ final class SecurityRules {
                         + " certificate that the workers trust, set smtp.security=starttls");
     }
 
-    /** A mode in the URL overrides the option, and the delivery table takes the driver's properties only in its URL. */
+    /**
+     * Checks a JDBC URL: that of the delivery table, in which a sink records its requests, or else
+     * {@code connection.url}. The option {@code sslmode} is ignored if the URL has a mode, and also for the delivery
+     * table, which takes the driver's properties only in its URL.
+     */
     static Optional<String> tlsOfUrl(Settings settings) {
         String prefix = settings.has("delivery.table") ? "delivery.connection." : "connection.";
         Matcher url = POSTGRES_URL.matcher(settings.value(prefix + "url"));
@@ -86,19 +96,19 @@ final class SecurityRules {
         }
         String parameters = url.group(2);
         boolean urlHasMode = parameters.contains("sslmode=");
-        boolean onlyUrlCounts = urlHasMode || prefix.startsWith("delivery.");
-        String remedy = onlyUrlCounts
+        boolean ignoresModeOption = urlHasMode || prefix.startsWith("delivery.");
+        String remedy = ignoresModeOption
                 ? "give " + prefix + "url the parameters sslmode=verify-full&sslrootcert=FILE"
-                : setOptions(prefix);
-        if (parameters.contains(TRUSTS_ALL) || trustsAll(settings, prefix)) {
-            return Optional.of(RISK + REMOVE_FACTORY + remedy);
+                : remedyByOptions(prefix);
+        if (parameters.contains(TRUST_ALL_FACTORY) || trustsAll(settings, prefix)) {
+            return Optional.of(IMPOSTOR_RISK + REMOVE_FACTORY + remedy);
         }
         boolean hasMode = urlHasMode || settings.has(prefix + "sslmode");
-        boolean verifiesServer = hasFactory(settings, prefix)
+        boolean mayVerifyServer = hasFactory(settings, prefix)
                 || parameters.matches(URL_VERIFIES)
                 || (!hasMode && enablesSsl(parameters, settings, prefix))
-                || (!onlyUrlCounts && isVerified(settings, prefix));
-        return adviseIf(!verifiesServer, RISK + remedy);
+                || (!ignoresModeOption && hasVerifyFullOrFactory(settings, prefix));
+        return adviseIf(!mayVerifyServer, IMPOSTOR_RISK + remedy);
     }
 
     /** Without an sslmode, the driver takes ssl=true for verify-full. */
@@ -106,17 +116,17 @@ final class SecurityRules {
         return urlParameters.matches(URL_ENABLES_SSL) || settings.is(prefix + "ssl", "true");
     }
 
-    private static String setOptions(String prefix) {
+    private static String remedyByOptions(String prefix) {
         return "set " + prefix + "sslmode=verify-full and " + prefix + "sslrootcert=FILE";
     }
 
-    private static boolean isVerified(Settings settings, String prefix) {
+    private static boolean hasVerifyFullOrFactory(Settings settings, String prefix) {
         return settings.is(prefix + "sslmode", "verify-full") || hasFactory(settings, prefix);
     }
 
     /** With this factory, even verify-full checks only the name in a certificate that anyone can have made. */
     private static boolean trustsAll(Settings settings, String prefix) {
-        return settings.value(prefix + "sslfactory").equals(TRUSTS_ALL);
+        return settings.value(prefix + "sslfactory").equals(TRUST_ALL_FACTORY);
     }
 
     /** A factory, such as that of Cloud SQL, may check the server in a way that the options don't show. */

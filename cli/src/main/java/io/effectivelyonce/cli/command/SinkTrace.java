@@ -25,7 +25,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Makes the rows in which {@code trace} shows what became of the selected records in one sink. */
+/**
+ * Makes the rows in which {@code trace} shows what became of the selected records in one sink.
+ *
+ * <p>A claim is the row in which the sink has stored an event's id. A decision is a stored action on a record, such as
+ * an operator's write or dismissal. An event has expired if Kafka has removed its record.
+ *
+ * @param search the operator's selection, by position, key or event id
+ * @param values whether the rows also show the records' values
+ */
 record SinkTrace(Sink sink, EventSearch search, boolean values) {
     /** This bounds the memory if a wrong event.id.from gives very many records one id. */
     private static final int MOST_RELATED = 5 * EventSearch.MOST;
@@ -43,27 +51,33 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
     List<ReportRow> rows(List<ConsumerRecord<byte[], byte[]>> found) {
         Map<RecordPosition, ConsumerRecord<byte[], byte[]>> records = new LinkedHashMap<>();
         found.forEach(record -> records.put(RecordPosition.of(record), record));
+        // A dead letter contains its original record, so a selected record may be found in the dead letter queue too.
         SinkEvidence evidence = new SinkEvidence(
                 sink,
                 original -> records.containsKey(RecordPosition.of(original))
                         || search.chooses(original, List.of(sink.records())));
         evidence.queue().originals().forEach(original -> records.putIfAbsent(RecordPosition.of(original), original));
         List<ReportRow> rows = new ArrayList<>();
-        Set<String> otherIds = new LinkedHashSet<>(search.ids(sink.records()));
-        List<RecordEvidence> assessed = assess(evidence, records);
+        Set<String> idsWithoutRecord = new LinkedHashSet<>(search.ids(sink.records()));
+        List<RecordEvidence> assessed = assessWithRelated(evidence, records);
+        // This updates the evidence of each record whose version an earlier change of its row has too.
         new SharedVersionComparison(sink, evidence).compareWithEarlier(assessed);
         for (RecordEvidence each : assessed) {
-            Optional<String> unreadable = each.inspected().unreadable();
-            ReportRow row = row(Optional.of(each.position()), each)
-                    .below("invalid", unreadable.filter(why -> !each.why().contains(why)))
-                    .below("first", new RepairAdvice(each).precaution(sink.name()))
-                    .below("next", new RepairAdvice(each).remedy(sink.name()));
-            new RepairAdvice(each).alternative(sink.name()).ifPresent(other -> row.below("or", other));
-            rows.add(values ? sink.records().addValues(row, each.raw()) : row);
-            each.id().ifPresent(otherIds::remove);
+            rows.add(rowWithAdvice(each));
+            each.id().ifPresent(idsWithoutRecord::remove);
         }
-        rows.addAll(rowsOfExpiredEvents(evidence, records.keySet(), otherIds));
+        rows.addAll(rowsOfExpiredEvents(evidence, records.keySet(), idsWithoutRecord));
         return rows;
+    }
+
+    private ReportRow rowWithAdvice(RecordEvidence record) {
+        Optional<String> unreadable = record.inspected().unreadable();
+        ReportRow row = row(Optional.of(record.position()), record)
+                .below("invalid", unreadable.filter(why -> !record.why().contains(why)))
+                .below("first", new RepairAdvice(record).precaution(sink.name()))
+                .below("next", new RepairAdvice(record).remedy(sink.name()));
+        new RepairAdvice(record).alternative(sink.name()).ifPresent(other -> row.below("or", other));
+        return values ? sink.records().addValues(row, record.raw()) : row;
     }
 
     /**
@@ -71,15 +85,16 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
      * those that only the sink's table knows.
      *
      * @param found the records that have their rows already
-     * @param otherIds the selected ids that none of those records has
+     * @param idsWithoutRecord the selected ids that none of those records has
      */
     private List<ReportRow> rowsOfExpiredEvents(
-            SinkEvidence evidence, Set<RecordPosition> found, Set<String> otherIds) {
+            SinkEvidence evidence, Set<RecordPosition> found, Set<String> idsWithoutRecord) {
         List<ReportRow> rows = new ArrayList<>();
         Set<RecordPosition> described = new HashSet<>(found);
-        Set<String> idsLeft = new LinkedHashSet<>(otherIds);
+        Set<String> idsLeft = new LinkedHashSet<>(idsWithoutRecord);
         for (Decision decision : evidence.decisions().all()) {
             Optional<RecordPosition> position = decision.position();
+            // REJECTED means that the CLI wrote the record, and the sink rejected it.
             if (position.isEmpty() || decision.kind() == Decision.Kind.REJECTED) {
                 continue;
             }
@@ -97,10 +112,11 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
     }
 
     /**
-     * A claim, which is the sink's row for an event id, doesn't say which record has made it. So the selected records
-     * are judged with all others of their ids.
+     * Returns the evidence for the selected records, in their order. A claim doesn't say which record has made it. So
+     * if any of them has a claim, they are assessed again, together with the related records, which have the same event
+     * ids.
      */
-    private List<RecordEvidence> assess(
+    private List<RecordEvidence> assessWithRelated(
             SinkEvidence evidence, Map<RecordPosition, ConsumerRecord<byte[], byte[]>> selected) {
         List<RecordEvidence> alone = evidence.assess(List.copyOf(selected.values()));
         List<RecordEvidence> claimed =
@@ -114,10 +130,10 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
         Instant since = claimed.stream().anyMatch(record -> record.isClaimedBefore(search.since()))
                 ? Instant.EPOCH
                 : search.since();
-        boolean searchFoundAll =
+        boolean areAllRelatedSelected =
                 since.equals(search.since()) && search.ids(sink.records()).containsAll(ids);
         Map<RecordPosition, ConsumerRecord<byte[], byte[]>> related = new TreeMap<>(READING_ORDER);
-        if (!searchFoundAll) {
+        if (!areAllRelatedSelected) {
             sink.reader().forEach(sink.reader().ranges(sink.topics(), since), record -> {
                 if (related.size() < MOST_RELATED
                         && sink.records().id(record).filter(ids::contains).isPresent()) {

@@ -15,6 +15,23 @@ import java.util.Optional;
  * <p>A claim is the row in which the sink has stored an event's id. A decision is an operator's write, dismissal, skip
  * or replay of a record, which the CLI has stored.
  *
+ * <p>The target is the table, index or service that the sink writes. The rules treat its {@link Finding} in these
+ * groups:
+ *
+ * <ul>
+ *   <li>It has the event (APPLIED), a newer version (SUPERSEDED), or the same version with other contents, which the
+ *       record would replace (REPLACEABLE) or not (OTHER_CONTENT). DELETED means that the document of a delete is gone.
+ *   <li>It lacks the effect (ABSENT), a document that a later record may have deleted (ABSENT_OR_DELETED), or only the
+ *       claim (NOT_APPLIED), which proves less.
+ *   <li>A request was sent without a clear response (IN_DOUBT).
+ *   <li>The sink would filter the record (FILTERED), or can't read it (INVALID).
+ *   <li>With any other finding, the target would show nothing even after an effect.
+ * </ul>
+ *
+ * <p>The record's {@code context()} has what was found beforehand by looking beyond the record: a judgement if an
+ * earlier record shares its version or its event id, or if an earlier configuration explains it, and the {@code later}
+ * record that this one would undo.
+ *
  * @param why contains no value of the record, and is empty if the state needs no explanation
  */
 public record Judgement(RecordState state, String why, Gap gap) {
@@ -39,20 +56,27 @@ public record Judgement(RecordState state, String why, Gap gap) {
 
     private static Optional<Judgement> byTarget(RecordEvidence record) {
         String shown = record.target().reason();
-        Optional<String> readError = record.sink().decisions().readError();
-        // A claim may stand for a dismissal, which only the decisions show. A version or a request in doubt can't.
-        if (readError.isPresent() && !record.shows(Finding.IN_DOUBT) && !isDoneByVersion(record)) {
-            return is(RecordState.CANNOT_KNOW, readError.get());
+        Optional<String> decisionsUnreadable = record.sink().decisions().readError();
+        if (decisionsUnreadable.isPresent() && !isClearWithoutDecisions(record)) {
+            return is(RecordState.CANNOT_KNOW, decisionsUnreadable.get());
         }
         return switch (record.target().finding()) {
-            case APPLIED -> byClaim(record);
+            case APPLIED -> byClaimOrVersion(record);
             case SUPERSEDED -> is(RecordState.SUPERSEDED, shown);
             case OTHER_CONTENT -> is(RecordState.CONFLICTING, shown);
-            case IN_DOUBT -> unknown(record, shown);
+            case IN_DOUBT -> inDoubt(record, shown);
             default -> Optional.empty();
         };
     }
 
+    /** A claim may stand for a dismissal, which only the decisions show. A version or a request in doubt can't. */
+    private static boolean isClearWithoutDecisions(RecordEvidence record) {
+        return record.shows(Finding.IN_DOUBT) || isDoneByVersion(record);
+    }
+
+    /**
+     * Returns whether the target has the record's version or a newer one. Without a consumer name there is no claim.
+     */
     private static boolean isDoneByVersion(RecordEvidence record) {
         return record.target().finding().isDone() && record.consumerName().isEmpty();
     }
@@ -61,7 +85,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
      * The claim or version that the target has may come from a dismissal, from another record with the same id, or from
      * this record.
      */
-    private static Optional<Judgement> byClaim(RecordEvidence record) {
+    private static Optional<Judgement> byClaimOrVersion(RecordEvidence record) {
         Optional<Decision> dismissal = record.dismissalOfClaim();
         if (dismissal.isPresent()) {
             return is(RecordState.DISMISSED, dismissal.get().toString());
@@ -74,17 +98,18 @@ public record Judgement(RecordState state, String why, Gap gap) {
             return record.context().bySharedId;
         }
         Evidence target = record.target();
+        // The time of the effect is explanation enough, if the target has one.
         return is(RecordState.APPLIED, target.at().isPresent() ? "" : target.reason());
     }
 
-    private static Optional<Judgement> unknown(RecordEvidence record, String evidence) {
+    private static Optional<Judgement> inDoubt(RecordEvidence record, String evidence) {
         return is(RecordState.UNKNOWN, record.sink().source().deliveryKind().noClearAnswer() + ": " + evidence);
     }
 
     private static Optional<Judgement> byDecisions(RecordEvidence record) {
         Optional<String> rejected = record.isRejected() ? record.rejection().map(Rejection::reason) : Optional.empty();
         if (rejected.isPresent() && record.mayBeDelivered()) {
-            return unknown(record, rejected.get());
+            return inDoubt(record, rejected.get());
         }
         Optional<Decision> interrupted = record.unresolvedWrite();
         if (interrupted.isPresent()) {
@@ -94,6 +119,8 @@ public record Judgement(RecordState state, String why, Gap gap) {
             return is(RecordState.REJECTED, rejected.get());
         }
         Optional<Decision> replay = record.last(Decision::finished).filter(last -> last.kind() == Kind.REPLAYED);
+        // The target can't show the replay's effect if it records nothing, or if the id or the consumer name has
+        // changed.
         if (replay.isPresent() && !record.targetCovers(replay.get())) {
             return is(
                     RecordState.CANNOT_KNOW,
@@ -174,6 +201,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
         return cannotKnow("it was read and has no dead letter, but " + shown, Gap.UNRECORDED);
     }
 
+    /** Returns the result of a rule that applies and finds no gap. */
     static Optional<Judgement> is(RecordState state, String why) {
         return Optional.of(new Judgement(state, why, Gap.NONE));
     }

@@ -20,32 +20,44 @@ import org.apache.kafka.common.TopicPartition;
  * Checks the records that a sink has committed past and a group hasn't, because after a switch neither of them reads
  * those.
  *
+ * <p>A switch hands the work from an application's consumer group to the sink, or back, by copying offsets. The records
+ * in question are {@link OffsetCopy#committedOnlyBySink}, from the group's offset to the sink's. Skipping them is
+ * harmless only if the sink has given them their effect.
+ *
  * @param onRisk gets each risk with its remedy, and throws unless the operator has accepted risks
  */
 record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, String> onRisk, Report report) {
     private static final String PAGE = "docs/guides/from-listeners.md#correct-a-sink";
 
-    /** Connect keeps the offsets of a deleted connector, so a sink that was just created can be ahead too. */
+    /**
+     * Checks a switch to a sink that is still stopped. Connect keeps the offsets of a deleted connector, so a sink that
+     * was just created can be ahead too.
+     */
     void beforeResume(OffsetCopy copy) {
         if (hasRecords(copy.committedOnlyBySink())) {
-            riskSkips(sink.name() + " has run before and is ahead of " + group
+            reportSkipRisk(sink.name() + " has run before and is ahead of " + group
                     + ", so it won't read the records between them again");
         }
     }
 
+    /** Checks a switch to a sink that is not stopped, as when the command is repeated. Being ahead is normal then. */
     void afterResume(OffsetCopy copy) {
         if (hasRecords(copy.committedOnlyBySink())) {
             checkEffects(copy);
         }
     }
 
+    /** Checks a switch back to the group, which is about to get the sink's offsets. */
     void beforeCopyToGroup(OffsetCopy copy) {
         if (!hasRecords(copy.committedOnlyBySink())) {
             return;
         }
-        boolean ifCheckFails = tasksHaveFilteredAll(copy);
+        // The tasks' report is the fallback if the filter can't be evaluated on this machine.
+        boolean fallback = tasksHaveFilteredAll(copy);
         // The records beyond the sink's offsets count too, because it may have applied one without committing it.
-        if (sink.check("the filter", () -> MissedRecords.areAllFiltered(copy.unreadByGroup(), sink), ifCheckFails)) {
+        boolean filtersAll =
+                sink.check("the filter", () -> MissedRecords.areAllFiltered(copy.unreadByGroup(), sink), fallback);
+        if (filtersAll) {
             onRisk.accept(
                     sink.name() + " filters every record, and " + group + " would skip those that it has read",
                     "if it has had no effect since the switch, delete it and start the group's consumers without this command ("
@@ -55,8 +67,8 @@ record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, Str
     }
 
     /**
-     * The tasks' commit metadata needs neither secrets nor the target, but it covers only the time since the tasks
-     * started.
+     * Returns whether the tasks say in the metadata of their committed offsets that they have filtered every record.
+     * That needs neither secrets nor the target, but covers only the time since the tasks started.
      */
     private boolean tasksHaveFilteredAll(OffsetCopy copy) {
         Map<TopicPartition, OffsetAndMetadata> commits = sink.commits();
@@ -67,18 +79,21 @@ record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, Str
                 .allMatch(Optional.of(CommitMetadata.State.ALL_FILTERED)::equals);
     }
 
+    /** Reports a risk if the sink's target lacks the effect of one of the records in question. */
     private void checkEffects(OffsetCopy copy) {
         List<RecordPosition> missed = new ArrayList<>();
-        if (CommandException.fails(() -> missed.addAll(MissedRecords.in(copy.committedOnlyBySink(), sink)))) {
+        boolean lookupFailed =
+                CommandException.fails(() -> missed.addAll(MissedRecords.in(copy.committedOnlyBySink(), sink)));
+        if (lookupFailed) {
             report.message("The effects of " + sink.name()
                     + " can't be checked here; for the reason, see: effectively-once verify " + sink.name());
         } else if (!missed.isEmpty()) {
-            riskSkips("the target shows no effect of " + missed.get(0) + ", which " + sink.name()
+            reportSkipRisk("the target shows no effect of " + missed.get(0) + ", which " + sink.name()
                     + " has committed past and won't read again");
         }
     }
 
-    private void riskSkips(String risk) {
+    private void reportSkipRisk(String risk) {
         onRisk.accept(
                 risk,
                 "if its options were wrong, follow " + PAGE + " (stop it, DELETE /connectors/" + sink.name()

@@ -29,6 +29,12 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <p>Three terms come from {@link Backlog}. A waiting record is the first uncommitted one of its partition. It is
  * overdue if a healthy task would have committed it by now. Metadata is recent if it is as new as a healthy task's.
+ *
+ * <p>The target is the server on which the effects happen. The store is the server with the sink's tables or indices;
+ * for a sink that sends requests, it is a separate database. {@code backlog.ranges} has the offsets of each partition
+ * of the sink's topics, so a range that ends at 0 has never had a record.
+ *
+ * @param unresolved tells whether the operator has dealt with all dead letters
  */
 record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, UnresolvedEvents unresolved) {
     /** Resumed tasks get this much time to start and to join their consumer group. */
@@ -54,7 +60,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
         if (missing.isPresent() && missing.get().needsAttention()) {
             return missing.get();
         }
-        Health working = working();
+        Health working = diagnoseWorkingSink();
         return working.needsAttention() ? working : missing.orElse(working);
     }
 
@@ -63,17 +69,18 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
      * waits through a rebalance can't renew it.
      */
     private Optional<Health> lostState() {
-        List<TopicPartition> written = backlog.ranges.stream()
+        List<TopicPartition> committed = backlog.ranges.stream()
                 .map(range -> range.partition())
                 .filter(backlog.commits::containsKey)
                 .toList();
-        Optional<CommitMetadata> waitForTarget = written.stream()
+        Optional<CommitMetadata> waitForTarget = committed.stream()
                 .flatMap(partition -> backlog.metadata(partition).stream())
                 .filter(metadata -> metadata.cause() == WaitCause.TARGET)
                 .findFirst();
-        if (waitForTarget.isEmpty()
-                || !sink.check(
-                        "the stored state", () -> sink.inspector().hasLostState(written), /* fallback= */ false)) {
+        boolean isLost = waitForTarget.isPresent()
+                && sink.check(
+                        "the stored state", () -> sink.inspector().hasLostState(committed), /* fallback= */ false);
+        if (!isLost) {
             return Optional.empty();
         }
         String why = "the sink's own table or rows are gone from " + servers.targetName();
@@ -89,6 +96,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
                 : Optional.empty();
     }
 
+    /** Explains the oldest waiting record whose task says in recent metadata why it waits. */
     private Optional<Health> reportedWait() {
         for (ConsumerRecord<byte[], byte[]> record : backlog.waiting) {
             Optional<CommitMetadata> metadata =
@@ -216,24 +224,29 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
         Optional<Health> justMoved = Optional.empty();
         for (ConsumerRecord<byte[], byte[]> record : backlog.waiting) {
             RecordPosition first = RecordPosition.of(record);
-            Instant written = Instant.ofEpochMilli(record.timestamp());
-            if (written.isBefore(backlog.overdueBefore)
+            Instant produced = Instant.ofEpochMilli(record.timestamp());
+            if (produced.isBefore(backlog.overdueBefore)
                     && backlog.recentMetadata(first.partition()).isEmpty()) {
-                Optional<Instant> move = Optional.ofNullable(backlog.commits.get(first.partition()))
-                        .flatMap(OffsetMover::timeOf)
-                        .filter(time -> time.plus(TASK_START).isAfter(backlog.overdueBefore));
+                Optional<Instant> move = recentOffsetMove(first.partition());
                 if (move.isEmpty()) {
                     return Optional.of(
-                            diagnoseServer(first).orElseGet(() -> behind(first)).withSince(written));
+                            diagnoseServer(first).orElseGet(() -> behind(first)).withSince(produced));
                 }
                 if (justMoved.isEmpty()) {
                     justMoved = Optional.of(diagnoseServer(first)
-                            .orElseGet(SinkHealth::movingAfterMove)
+                            .orElseGet(SinkHealth::awaitingCommitAfterMove)
                             .withSince(move.get()));
                 }
             }
         }
         return justMoved;
+    }
+
+    /** Returns when the CLI moved the partition's offset, if the resumed task's first commit is not due yet. */
+    private Optional<Instant> recentOffsetMove(TopicPartition partition) {
+        return Optional.ofNullable(backlog.commits.get(partition))
+                .flatMap(OffsetMover::timeOf)
+                .filter(time -> time.plus(TASK_START).isAfter(backlog.overdueBefore));
     }
 
     /** Returns empty unless the sink's server explains why this record is not committed. */
@@ -255,7 +268,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
                 "ask again after the next commit; if the record is the same, see the worker's log");
     }
 
-    private static Health movingAfterMove() {
+    private static Health awaitingCommitAfterMove() {
         return new Health(Health.State.MOVING, "its offsets were just moved, and its next commit is not due yet", "");
     }
 
@@ -272,6 +285,10 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
                 Optional.empty());
     }
 
+    /**
+     * Finds a topic that doesn't exist, or that is empty and probably misspelt. The sink is stuck if no topic matches
+     * its pattern, or if a topic is missing that it doesn't leave to the source. Anything else is only a remark.
+     */
     private Optional<Health> missingTopic() {
         if (sink.topics().isEmpty()) {
             // Kafka lists only the topics that a principal may see, and a consumer renews its list every five minutes.
@@ -285,13 +302,13 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
                 .toList();
         UnaryOperator<String> absence = topic -> "topic " + topic + " doesn't exist";
         // A similar name proves nothing, because tables such as orders_2026 and orders_2027 have similar topics.
-        Optional<String> absent = withGuess(missing, absence)
+        Optional<String> absent = firstMisspelling(missing, absence)
                 .or(() -> missing.stream().findFirst().map(absence));
         if (absent.isPresent() && !leavesTopicsToSource()) {
             return Optional.of(Health.stuck(absent.get(), MISSING_TOPIC_REMEDY));
         }
         // The name may be misspelt although the topic exists, because brokers can create topics on demand.
-        Optional<String> empty = withGuess(
+        Optional<String> empty = firstMisspelling(
                 neverWritten().stream().filter(existing::contains).toList(),
                 topic -> "nothing was ever written to " + topic);
         String why = Stream.concat(absent.stream(), empty.stream()).collect(Collectors.joining(", and "));
@@ -307,8 +324,8 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
     }
 
     /**
-     * Returns whether the sink may not create its topics, so that a missing topic is no fault. The samples for copies
-     * have this option, and a source table without rows has no topic.
+     * Returns whether the sink is configured not to create its topics. A missing topic is no fault then, because a
+     * source such as Debezium creates a table's topic only with its first row.
      */
     private boolean leavesTopicsToSource() {
         return sink.connector()
@@ -324,7 +341,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
      * Returns the finding about the first of these topics whose name resembles a topic that the sink doesn't read. The
      * topics of a pattern have no names that the operator could have misspelt.
      */
-    private Optional<String> withGuess(List<String> topics, UnaryOperator<String> finding) {
+    private Optional<String> firstMisspelling(List<String> topics, UnaryOperator<String> finding) {
         if (topics.isEmpty() || sink.settings().has("topics.regex")) {
             return Optional.empty();
         }
@@ -340,7 +357,8 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
         return Optional.empty();
     }
 
-    private Health working() {
+    /** Diagnoses a sink that nothing holds up. It may still have no records, or filter or reject all of them. */
+    private Health diagnoseWorkingSink() {
         Health.State state = idleOrMoving();
         List<Optional<CommitMetadata>> allMetadata = backlog.ranges.stream()
                 .filter(range -> range.until() > 0)

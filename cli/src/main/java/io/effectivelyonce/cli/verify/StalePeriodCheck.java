@@ -22,9 +22,17 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * Fails a period in which the sink has dropped every record as stale, unless those records repeat earlier ones. That is
  * what happens when the producer's versions have begun again, and the target gets no more updates.
+ *
+ * <p>The period is the offsets that {@code verify} checks. A change is one version of one row or document, and is stale
+ * if the target already has a higher version. A claim is the row in which the JDBC sink stores an event's id.
+ *
+ * <p>{@link #add} collects the suspect changes until a record may have had an effect. If none had, {@link #finish}
+ * removes the suspects that have a harmless explanation, and fails the period if any is left.
  */
 final class StalePeriodCheck {
+    /** This bounds the memory. Further changes are not kept as suspects. */
     private static final int MOST_CHANGES = 100_000;
+
     private static final int ROWS_PER_LOOKUP = 100;
 
     private record Change(long rowHash, long version, WrittenContents contents) {}
@@ -39,13 +47,13 @@ final class StalePeriodCheck {
     private final Map<Long, Change> possiblyStale = new HashMap<>();
 
     /** The records, by their rows' hashes, for which only the row's version can tell whether they were written. */
-    private final Map<Long, SinkRecord> unchecked = new HashMap<>();
+    private final Map<Long, SinkRecord> awaitingLookup = new HashMap<>();
 
     /** The first offset of each partition whose record had no effect yet when it was looked up. */
     private final Map<TopicPartition, Long> firstUnread = new HashMap<>();
 
     /** True once any record of the period may have been written. The check has then nothing to report. */
-    private boolean mayHaveEffect;
+    private boolean mayHaveHadEffect;
 
     private boolean hasUnreadableRows;
 
@@ -60,7 +68,7 @@ final class StalePeriodCheck {
             firstUnread.merge(record.position().partition(), record.position().offset(), Math::min);
         }
         boolean isAppliedOrStale = record.hasNewerDocument() || record.state() == RecordState.APPLIED;
-        if (mayHaveEffect || !isAppliedOrStale) {
+        if (mayHaveHadEffect || !isAppliedOrStale) {
             return;
         }
         ConsumerRecord<byte[], byte[]> raw = record.recordToWrite();
@@ -68,7 +76,7 @@ final class StalePeriodCheck {
         // The JDBC sink also stores a claim for a record that it drops as stale.
         boolean mayBeStale = found.isPresent() && (record.hasNewerDocument() || record.isClaimed());
         if (!mayBeStale) {
-            mayHaveEffect = true;
+            mayHaveHadEffect = true;
             return;
         }
         VersionedWrite write = found.get();
@@ -77,35 +85,38 @@ final class StalePeriodCheck {
                     write.rowAndVersionHash(),
                     new Change(write.rowHash(), write.version(), WrittenContents.of(raw, write)));
         }
+        // The lookup is needless if another record is known to have given the row a higher version.
         if (record.isClaimed() && !versions.knowsHigherVersion(write)) {
-            unchecked.put(write.rowHash(), sink.records().decode(raw).orElseThrow());
+            awaitingLookup.put(write.rowHash(), sink.records().decode(raw).orElseThrow());
         }
-        if (unchecked.size() == ROWS_PER_LOOKUP) {
-            checkRows();
+        if (awaitingLookup.size() == ROWS_PER_LOOKUP) {
+            lookUpRowVersions();
         }
     }
 
-    private void checkRows() {
+    /** A record may have been written unless its row in the target has a higher version. */
+    private void lookUpRowVersions() {
         try {
-            mayHaveEffect |= sink.inspector().rowVersions(List.copyOf(unchecked.values())).stream()
+            mayHaveHadEffect |= sink.inspector().rowVersions(List.copyOf(awaitingLookup.values())).stream()
                     .anyMatch(version -> !(version instanceof RowVersion.Higher));
         } catch (ConnectException e) {
             // A login that may read only the claims can still check everything else.
             hasUnreadableRows = true;
-            mayHaveEffect = true;
+            mayHaveHadEffect = true;
         }
-        unchecked.clear();
+        awaitingLookup.clear();
     }
 
     /** Adds the result to the tally. Must be called after the last {@link #add}. */
     void finish(List<OffsetRange> period, Tally tally) {
-        checkRows();
+        lookUpRowVersions();
         if (hasUnreadableRows) {
             tally.leaveOut("the versions of its rows, which could not be read");
         }
-        if (mayHaveEffect || possiblyStale.isEmpty()) {
+        if (mayHaveHadEffect || possiblyStale.isEmpty()) {
             return;
         }
+        // In a partition without an unread record, the later records begin at the end of the period.
         OffsetRange.ends(period).forEach(firstUnread::putIfAbsent);
         removeOvertaken();
         removeDuplicates(OffsetRange.starts(period));
@@ -118,18 +129,21 @@ final class StalePeriodCheck {
         }
     }
 
-    /** A record that the sink has read during the check may have replaced one that was applied. */
+    /**
+     * Removes the changes of which a later record has a higher version. The sink may have applied both while this check
+     * ran, which makes the first one look stale.
+     */
     private void removeOvertaken() {
         Map<Long, Long> highest = new HashMap<>();
-        read(
-                all -> all.notBefore(firstUnread.getOrDefault(all.partition(), 0L)),
+        readWhileSuspectsRemain(
+                range -> range.notBefore(firstUnread.getOrDefault(range.partition(), 0L)),
                 (raw, write) -> highest.merge(write.rowHash(), write.version(), Math::max));
         possiblyStale.values().removeIf(change -> highest.getOrDefault(change.rowHash(), 0L) > change.version());
     }
 
     /** A record that repeats one from before the period was rightly dropped. */
     private void removeDuplicates(Map<TopicPartition, Long> starts) {
-        read(all -> all.before(starts.getOrDefault(all.partition(), 0L)), (raw, write) -> {
+        readWhileSuspectsRemain(range -> range.before(starts.getOrDefault(range.partition(), 0L)), (raw, write) -> {
             Change change = possiblyStale.get(write.rowAndVersionHash());
             if (change != null && change.contents().matches(WrittenContents.of(raw, write))) {
                 possiblyStale.remove(write.rowAndVersionHash());
@@ -137,7 +151,8 @@ final class StalePeriodCheck {
         });
     }
 
-    private void read(
+    /** @param part narrows the range of a whole partition to the offsets to read */
+    private void readWhileSuspectsRemain(
             UnaryOperator<OffsetRange> part, BiConsumer<ConsumerRecord<byte[], byte[]>, VersionedWrite> action) {
         sink.reader().readWhile(sink.ranges().stream().map(part).toList(), batch -> {
             batch.forEach(raw -> sink.records().versionedWrite(raw).ifPresent(write -> action.accept(raw, write)));
