@@ -15,6 +15,11 @@ import java.util.Set;
  * A record whose request is being sent, with the results of its attempts so far. An attempt is in doubt if it is
  * unknown whether the receiver has processed it.
  *
+ * <p>The table is the optional delivery table, which all tasks share. It has a row for each event. A task claims an
+ * event by asking the table for an attempt, and stores the result there. A sink that claims late sends that claim to
+ * the table only just before the request takes effect. An attempt either sends the request, or only asks the receiver's
+ * {@code reconcile.url} what became of an earlier one.
+ *
  * <p>Each attempt begins with {@link #claimed}. Then {@link #attempted} follows if the request is sent,
  * {@link #addDoubt} if its result is unknown, and {@link #takeBackAttempt} before a failure is stored.
  *
@@ -66,7 +71,8 @@ public final class Delivery<R extends Request> {
     /** The {@link #attemptNumber} at the last call of {@link #reportDoubtIfNew}; -1 before the first call. */
     private int reportedAttemptNumber = -1;
 
-    private boolean attempted;
+    private boolean hasSentInThisAttempt;
+
     private boolean waitsAlone;
 
     /** Whether an attempt of this task has ended in doubt since the last report. */
@@ -104,35 +110,43 @@ public final class Delivery<R extends Request> {
     }
 
     /**
-     * Takes over what the table knows when it grants an attempt. If the table shows no attempt in doubt, this task
-     * forgets those that it knows, unless the row's number hasn't risen: then there is no table, or it has lost
-     * commits.
+     * Begins an attempt that the table has granted, and takes over what the table knows of earlier ones.
      *
      * @param asked when the table was asked
      */
     void claimed(Attempt granted, ClaimResponse.Given given, long asked, long now) {
         attempt = granted;
         if (given.doubt().isPresent()) {
-            ClaimResponse.Doubt stored = given.doubt().get();
-            boolean noOtherTaskHasClaimed = given.attemptNumber() <= attemptNumber + 1;
-            Doubt known = doubt.filter(earlier -> noOtherTaskHasClaimed)
-                    .orElse(new Doubt(
-                            asked - stored.age().toNanos(),
-                            now,
-                            "an earlier task sent it and recorded no result",
-                            Optional.empty()));
-            doubt = Optional.of(new Doubt(known.first(), known.latest(), known.reason(), stored.sentEvent()));
-            earlierBody = stored.body().or(() -> earlierBody);
+            adoptStoredDoubt(given.doubt().get(), given.attemptNumber(), asked, now);
         } else if (given.attemptNumber() > attemptNumber) {
+            // Only a row whose number has risen can refute a doubt. Otherwise there is no table, or it has lost
+            // commits.
             clearDoubt();
             earlierBody = Optional.empty();
         }
         if (given.wasRejected()) {
-            // A replay sends nothing but such records, and their failures would look like an outage.
+            // The request was rejected before, so its next failure is not its first. A replay of dead letters sends
+            // only such requests, and a series of first failures would look like an outage.
             happened.add(Once.FAILURE);
         }
         attemptNumber = given.attemptNumber();
-        attempted = false;
+        hasSentInThisAttempt = false;
+    }
+
+    /**
+     * Keeps this task's own account of the doubt, unless it has none or another task has claimed the event in between.
+     * Must be called before {@link #attemptNumber} is updated.
+     */
+    private void adoptStoredDoubt(ClaimResponse.Doubt stored, int grantedNumber, long asked, long now) {
+        boolean noOtherTaskHasClaimed = grantedNumber <= attemptNumber + 1;
+        Doubt known = doubt.filter(earlier -> noOtherTaskHasClaimed)
+                .orElse(new Doubt(
+                        asked - stored.age().toNanos(),
+                        now,
+                        "an earlier task sent it and recorded no result",
+                        Optional.empty()));
+        doubt = Optional.of(new Doubt(known.first(), known.latest(), known.reason(), stored.sentEvent()));
+        earlierBody = stored.body().or(() -> earlierBody);
     }
 
     /** The attempt that the table has granted last; null before the first one. */
@@ -141,19 +155,22 @@ public final class Delivery<R extends Request> {
     }
 
     /**
-     * Returns whether the attempt in doubt has yet to be reported, and remembers that it is reported now. A sink that
-     * claims late finds the same one again whenever an attempt has ended before it was written to the table.
+     * Returns whether the doubt has yet to be reported, and remembers that it is reported now. If a sink claims late,
+     * an attempt can end before it reaches the table. The table then shows the old doubt under the same number again,
+     * which must not be reported twice.
      */
     boolean reportDoubtIfNew() {
-        boolean isNew =
-                rememberIfFirst(Once.UNKNOWN) && (hasNewDoubtOfThisTask || attemptNumber != reportedAttemptNumber);
+        boolean isFirstSinceClearDoubt = rememberIfFirst(Once.UNKNOWN);
+        boolean concernsAnotherAttempt = hasNewDoubtOfThisTask || attemptNumber != reportedAttemptNumber;
+        boolean isNew = isFirstSinceClearDoubt && concernsAnotherAttempt;
         reportedAttemptNumber = attemptNumber;
         hasNewDoubtOfThisTask = false;
         return isNew;
     }
 
+    /** Remembers that the current attempt sends the request. */
     void attempted() {
-        attempted = true;
+        hasSentInThisAttempt = true;
     }
 
     /**
@@ -161,7 +178,8 @@ public final class Delivery<R extends Request> {
      * returns true. The row's number must then be lowered too, or other tasks would see a new request in doubt.
      */
     boolean takeBackAttempt() {
-        boolean sentNothing = !attempted && doubt.isPresent() && attemptNumber > 1;
+        // Attempt 1 has no earlier attempt to go back to.
+        boolean sentNothing = !hasSentInThisAttempt && doubt.isPresent() && attemptNumber > 1;
         attemptNumber -= sentNothing ? 1 : 0;
         return sentNothing;
     }
@@ -191,7 +209,7 @@ public final class Delivery<R extends Request> {
 
     /** Whether the latest attempt has sent the request, as opposed to a question about it. */
     boolean wasAttempted() {
-        return attempted;
+        return hasSentInThisAttempt;
     }
 
     public Optional<Doubt> doubt() {

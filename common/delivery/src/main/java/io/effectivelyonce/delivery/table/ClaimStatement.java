@@ -16,6 +16,14 @@ import java.util.stream.Stream;
 /**
  * Claims events in PostgreSQL, and finds out why an attempt wasn't granted. The column {@code claim} has the id of the
  * row's latest attempt, and the column {@code attempt} its number. {@link DeliveryRow} has the same rules in Java.
+ *
+ * <p>The table has a row for each consumer and event. To claim an event is to ask for an attempt to send its request.
+ * That is granted unless the row's status is {@code sent}, or {@code rejected} while rejected requests are not sent
+ * again, or {@code sending} under another attempt's unexpired lease. An attempt is in doubt if the receiver may have
+ * processed it: its status is {@code unknown}, or it has left the row in {@code sending}.
+ *
+ * <p>An event is too old if the retention may have deleted its row, so that a missing row proves nothing. The
+ * configuration decides whether that prevents sending.
  */
 final class ClaimStatement {
 
@@ -32,10 +40,14 @@ final class ClaimStatement {
      * {@link #IN_DOUBT}, and 3: whether rejected requests are sent again. The parameters are the lease, the consumer,
      * and an array for each of the four columns of {@code claims}. The constants below name the columns of the result.
      *
-     * <p>The events are sorted, so that tasks that claim the same events can't cause a deadlock. A record that is too
-     * old gets no new row, by which it would count as known the next time. The stored body stays only while an attempt
-     * is in doubt, so that a corrected template takes effect. Subqueries see the rows as they were before the
-     * statement.
+     * <ul>
+     *   <li>The events are sorted, so that tasks that claim the same events can't cause a deadlock.
+     *   <li>An event that is {@code too_old} passes the first WHERE only if it has a row, because the subquery is null
+     *       otherwise. A new row would hide the next time that the event is too old.
+     *   <li>The stored body, {@code request}, stays only while an attempt is in doubt, so that a corrected template
+     *       takes effect.
+     *   <li>Subqueries see the rows as they were before the statement, so the last one finds the previous status.
+     * </ul>
      */
     private static final String CLAIM = """
             INSERT INTO %1$s AS known (consumer, event_id, status, attempt, claim, lease_until, request)
@@ -62,7 +74,12 @@ final class ClaimStatement {
     private static final int ATTEMPT_NUMBER = 2;
     private static final int MILLIS_IN_DOUBT = 3;
     private static final int BODY_IN_DOUBT = 4;
+
+    /**
+     * Any event that the receiver has processed. Asking about it tests the receiver's answers about events in doubt.
+     */
     private static final int OTHER_SENT_EVENT = 5;
+
     private static final int WAS_REJECTED = 6;
 
     private static final String FIND =
@@ -83,7 +100,7 @@ final class ClaimStatement {
     }
 
     /**
-     * @param before how many parameters the earlier statements of the same text have
+     * @param before how many parameters precede these, because the caller sends several statements as one text
      * @param tooOld the events that are too old unless they have a row
      */
     void bind(
@@ -123,17 +140,16 @@ final class ClaimStatement {
             String event = rows.getString(EVENT_ID);
             int attemptNumber = rows.getInt(ATTEMPT_NUMBER);
             boolean hadNoRow = attemptNumber == 1;
+            Optional<ClaimResponse.TooOld> sentAlthoughTooOld =
+                    Optional.ofNullable(tooOld.get(event)).filter(found -> hadNoRow && !found.preventsSending());
             answers.put(
                     event,
                     new ClaimResponse.Given(
-                            attemptNumber,
-                            doubt(rows),
-                            Optional.ofNullable(tooOld.get(event))
-                                    .filter(found -> hadNoRow && !found.preventsSending()),
-                            rows.getBoolean(WAS_REJECTED)));
+                            attemptNumber, doubt(rows), sentAlthoughTooOld, rows.getBoolean(WAS_REJECTED)));
         }
         if (answers.size() < work.claimRequests().size()) {
             find(statement.getConnection(), work).forEach(answers::putIfAbsent);
+            // An event that is still without an answer has no row.
             tooOld.forEach((event, found) ->
                     answers.putIfAbsent(event, found.preventsSending() ? found : new ClaimResponse.Taken()));
         }
@@ -165,6 +181,10 @@ final class ClaimStatement {
         }
     }
 
+    /**
+     * {@code Taken} means that another task has the event, or has changed its row since the claim. The attempt id in
+     * the column {@code claim} may also encode the timestamp of the record that was sent.
+     */
     private ClaimResponse whyNotGiven(ResultSet row) throws SQLException {
         return switch (row.getString("status")) {
             case "sent" ->
