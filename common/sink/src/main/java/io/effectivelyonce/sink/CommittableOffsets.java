@@ -16,9 +16,21 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides which offsets may be committed, and reports how far the task has come to the {@link OffsetStore}, if the
  * writer has one. Only the task thread uses this class.
+ *
+ * <ul>
+ *   <li>A record has its <em>outcome</em> once the task is done with it, as when it is written, filtered or
+ *       dead-lettered. The tracker knows the records without one.
+ *   <li>The <em>offset store</em> keeps offsets on the target server, with the data. Kafka never gets a higher offset
+ *       than the server has, so that a lower one on the server shows lost commits.
+ *   <li>A <em>rewind</em> reads a partition again from a <em>new offset</em>, and begins a new assignment. That is
+ *       SEEKING until Connect has moved the consumer. It may then be CHECKING_CHECKPOINT, which only reads, to see
+ *       whether the topic is still the same, or SCANNING, which skips records that have had their outcome.
+ * </ul>
  */
 final class CommittableOffsets<E> {
     private static final Logger LOG = LoggerFactory.getLogger(CommittableOffsets.class);
+
+    private static final long NO_OFFSET = -1;
 
     private final SinkTaskContext context;
     private final Optional<OffsetStore<E>> offsetStore;
@@ -47,13 +59,16 @@ final class CommittableOffsets<E> {
      * Advances to Connect's positions, which are the offsets after the records that it has polled, except for
      * partitions that wait for their rewind.
      */
-    void advanceTo(Map<TopicPartition, OffsetAndMetadata> delivered) {
-        delivered.forEach((partition, next) -> tracker.assignment(partition)
+    void advanceTo(Map<TopicPartition, OffsetAndMetadata> positions) {
+        positions.forEach((partition, next) -> tracker.assignment(partition)
                 .filter(assignment -> !assignment.ignoresRecords())
                 .ifPresent(assignment -> tracker.advanceTo(assignment, next.offset())));
     }
 
-    /** Reports changed offsets to the offset store, together with the records that the writer is about to get. */
+    /**
+     * Tells each assignment how far its records have their outcome. Then reports changed offsets to the offset store,
+     * together with the records that the writer is about to get.
+     */
     void publishOffsets(List<PendingRecord<E>> coming) {
         tracker.publishCompleted();
         if (offsetStore.isEmpty()) {
@@ -69,11 +84,11 @@ final class CommittableOffsets<E> {
     }
 
     /** Logs the offset that Connect may commit for each partition, and why that offset is not higher. */
-    void logCommit(Map<TopicPartition, OffsetAndMetadata> safe, Map<TopicPartition, OffsetAndMetadata> delivered) {
+    void logCommit(Map<TopicPartition, OffsetAndMetadata> safe, Map<TopicPartition, OffsetAndMetadata> positions) {
         if (!LOG.isDebugEnabled()) {
             return;
         }
-        delivered.forEach((partition, next) -> {
+        positions.forEach((partition, next) -> {
             if (safe.containsKey(partition)) {
                 long offset = safe.get(partition).offset();
                 LOG.debug(
@@ -97,7 +112,7 @@ final class CommittableOffsets<E> {
                 : "the server has not stored a higher offset yet";
     }
 
-    /** See {@link OffsetStore#polledNothing}. */
+    /** Must be called after a poll without records. If the offset store awaits records, it is told of that poll. */
     void polledNothing() {
         if (awaitsRecords()) {
             // A transform may have dropped the awaited records, which only Connect's positions at a commit show.
@@ -106,17 +121,20 @@ final class CommittableOffsets<E> {
         }
     }
 
-    /** See {@link OffsetStore#awaitsRecords}. */
+    /** Returns whether a stored offset is ahead of the delivered records, and the store waits for Kafka to catch up. */
     boolean awaitsRecords() {
         return offsetStore.filter(OffsetStore::awaitsRecords).isPresent();
     }
 
-    /** Returns whether the server has stored a lower offset than it could for some partition. */
+    /**
+     * Returns whether the server's offset of some partition is below the safe one, up to which all records have an
+     * outcome.
+     */
     boolean isBehind() {
         return offsetStore.isPresent()
                 && published.entrySet().stream()
                         .anyMatch(entry ->
-                                offsetStore.get().storedOffset(entry.getKey()).orElse(-1)
+                                offsetStore.get().storedOffset(entry.getKey()).orElse(NO_OFFSET)
                                         < entry.getValue().safe());
     }
 
@@ -147,7 +165,10 @@ final class CommittableOffsets<E> {
         return assignment.state() == State.SCANNING ? newOffsetOfRewind(assignment) : OptionalLong.empty();
     }
 
-    /** Returns the new offset of the rewind that began the assignment, unless that rewind only looks for evidence. */
+    /**
+     * Returns the new offset of the rewind that began the assignment. A tentative rewind only looks whether commits
+     * were lost. Its offset is not committed, so that a succeeding task finds the same offsets and looks again.
+     */
     private static OptionalLong newOffsetOfRewind(PartitionAssignment assignment) {
         return assignment.begunBy().stream()
                 .filter(rewind -> !rewind.isTentative())

@@ -85,7 +85,7 @@ public enum ForeignPlaceholders {
         return find(text).map(found -> {
             String name = nameOf(found);
             // A word without closing brackets may be the beginning of a secret that a config provider has inserted.
-            boolean mayBeSecret = found.group().endsWith(name) && !hasRoot(name);
+            boolean mayBeSecret = found.group().endsWith(name) && !isSelector(name);
             return mayBeSecret
                     ? message(option, "a word of the form " + found.group().replace(name, "name"), "name")
                     : message(option, found.group(), name);
@@ -109,12 +109,16 @@ public enum ForeignPlaceholders {
         };
         return forms.matcher(text)
                 .results()
-                .filter(found -> !hasWorkingPlaceholders
-                        || hasRoot(nameOf(found))
-                        || !found.group().equals("$" + nameOf(found)))
+                .filter(found -> !(hasWorkingPlaceholders && isPlainDollarWord(found)))
                 .findFirst();
     }
 
+    /** Returns whether the match is a dollar sign and a name that is no selector, such as {@code $oid}. */
+    private static boolean isPlainDollarWord(MatchResult found) {
+        return !isSelector(nameOf(found)) && found.group().equals("$" + nameOf(found));
+    }
+
+    /** Each alternative of the pattern has one group, so the name is in the only group that has matched. */
     private static String nameOf(MatchResult found) {
         return IntStream.rangeClosed(1, found.groupCount())
                 .mapToObj(found::group)
@@ -127,13 +131,13 @@ public enum ForeignPlaceholders {
      * Returns whether the name is a complete selector, such as {@code key.id}, and so needs no {@code value.} before
      * it.
      */
-    private static boolean hasRoot(String name) {
+    private static boolean isSelector(String name) {
         return name.equals("event.id")
                 || SelectorRoot.of(Misspellings.firstWord(name)).isPresent();
     }
 
     private String message(String option, String found, String name) {
         return option + " has " + found + ", which is plain text here; for a value from the record, write "
-                + syntax.formatted(hasRoot(name) ? name : "value." + name);
+                + syntax.formatted(isSelector(name) ? name : "value." + name);
     }
 }
