@@ -16,6 +16,10 @@ import org.slf4j.LoggerFactory;
  * Maps topics to tables, with a name that may contain {@code ${topic}} or {@code ${topic.table}}. Dots separate schema
  * and table, including those in the topic, unless they are inside double quotes. If a topic has more parts than that,
  * such as Debezium's {@code prefix.schema.table}, only the last ones are used.
+ *
+ * <p>For the topic {@code shop.public.orders}, the format {@code ${topic}} gives {@code public.orders} on PostgreSQL
+ * and {@code orders} on MySQL, and {@code ${topic.table}} gives {@code orders} on both. An instance remembers the
+ * topics that it has mapped, in order to refuse a second topic for a shortened name.
  */
 public final class TableNameFormat {
     private static final Logger LOG = LoggerFactory.getLogger(TableNameFormat.class);
@@ -25,7 +29,13 @@ public final class TableNameFormat {
 
     private final String format;
     private final boolean quoted;
+
+    /**
+     * The name that may precede schema and table, and is dropped there. Empty on MySQL, whose databases are its
+     * schemas.
+     */
     private final Optional<String> database;
+
     private final IdentifierSyntax syntax;
 
     /** The table of each topic that {@link #of} has mapped. */
@@ -59,7 +69,7 @@ public final class TableNameFormat {
     public synchronized TableName of(String topic) {
         TableName table = known.get(topic);
         if (table == null) {
-            table = parse(topic);
+            table = mapNewTopic(topic);
             known.put(topic, table);
         }
         return table;
@@ -91,10 +101,11 @@ public final class TableNameFormat {
     public Optional<String> collision(TableName table, List<String> otherTopics) {
         Optional<String> knownTopic = topicOf(table);
         for (String other : otherTopics) {
+            // A fresh instance maps the other topic and then the known one, which fails if the two collide.
             TableNameFormat ofBoth = new TableNameFormat(format, quoted, database, syntax);
             // A topic without a valid table has no rows to overwrite.
-            if (knownTopic.isPresent() && ofBoth.problemOf(other).isEmpty()) {
-                Optional<String> collision = ofBoth.problemOf(knownTopic.get());
+            if (knownTopic.isPresent() && ofBoth.tryToMap(other).isEmpty()) {
+                Optional<String> collision = ofBoth.tryToMap(knownTopic.get());
                 if (collision.isPresent()) {
                     return collision;
                 }
@@ -103,7 +114,8 @@ public final class TableNameFormat {
         return Optional.empty();
     }
 
-    private Optional<String> problemOf(String topic) {
+    /** Maps and remembers the topic, as {@link #of} does, and returns the error if that fails. */
+    private Optional<String> tryToMap(String topic) {
         try {
             of(topic);
             return Optional.empty();
@@ -123,17 +135,21 @@ public final class TableNameFormat {
 
     /** Returns the name of a field's column in the database. */
     public String column(String name) {
+        return withConfiguredCase(name);
+    }
+
+    private String withConfiguredCase(String name) {
         return quoted ? name : name.toLowerCase(Locale.ROOT);
     }
 
-    private TableName parse(String topic) {
+    private TableName mapNewTopic(String topic) {
         // Only the format may name a MySQL database. The database in a topic of Debezium is the source, which
         // may be on the same server.
         int mostParts = syntax.qualifiesByDatabase()
                 ? Math.min(SCHEMA_AND_TABLE, partsOfFormat(topic).size())
                 : SCHEMA_AND_TABLE;
         String topicTail = topic;
-        List<String> parts = parts(topic, topicTail);
+        List<String> parts = fillAndSplit(topic, topicTail);
         // The topic loses its leading parts until the name fits.
         while (parts.size() > mostParts) {
             int dot = topicTail.indexOf('.');
@@ -141,7 +157,7 @@ public final class TableNameFormat {
                 throw new IllegalArgumentException(problem(topic, parts.size() + " names separated by dots"));
             }
             topicTail = topicTail.substring(dot + 1);
-            parts = parts(topic, topicTail);
+            parts = fillAndSplit(topic, topicTail);
         }
         if (!topicTail.equals(topic)) {
             warnIfSchemaIsDropped(topic, parts);
@@ -150,13 +166,15 @@ public final class TableNameFormat {
         // PostgreSQL silently truncates a long name.
         TableName table = asWritten.asStored();
         boolean hasWholeTopic = format.contains(TOPIC) && topicTail.equals(topic) && table.equals(asWritten);
-        requireOneTopic(topic, table, !constant() && !hasWholeTopic);
+        boolean isShortened = !constant() && !hasWholeTopic;
+        reserveTable(topic, table, isShortened);
         return table;
     }
 
     /**
-     * If the format's schema has the name of the database, that name is read as the database, and the schema comes from
-     * the topic. Correcting that would move the tables of running sinks.
+     * Warns of a format such as {@code shop.${topic}} in the database {@code shop}. For the topic
+     * {@code db.public.orders}, its first part is read as the database, so the table is {@code public.orders}.
+     * Correcting that would move the tables of running sinks.
      */
     private void warnIfSchemaIsDropped(String topic, List<String> table) {
         List<String> withoutDots = partsOfFormat(topic);
@@ -180,7 +198,8 @@ public final class TableNameFormat {
      * Refuses two topics that map to the same table because a name was shortened. Two source databases may have tables
      * with the same name, whose rows must not overwrite each other.
      */
-    private void requireOneTopic(String topic, TableName table, boolean isShortened) {
+    private void reserveTable(String topic, TableName table, boolean isShortened) {
+        // A shortened name collides with any known topic, and a whole name only with a shortened one.
         String other = isShortened ? topicOf(table).orElse(null) : shortened.get(table);
         if (other != null) {
             throw new IllegalArgumentException(
@@ -201,7 +220,7 @@ public final class TableNameFormat {
      * @param topic the whole topic, for error messages
      * @param topicTail what stands for the topic: all of it, or its last parts
      */
-    private List<String> parts(String topic, String topicTail) {
+    private List<String> fillAndSplit(String topic, String topicTail) {
         String text = RecordTemplate.parse(format)
                 .fill(each -> each.ofTopic(topicTail).orElseThrow(this::otherPlaceholder));
         List<String> parts = splitAtUnquotedDots(topic, text);
@@ -212,7 +231,7 @@ public final class TableNameFormat {
 
     /** Returns the parts of the format itself, as for a topic without dots. */
     private List<String> partsOfFormat(String topic) {
-        return parts(topic, "table");
+        return fillAndSplit(topic, "table");
     }
 
     /** Splits a name into its parts. A quoted part loses its quotes and keeps its case. */
@@ -220,15 +239,18 @@ public final class TableNameFormat {
         List<String> parts = new ArrayList<>();
         char quoteOfDatabase = syntax.quoted("").charAt(0);
         int at = 0;
+        // The loop also runs at the end of the text after a final dot, in order to refuse the empty part there.
         while (at <= text.length()) {
             boolean quotedPart = at < text.length() && (text.charAt(at) == '"' || text.charAt(at) == quoteOfDatabase);
             int end = quotedPart ? text.indexOf(text.charAt(at), at + 1) : dotOrEnd(text, at);
+            // A quote that is never closed gives an empty part, which is refused below.
             String part = end < 0 ? "" : text.substring(quotedPart ? at + 1 : at, end);
             int next = quotedPart ? end + 1 : end;
-            if (part.isEmpty() || part.indexOf('"') >= 0 || (next < text.length() && text.charAt(next) != '.')) {
+            boolean endsAtDotOrEnd = next >= text.length() || text.charAt(next) == '.';
+            if (part.isEmpty() || part.indexOf('"') >= 0 || !endsAtDotOrEnd) {
                 throw new IllegalArgumentException(problem(topic, "an empty or badly quoted name"));
             }
-            parts.add(quotedPart ? part : column(part));
+            parts.add(quotedPart ? part : withConfiguredCase(part));
             at = next + 1;
         }
         return parts;

@@ -21,6 +21,10 @@ import org.slf4j.LoggerFactory;
  * <p>The methods share these terms:
  *
  * <ul>
+ *   <li>The <em>stored</em> offset is the partition's row in the offsets table, which is written with the data. The
+ *       last value whose commit this task has seen is <em>confirmed</em>.
+ *   <li>A <em>rewind</em> ends the partition's assignment and begins another at its <em>new offset</em>. It remembers
+ *       the offset that was stored then. {@code begin()} is where an assignment has in fact begun to read.
  *   <li>{@code reached} is the offset at which the task would continue if no commit was lost. A rewind keeps it as its
  *       <em>origin</em>.
  *   <li>{@code proven} is the offset below which the offsets table proves that no record was lost.
@@ -41,28 +45,40 @@ final class LostCommitDetector {
      */
     private static final int MAX_REWINDS_TO_ONE_OFFSET = 5;
 
+    private static final long NO_ROW = -1;
+
     /** Counts how often the task has gone back to one offset because another task had raised a counter row. */
     private record RepeatedRewind(long proven, int times) {}
 
     private final Map<TopicPartition, RepeatedRewind> rewindsAfterOtherTask = new HashMap<>();
 
-    /** Returns the rewind that the value of a row calls for, as a transaction has found it. */
+    /**
+     * Returns the rewind that the value of a row calls for, as a transaction has found it.
+     *
+     * @param update the transaction's write to the row, which is the partition's own row or a counter row
+     * @param updates all of those writes, with the values that the rows had before them
+     */
     Optional<Rewind> checkRow(PartitionOffsetState<?> partition, OffsetUpdate update, OffsetUpdates updates) {
         OptionalLong found = updates.before(update);
         long reached = partition.rows().reached();
-        long proven = partition.rows().provenOffset(updates.before(partition.name()));
-        if (!update.isCounterRow() && scansBeyond(partition.assignment(), found.orElse(-1))) {
+        OptionalLong storedOffset = updates.before(partition.name());
+        long proven = partition.rows().provenOffset(storedOffset);
+        if (!update.isCounterRow() && scansBeyond(partition.assignment(), found.orElse(NO_ROW))) {
             return Optional.of(loss(partition.name(), reached, proven));
         }
         return switch (partition.rows().compare(update, found)) {
             case AS_EXPECTED -> Optional.empty();
+            // The task has not written the row yet, so the row can only be compared with where the task has begun.
             case FIRST_READ -> checkFirstRead(partition, found);
             case BELOW_CONFIRMED -> Optional.of(loss(partition.name(), reached, proven));
             case RAISED_BY_OTHER_TASK -> afterOtherTask(partition.name(), reached, proven);
         };
     }
 
-    /** Returns whether a scan skips records that the table no longer covers, after a further loss of commits. */
+    /**
+     * Returns whether a scan skips records that the table no longer covers, after a further loss of commits. A rewind
+     * for ANOTHER_TOPIC is exempt: its stored offset may belong to an earlier topic of the same name.
+     */
     private static boolean scansBeyond(PartitionAssignment assignment, long stored) {
         return assignment
                 .begunBy()
@@ -73,14 +89,15 @@ final class LostCommitDetector {
 
     /** Compares the stored offset with the offset at which the task has begun to read. */
     private static Optional<Rewind> checkFirstRead(PartitionOffsetState<?> partition, OptionalLong stored) {
-        // If the assignment began with a rewind to the stored offset, and no further commit was lost since, the gap has
-        // been read.
+        // A stored offset below the one that the rewind remembers means a further loss, so that rewind no longer
+        // counts.
         Optional<Rewind> lastRewind = partition
                 .assignment()
                 .begunBy()
                 .filter(Rewind::isFromOffsetStore)
                 .filter(rewind -> stored.orElse(rewind.stored()) >= rewind.stored());
         if (lastRewind.isPresent() && partition.rows().confirmed().isEmpty()) {
+            // That rewind has covered the gap already, so the task must not go back for it again.
             return checkForJump(partition, lastRewind.get());
         }
         if (stored.isEmpty() || stored.getAsLong() >= partition.begin()) {
@@ -100,7 +117,9 @@ final class LostCommitDetector {
      * task went back has expired, a consumer with {@code auto.offset.reset=latest} jumps to the topic's end.
      */
     private static Optional<Rewind> checkForJump(PartitionOffsetState<?> partition, Rewind lastRewind) {
-        if (partition.begin() <= lastRewind.origin() || lastRewind.newOffset() == lastRewind.origin()) {
+        boolean beganBeyondOrigin = partition.begin() > lastRewind.origin();
+        boolean hasTriedOrigin = lastRewind.newOffset() == lastRewind.origin();
+        if (!beganBeyondOrigin || hasTriedOrigin) {
             return Optional.empty();
         }
         LOG.info(

@@ -42,7 +42,9 @@ final class SchemaChangeDetector {
     private final TableRestrictions restrictions;
 
     /**
-     * Tells a migration from a change that the event itself makes to the table, by comparing before the repeated write.
+     * Compares after the write of a single event, and requests a repeat if a digest differs. The event itself may have
+     * altered the table, so the repeat compares before its write: only a difference that has outlasted the rollback is
+     * a migration.
      */
     private final SingleEventMigrationCheck singleEvents = new SingleEventMigrationCheck();
 
@@ -61,7 +63,8 @@ final class SchemaChangeDetector {
      * transactions.
      */
     void read(List<RowChange> changes) throws SQLException, DatabaseException {
-        // These are read first, so that a migration between the two queries leaves them outdated.
+        // The digests for single events are read first. After a migration between the two queries they are then
+        // outdated, and so cause a repeat.
         Map<TableName, String> currentForSingleEvents =
                 context.readAndRollBack(() -> context.catalog().definitionDigests(tables(changes)));
         Map<TableName, String> current =

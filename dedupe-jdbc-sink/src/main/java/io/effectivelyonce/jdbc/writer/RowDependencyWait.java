@@ -38,6 +38,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>If the tables are a copy of another database, a long wait must not block the change that it waits for. So the
  * outdated row is removed, which frees its unique values, and the partition is {@linkplain ReadAhead read ahead}.
+ *
+ * <p>A record's <em>outdated row</em> is the stored row that the record would replace. A <em>part</em> is the records
+ * of one transaction. Only the writer's thread may call a method, unless its comment says otherwise. The order is:
+ *
+ * <ol>
+ *   <li>{@link #beginBatch} for new records, or {@link #beginRetry} once {@link #untilRetry} has passed.
+ *   <li>For each part {@link #admit}, and then {@link #written} or, after a violation, {@link #keepWaiting}.
+ *   <li>{@link #publish}, and after a retry {@link #endRetry}.
+ * </ol>
  */
 final class RowDependencyWait {
     private static final Logger LOG = LoggerFactory.getLogger(RowDependencyWait.class);
@@ -55,6 +64,8 @@ final class RowDependencyWait {
      */
     private static final int LONG_WAIT_DIVISOR = 10;
 
+    private static final long NO_WAIT = 0;
+
     private final JdbcSinkConfig config;
     private final InstantSource clock;
     private final SessionProvider sessions;
@@ -70,7 +81,7 @@ final class RowDependencyWait {
 
     // The method publish sets these three fields for other threads.
     private volatile List<PendingRecord<JdbcEvent>> heldUp = List.of();
-    private volatile long since;
+    private volatile long oldestWaitMillis;
     private volatile boolean needsLaterRecords;
     /** When the waiting records are tried again. A time in the past means at once. */
     private Instant nextRetry = Instant.EPOCH;
@@ -108,7 +119,7 @@ final class RowDependencyWait {
      * thread may call this method.
      */
     long since() {
-        return since;
+        return oldestWaitMillis;
     }
 
     /**
@@ -132,16 +143,17 @@ final class RowDependencyWait {
     void publish() {
         records.endBatch();
         heldUp = Stream.concat(records.all().stream(), readAhead.held()).toList();
-        since = Stream.concat(records.oldest().stream(), readAhead.waitingSince())
+        oldestWaitMillis = Stream.concat(records.oldest().stream(), readAhead.waitingSince())
                 .mapToLong(Instant::toEpochMilli)
                 .min()
-                .orElse(0);
+                .orElse(NO_WAIT);
+        // Once set, this stays set while any record waits alone, even if a write restarts the idle timeout.
         needsLaterRecords = heldUp.stream().anyMatch(WaitingRecords::waitsAlone) && (needsLaterRecords || isWaitLong());
     }
 
     /** Returns whether the oldest waiting record has used up a tenth of either of its two timeouts. */
     private boolean isWaitLong() {
-        Instant begin = later(Instant.ofEpochMilli(since), lastOutage);
+        Instant begin = later(Instant.ofEpochMilli(oldestWaitMillis), lastOutage);
         Instant now = clock.instant();
         return now.isAfter(later(lastWrite, begin).plus(longWait))
                 || now.isAfter(begin.plus(longWait.multipliedBy(TOTAL_TIMEOUT_FACTOR)));
@@ -157,14 +169,18 @@ final class RowDependencyWait {
 
     /** Restarts the idle timeouts, because these records were committed. */
     void written(List<PendingRecord<JdbcEvent>> part) {
-        if (since != 0 && !part.isEmpty()) {
+        if (oldestWaitMillis != NO_WAIT && !part.isEmpty()) {
             lastWrite = clock.instant();
-            if (part.stream()
-                    .anyMatch(record -> !records.isRetried(record)
-                            && Objects.requireNonNullElse(record.record().timestamp(), 0L) <= since)) {
+            if (part.stream().anyMatch(this::isFromBacklog)) {
                 lastBacklogWrite = lastWrite;
             }
         }
+    }
+
+    /** The backlog is the records that were produced before the oldest wait began, and have not waited themselves. */
+    private boolean isFromBacklog(PendingRecord<JdbcEvent> record) {
+        return !records.isRetried(record)
+                && Objects.requireNonNullElse(record.record().timestamp(), 0L) <= oldestWaitMillis;
     }
 
     /**
@@ -180,19 +196,20 @@ final class RowDependencyWait {
      * remaining records.
      */
     List<PendingRecord<JdbcEvent>> keepWaiting(List<PendingRecord<JdbcEvent>> part, DatabaseException error) {
-        if (part.size() == 1 && mayWait(part.get(0))) {
-            keep(part.get(0), new WaitReason(error.getMessage(), error.reason() == FailureCause.DUPLICATE_KEY));
+        if (part.size() == 1 && hasTimeLeft(part.get(0))) {
+            boolean waitsForUniqueValue = error.reason() == FailureCause.DUPLICATE_KEY;
+            setAside(part.get(0), new WaitReason(error.getMessage(), waitsForUniqueValue));
             return List.of();
         }
-        return keepBlocked(part);
+        return setAsideBlocked(part);
     }
 
     /**
      * Sets aside the records that the database shows to be blocked by another row, and returns the remaining records.
      */
-    private List<PendingRecord<JdbcEvent>> keepBlocked(List<PendingRecord<JdbcEvent>> part) {
+    private List<PendingRecord<JdbcEvent>> setAsideBlocked(List<PendingRecord<JdbcEvent>> part) {
         List<RowChange> changes = part.stream()
-                .filter(record -> WaitingRecords.waitsAlone(record) && mayWait(record))
+                .filter(record -> WaitingRecords.waitsAlone(record) && hasTimeLeft(record))
                 .map(WaitingRecords::row)
                 .toList();
         if (changes.isEmpty()) {
@@ -207,17 +224,21 @@ final class RowDependencyWait {
                     .change()
                     .versionedRow()
                     .map(blocked::get)
-                    .ifPresentOrElse(reason -> keep(record, reason), () -> others.add(record));
+                    .ifPresentOrElse(reason -> setAside(record, reason), () -> others.add(record));
         }
         return others;
     }
 
-    private boolean mayWait(PendingRecord<JdbcEvent> record) {
+    private boolean hasTimeLeft(PendingRecord<JdbcEvent> record) {
         Instant begin = later(records.since(record), lastOutage);
         Instant idleSince = later(WaitingRecords.waitsAlone(record) ? lastWrite : lastBacklogWrite, begin);
         Duration idleTimeout = config.referenceWait();
         Instant now = clock.instant();
         return now.isBefore(idleSince.plus(idleTimeout)) && now.isBefore(begin.plus(totalTimeout()));
+    }
+
+    private boolean hasWaitedLong(PendingRecord<JdbcEvent> record) {
+        return later(records.since(record), lastOutage).plus(longWait).isBefore(clock.instant());
     }
 
     private Duration totalTimeout() {
@@ -228,10 +249,14 @@ final class RowDependencyWait {
         return one.isAfter(other) ? one : other;
     }
 
-    private void keep(PendingRecord<JdbcEvent> record, WaitReason reason) {
+    /**
+     * Sets the record aside to wait. After a long wait for a unique value, also lists its outdated row for removal,
+     * provided that the record replaces all of that row's earlier changes.
+     */
+    private void setAside(PendingRecord<JdbcEvent> record, WaitReason reason) {
         records.add(record);
         if (reason.uniqueValue()
-                && later(records.since(record), lastOutage).plus(longWait).isBefore(clock.instant())
+                && hasWaitedLong(record)
                 && record.event().change().replacesEarlierChanges()) {
             outdatedRows.put(WaitingRecords.row(record).rowId(), record);
         }
@@ -266,7 +291,7 @@ final class RowDependencyWait {
             lastWrite = clock.instant();
         }
         List<List<PendingRecord<JdbcEvent>>> parts = new ArrayList<>();
-        for (List<PendingRecord<JdbcEvent>> partition : keepBlocked(records.beginRetry()).stream()
+        for (List<PendingRecord<JdbcEvent>> partition : setAsideBlocked(records.beginRetry()).stream()
                 .collect(Collectors.groupingBy(PendingRecord::assignment))
                 .values()) {
             parts.add(partition.subList(0, 1));
@@ -284,6 +309,7 @@ final class RowDependencyWait {
     void endRetry(Duration took) {
         boolean fewerWait = records.endRetry();
         if (fewerWait || tryToUnblockCopy()) {
+            // nextRetry stays in the past, so the next retry follows at once.
             backoff.reset();
         } else {
             nextRetry = clock.instant().plus(backoff.next()).plus(took.multipliedBy(2));

@@ -30,6 +30,14 @@ import java.util.stream.Stream;
  *
  * <p>{@link ParameterTypeResolver} calls the {@code add} methods while it visits the statement. It visits twice, so
  * that {@link #expectedOf} knows the uses that follow an alias. It calls {@link #trace} after both visits.
+ *
+ * <p>For example, in {@code INSERT INTO t (n) SELECT x FROM (SELECT :a AS x UNION SELECT 0) d}, the parameter reaches
+ * the column {@code n} through {@code x}. If {@code n} is an integer, MySQL would silently round a fraction, so the
+ * parameter must be bound in a way that rejects fractions.
+ *
+ * <p>A {@link MySqlParameter} is a type together with the way in which a value is used. {@code UNKNOWN} says nothing,
+ * and {@code TOWARDS_INTEGER} only that the value may be rounded. A {@link Part} is a piece of the statement, its
+ * {@code body}, with the WITH clause that it may use. A parameter is identified by its number.
  */
 final class DerivedColumns {
     /** Sends a whole number as its digits, so that 7 matches neither the text 007 nor the seventh member of an enum. */
@@ -37,14 +45,16 @@ final class DerivedColumns {
 
     /**
      * Stands for the columns of a subquery that the server can't describe by itself, such as one that refers to an
-     * outer table.
+     * outer table, if the statement needs an integer of any column. To be safe, the parameter is assumed to arrive
+     * there.
      */
-    private static final Destination UNPROVEN = new Destination(Flow.CONVERTED, TOWARDS_INTEGER);
+    private static final Destination MAY_BE_ROUNDED = new Destination(Flow.CONVERTED, TOWARDS_INTEGER);
 
     /**
      * A column that may carry a parameter.
      *
-     * @param flow whether the parameter arrives in the column unchanged, converted, possibly or not at all
+     * @param flow whether the parameter arrives in the column UNCHANGED or CONVERTED, or not at all (NONE). POSSIBLE
+     *     means that the column's type proves nothing.
      * @param expected the type that the statement needs of the column. {@code TOWARDS_INTEGER} has no type, but rejects
      *     fractions, because the server may round them.
      */
@@ -77,6 +87,8 @@ final class DerivedColumns {
     }
 
     private static MySqlParameter betterKnown(MySqlParameter first, MySqlParameter next) {
+        // The constant UNKNOWN says nothing at all. A use for which isUnknown() holds lacks a type, but may name a
+        // danger.
         boolean nextSaysMore = first.equals(UNKNOWN) || (first.isUnknown() && !next.isUnknown());
         return nextSaysMore ? next : first;
     }
@@ -88,16 +100,20 @@ final class DerivedColumns {
 
     /** Records an entry of a FROM clause. Only derived tables and common table expressions can carry a parameter. */
     void addTable(Part table) {
-        boolean derived = table.body().has(0, "(", "LATERAL");
-        if (derived || (!table.body().has(0, "DUAL") && isDefinedByWith(table))) {
+        // The call has(0, ...) tests whether the first token is one of these words.
+        boolean isSubquery = table.body().has(0, "(", "LATERAL");
+        if (isSubquery || (!table.body().has(0, "DUAL") && isDefinedByWith(table))) {
             derivedTables.add(table);
         }
     }
 
     private static boolean isDefinedByWith(Part table) {
-        return !table.body().isEmpty()
-                && table.with().find(table.body().tokens().get(0).source())
-                        < table.with().size();
+        if (table.body().isEmpty()) {
+            return false;
+        }
+        String name = table.body().tokens().get(0).source();
+        int notFound = table.with().size();
+        return table.with().find(name) < notFound;
     }
 
     /**
@@ -121,8 +137,9 @@ final class DerivedColumns {
         if (destinations.stream().anyMatch(each -> each.flow() == Flow.UNCHANGED || each.flow() == Flow.CONVERTED)) {
             destinations.removeIf(each -> each.flow() == Flow.POSSIBLE);
         }
-        if (destinations.stream()
-                .anyMatch(each -> each.flow() != Flow.NONE && each.expected().becomesInteger())) {
+        boolean mayBeRounded = destinations.stream()
+                .anyMatch(each -> each.flow() != Flow.NONE && each.expected().becomesInteger());
+        if (mayBeRounded) {
             return TOWARDS_INTEGER;
         }
         return destinations.stream()
@@ -151,7 +168,7 @@ final class DerivedColumns {
     private List<Destination> destinationsInTable(Part table, int parameter) throws SQLException {
         Optional<List<TracedColumn>> columns = probe.trace("SELECT * FROM", table, parameter);
         if (columns.isEmpty()) {
-            return namesUsedAsIntegers.isEmpty() ? List.of() : List.of(UNPROVEN);
+            return namesUsedAsIntegers.isEmpty() ? List.of() : List.of(MAY_BE_ROUNDED);
         }
         List<Destination> destinations = new ArrayList<>();
         for (TracedColumn column : columns.get()) {
@@ -166,9 +183,10 @@ final class DerivedColumns {
     /** The columns of a query with a star are matched with their uses by position. */
     private List<Destination> destinationsInStarQuery(Part query, int parameter) throws SQLException {
         List<MySqlParameter> expected = starQueries.get(query);
-        List<TracedColumn> columns = probe.trace("", query, parameter).orElse(List.of());
+        List<TracedColumn> columns =
+                probe.trace(/* prefix= */ "", query, parameter).orElse(List.of());
         if (columns.isEmpty() && expected.stream().anyMatch(MySqlParameter::becomesInteger)) {
-            return List.of(UNPROVEN);
+            return List.of(MAY_BE_ROUNDED);
         }
         List<Destination> destinations = new ArrayList<>();
         for (int i = 0; i < Math.min(expected.size(), columns.size()); i++) {

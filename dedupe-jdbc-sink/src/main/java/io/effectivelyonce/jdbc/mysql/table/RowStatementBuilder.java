@@ -72,8 +72,10 @@ final class RowStatementBuilder {
 
     /** Returns an upper bound for the bytes that a row adds to an UPDATE or DELETE, which repeat the row's key. */
     long sizeWithKeys(List<Object> row) {
-        return size(row)
-                + (row.size() + 1) * (size(row.subList(0, keyColumns)) + (long) BYTES_PER_COMPARISON * keyColumns);
+        long keyConditionSize = size(row.subList(0, keyColumns)) + (long) BYTES_PER_COMPARISON * keyColumns;
+        // The key appears once for each column outside the key, and in WHERE and ORDER BY.
+        int mostKeyConditions = row.size() + 1;
+        return size(row) + mostKeyConditions * keyConditionSize;
     }
 
     /** Builds {@code INSERT INTO t (id, name, v) VALUES (?,?,?),(?,?,?)}. */
@@ -123,13 +125,18 @@ final class RowStatementBuilder {
         StringJoiner set = new StringJoiner(", ").setEmptyValue(columns.get(0) + " = " + columns.get(0));
         for (String column : columns.subList(keyColumns, columns.size())) {
             String value = "VALUES(" + column + ")";
-            set.add(column + " = "
-                    + (column.equals(version)
-                            ? "IF(" + column + " >= " + value + ", " + MAX_UNSIGNED_BIGINT + " + (" + column + " >= "
-                                    + value + "), " + value + ")"
-                            : value));
+            set.add(column + " = " + (column.equals(version) ? higherVersionOrOverflow(column, value) : value));
         }
         return " ON DUPLICATE KEY UPDATE " + set;
+    }
+
+    /**
+     * The sum adds the comparison, which is 1 there, so that it is no constant that the server could evaluate in
+     * advance.
+     */
+    private static String higherVersionOrOverflow(String column, String value) {
+        return "IF(" + column + " >= " + value + ", " + MAX_UNSIGNED_BIGINT + " + (" + column + " >= " + value + "), "
+                + value + ")";
     }
 
     static boolean foundHigherVersion(SQLException error) {
@@ -145,7 +152,7 @@ final class RowStatementBuilder {
      * WHERE id IN (?,?) ORDER BY CASE WHEN id = ? THEN 0 WHEN id = ? THEN 1 END
      * }</pre>
      *
-     * @param hint see {@link IndexHints}
+     * @param hint the FORCE INDEX clause for the key, with a leading space, or an empty text
      */
     BoundSql update(List<List<Object>> rows, String hint) {
         BoundSql sql = new BoundSql("UPDATE " + table + hint + " SET ");
@@ -175,6 +182,8 @@ final class RowStatementBuilder {
         if (rows.size() == 1) {
             return appendWhere(new BoundSql("DELETE FROM " + table), rows);
         }
+        // Only MariaDB runs a comment that begins with M!. The one with !80016 gives MySQL the alias that its hint
+        // names.
         BoundSql sql = new BoundSql((withoutTriggers ? "/*M! SET STATEMENT sql_safe_updates = 1 FOR */ " : "")
                 + "DELETE /*+ INDEX(t) */ FROM " + table + " /*!80016 AS t */");
         return appendOrderBy(appendWhere(sql, rows), rows).add(" LIMIT " + rows.size());

@@ -40,6 +40,17 @@ import org.postgresql.PGStatement;
 /**
  * Runs the configured statements on one PostgreSQL connection, with the parameter types and plans that were determined
  * when it was opened.
+ *
+ * <ul>
+ *   <li>A <em>run</em>, or execution, is one statement with the arguments of one event. Each statement has an
+ *       <em>executor</em>.
+ *   <li>A <em>plan</em> is the sink's, not the server's. It says how the runs of a statement may be <em>combined</em>,
+ *       as by COPY or arrays. That needs a <em>footprint</em>, which lists all that a run can read or change.
+ *   <li>The <em>block</em> is a DO block that loops over many runs within the current transaction. The <em>commit
+ *       loop</em> runs on the server too, but commits each event separately. {@link #loopObstacle} rules out both.
+ *   <li>A <em>digest</em> is a hash of catalog entries, by which a migration is detected. The transaction is then
+ *       repeated.
+ * </ul>
  */
 public final class PostgresStatements implements Statements {
     /**
@@ -54,7 +65,9 @@ public final class PostgresStatements implements Statements {
 
     private final Connection connection;
     private final LockTimeout lockTimeout;
-    private final List<StatementExecutor> byPosition = new ArrayList<>();
+    /** One executor for each configured statement, at the index of its position. */
+    private final List<StatementExecutor> executors = new ArrayList<>();
+
     private final StatementGroups groups;
 
     /** Batches compare this digest, to detect any change of the catalog that could make a plan wrong. */
@@ -63,10 +76,15 @@ public final class PostgresStatements implements Statements {
     /** A single event needs no plan, so it compares only this digest of the tables' definitions. */
     private final DefinitionDigest definitionDigest;
 
+    /**
+     * Compares the definitions after the write of a single event, and requests a repeat if they differ. The repeat
+     * compares before its write: only a difference that has outlasted the rollback is a migration, and not the event's
+     * own work.
+     */
     private final SingleEventMigrationCheck singleEvents = new SingleEventMigrationCheck();
 
-    /** Is true if {@link SharedTransactionProof} has accepted all statements. */
-    private final boolean allPlain;
+    /** Is true if events provably have the same result in a shared transaction as in separate ones. */
+    private final boolean isSharingProvedSafe;
 
     /** Is present if the events of a batch must keep their order, or may not share a statement or a transaction. */
     private final Optional<BatchRestriction> batchRestriction;
@@ -81,6 +99,7 @@ public final class PostgresStatements implements Statements {
             throws DatabaseException {
         this.connection = connection;
         this.lockTimeout = lockTimeout;
+        // This names the current step in the error message.
         String doing = "looking at the tables of the statements";
         try {
             // The digest is read first, so that any migration during the following steps makes it outdated.
@@ -90,20 +109,21 @@ public final class PostgresStatements implements Statements {
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
                 boolean sharesTransaction = config.transactionPerEvent() == TransactionPerEvent.NEVER;
-                byPosition.add(new StatementExecutor(connection, statement, sharesTransaction));
+                executors.add(new StatementExecutor(connection, statement, sharesTransaction));
             }
-            keepTimesOfKeys(config.statements());
+            encodeTimesAsKeysIfNeeded(config.statements());
             doing = "looking at the tables of the statements";
-            Optional<BatchRestriction> obstacle = SharedTransactionProof.obstacle(
-                    connection, byPosition.stream().map(StatementExecutor::plan).toList());
-            this.allPlain = obstacle.isEmpty();
+            Optional<BatchRestriction> sharingObstacle = SharedTransactionProof.obstacle(
+                    connection, executors.stream().map(StatementExecutor::plan).toList());
+            this.isSharingProvedSafe = sharingObstacle.isEmpty();
             doing = "preparing the loop of statements";
-            prepareLoop(obstacle.isPresent());
-            this.batchRestriction = config.transactionPerEvent().forStatements(restrictions(obstacle, config));
+            // This sets block and loopObstacle, and restrictions() reads the latter.
+            prepareLoop(/* runsOtherCode= */ sharingObstacle.isPresent());
+            this.batchRestriction = config.transactionPerEvent().forStatements(restrictions(sharingObstacle, config));
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, doing, e);
         }
-        this.groups = new StatementGroups(byPosition);
+        this.groups = new StatementGroups(executors);
     }
 
     /**
@@ -120,7 +140,7 @@ public final class PostgresStatements implements Statements {
      * Encodes all times as keys if one of them may be a key, so that existing rows are still found. This can't be
      * decided for each parameter, because one statement can store the time by which another one finds the row.
      */
-    private void keepTimesOfKeys(List<StatementConfig> statements) {
+    private void encodeTimesAsKeysIfNeeded(List<StatementConfig> statements) {
         Set<String> compared = new HashSet<>();
         for (StatementConfig statement : statements) {
             compared.addAll(TableStatement.find(statement.sql())
@@ -128,8 +148,8 @@ public final class PostgresStatements implements Statements {
                     .orElse(statement.sql().expression())
                     .names());
         }
-        if (byPosition.stream().anyMatch(each -> each.mayUseTimeAsKey(compared))) {
-            byPosition.forEach(StatementExecutor::encodeTimesAsKeys);
+        if (executors.stream().anyMatch(each -> each.mayUseTimeAsKey(compared))) {
+            executors.forEach(StatementExecutor::encodeTimesAsKeys);
         }
     }
 
@@ -138,9 +158,9 @@ public final class PostgresStatements implements Statements {
         Set<String> functions = new TreeSet<>();
         for (StatementConfig statement : statements) {
             Expression all = statement.sql().expression();
-            Optional<TableStatement> plain = TableStatement.find(statement.sql());
-            if (plain.isPresent()) {
-                tables.add(plain.get().table());
+            Optional<TableStatement> onOneTable = TableStatement.find(statement.sql());
+            if (onOneTable.isPresent()) {
+                tables.add(onOneTable.get().table());
             } else {
                 Array names = Catalog.array(
                         connection,
@@ -150,7 +170,7 @@ public final class PostgresStatements implements Statements {
                                 .toList());
                 tables.addAll(Sql.texts(connection, TABLES, names, names));
             }
-            functions.addAll(plain.map(CalledFunctions::calledBy).orElseGet(all::calls));
+            functions.addAll(onOneTable.map(CalledFunctions::calledBy).orElseGet(all::calls));
         }
         if (tables.isEmpty() && !functions.isEmpty()) {
             // Function definitions are part of each table's digest, so a statement that only calls a function needs
@@ -166,27 +186,30 @@ public final class PostgresStatements implements Statements {
             if (runsOtherCode) {
                 DoBlockCheck.refuseIfCodeCouldNotice(connection);
             }
-            if (!byPosition.isEmpty()) {
-                block = Optional.of(StatementBlock.of(connection, byPosition));
+            if (!executors.isEmpty()) {
+                block = Optional.of(StatementBlock.of(connection, executors));
             }
         } catch (NotCombinableException e) {
             loopObstacle = Optional.of(e.getMessage());
         }
     }
 
-    /** @param obstacle says why the events may not share a transaction, if they may not */
-    private List<BatchRestriction> restrictions(Optional<BatchRestriction> obstacle, JdbcSinkConfig config)
+    /** @param sharingObstacle says why the events may not share a transaction, if they may not */
+    private List<BatchRestriction> restrictions(Optional<BatchRestriction> sharingObstacle, JdbcSinkConfig config)
             throws SQLException {
-        if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
+        // Each event needs its own commit: in the commit loop if that is possible, and otherwise from the sink.
+        if (sharingObstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
             return List.of(
                     loopObstacle.isPresent()
-                            ? DoBlockCheck.withoutLoop(obstacle.get(), loopObstacle.get())
+                            ? DoBlockCheck.withoutLoop(sharingObstacle.get(), loopObstacle.get())
                             : DoBlockCheck.separateCommits(
-                                    connection, obstacle.get(), config.offsets().isPresent()));
+                                    connection,
+                                    sharingObstacle.get(),
+                                    config.offsets().isPresent()));
         }
         // Even if the user has chosen a shared transaction, statements that read a sequence's last value must keep
         // their order.
-        return byPosition.stream()
+        return executors.stream()
                 .filter(each -> each.mentions(Set.of("currval", "lastval")))
                 .map(each ->
                         new BatchRestriction(BatchRestriction.Need.EVENT_ORDER, each + " uses currval() or lastval()"))
@@ -230,7 +253,7 @@ public final class PostgresStatements implements Statements {
 
     @Override
     public List<StatementExplanation> explain(BatchOrder order) {
-        return byPosition.stream().map(each -> explain(each, order)).toList();
+        return executors.stream().map(each -> explain(each, order)).toList();
     }
 
     private StatementExplanation explain(StatementExecutor executor, BatchOrder order) {
@@ -238,6 +261,8 @@ public final class PostgresStatements implements Statements {
         if (batchRestriction.isPresent()) {
             return explanation.separated(batchRestriction.get());
         }
+        // The block takes runs of different statements in any order, so with a block only combining needs adjacent
+        // runs.
         boolean gainsFromBeingConsecutive = executor.plan().combines() || block.isEmpty();
         if (order == BatchOrder.EVENT && gainsFromBeingConsecutive) {
             explanation =
@@ -255,6 +280,7 @@ public final class PostgresStatements implements Statements {
         return executor(run.statement()).encoder().of(run.arguments());
     }
 
+    /** @param alone whether the runs belong to a single event that has the transaction to itself */
     @Override
     public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
         StatementBatcher batcher =
@@ -299,7 +325,7 @@ public final class PostgresStatements implements Statements {
      * transaction and for combining executions each show that for the statement's SQL.
      */
     boolean runsOnlyHarmlessCode(StatementPlan plan) {
-        return (allPlain || plan.footprint().isPresent())
+        return (isSharingProvedSafe || plan.footprint().isPresent())
                 && plan.target().orElseThrow().reached().runsOnlyHarmlessCode();
     }
 
@@ -321,9 +347,13 @@ public final class PostgresStatements implements Statements {
     }
 
     StatementExecutor executor(StatementConfig statement) {
-        return byPosition.get(statement.position());
+        return executors.get(statement.position());
     }
 
+    /**
+     * Returns whether the server may now give other types to the parameters of these runs. Must be called between
+     * transactions.
+     */
     @Override
     public boolean altered(List<StatementRun> runs) throws DatabaseException {
         try {
@@ -343,9 +373,9 @@ public final class PostgresStatements implements Statements {
     }
 
     /** Combines several statements into one message, which the server parses for this single use. */
-    PreparedStatement prepareAsOneMessage(List<StatementExecutor> executors) throws SQLException {
+    PreparedStatement prepareAsOneMessage(List<StatementExecutor> inMessage) throws SQLException {
         PreparedStatement combined = connection.prepareStatement(
-                executors.stream().map(StatementExecutor::sql).collect(Collectors.joining("\n;\n")));
+                inMessage.stream().map(StatementExecutor::sql).collect(Collectors.joining("\n;\n")));
         combined.setFetchSize(ConnectionFactory.ALL_ROWS);
         combined.unwrap(PGStatement.class).setPrepareThreshold(0);
         return combined;
@@ -353,7 +383,7 @@ public final class PostgresStatements implements Statements {
 
     /** Clears the driver's batches that a rolled-back transaction has left behind. */
     public void clearBatches() throws SQLException {
-        for (StatementExecutor executor : byPosition) {
+        for (StatementExecutor executor : executors) {
             executor.clearBatch();
         }
     }

@@ -54,7 +54,7 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
      * For each numeric type of field, the column types that can be changed to it without loss. Any other column is
      * widened to {@code numeric}, so that its rows keep their values.
      */
-    private static final Map<String, Set<String>> WIDER_THAN = Map.of(
+    private static final Map<String, Set<String>> LOSSLESS_WIDENINGS = Map.of(
             "integer",
             Set.of("int2"),
             "bigint",
@@ -74,7 +74,7 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
      * For each type of field, the column types that may change its values. The sink only warns of these, and doesn't
      * check each value.
      */
-    private static final Map<String, Set<String>> CONVERTING = Map.of(
+    private static final Map<String, Set<String>> VALUE_CHANGING_COLUMNS = Map.of(
             "text", Set.of("timestamp", "timestamptz", "time", "timetz", "interval", "jsonb", "bytea"),
             "timestamptz", Set.of("timestamp", "time", "timetz"),
             "timestamp", Set.of("time", "timetz"),
@@ -115,8 +115,9 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
     }
 
     /**
-     * Looks at the value and not only at its schema, because the target table may have narrower types on purpose, and a
-     * source may send numbers as text.
+     * Returns the type to which the column must be widened for this value, or empty if it may stay. Looks at the value
+     * and not only at its schema, because the target table may have narrower types on purpose, and a source may send
+     * numbers as text.
      */
     @Override
     public Optional<String> neededType(SelectedValue value, ColumnShape column) {
@@ -125,19 +126,22 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
         }
         if (value.schema() == null
                 || column.generated()
-                || holds((PostgresType) column.type(), column.modifier(), value.schema(), value.value())) {
+                || isWideEnough((PostgresType) column.type(), column.modifier(), value.schema(), value.value())) {
             return Optional.empty();
         }
         Matcher limited = LIMITED_COLUMN_TYPE.matcher(column.type().name());
         if (limited.matches()) {
-            // The field's type could give the stored values another meaning, as a time zone does.
-            String unlimited = limited.group(2).endsWith("char") ? "text" : limited.group(2);
-            return Optional.of(limited.group(1).isEmpty() ? unlimited : unlimited + "[]");
+            // The column only loses its limit. The field's type could give the stored values another meaning, as a time
+            // zone does.
+            boolean isArray = !limited.group(1).isEmpty();
+            String elementType = limited.group(2);
+            String unlimited = elementType.endsWith("char") ? "text" : elementType;
+            return Optional.of(isArray ? unlimited + "[]" : unlimited);
         }
         String fieldType = ColumnTypeMapper.of(value.schema());
         String element = fieldType.replace("[]", "");
         boolean keepsStoredValues = !NUMERIC_FIELD_TYPES.contains(element)
-                || WIDER_THAN
+                || LOSSLESS_WIDENINGS
                         .getOrDefault(element, Set.of())
                         .contains(column.type().name().replace("_", ""));
         return Optional.of(keepsStoredValues ? fieldType : fieldType.replace(element, "numeric"));
@@ -156,35 +160,33 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
     public boolean converts(Schema field, ColumnShape column) {
         // Connect's Timestamp type is exempt, because it doesn't tell whether the source column has a time zone.
         return !Timestamp.LOGICAL_NAME.equals(field.name())
-                && CONVERTING
+                && VALUE_CHANGING_COLUMNS
                         .getOrDefault(ColumnTypeMapper.of(field), Set.of())
                         .contains(column.type().name());
     }
 
-    /** Returns false if a column of this type would change or refuse the value, and a wider type would help. */
-    private static boolean holds(PostgresType type, int modifier, Schema schema, Object value) {
+    /**
+     * Returns false if a column of this type would change or refuse the value, and a wider type would help. So it is
+     * true for a value of quite another kind, which is left to the write.
+     */
+    private static boolean isWideEnough(PostgresType type, int modifier, Schema schema, Object value) {
         if (value == null) {
             return true;
         }
         if (value instanceof List<?> items) {
             return !type.isArray()
-                    || items.stream().allMatch(item -> holds(type.element(), modifier, schema.valueSchema(), item));
+                    || items.stream()
+                            .allMatch(item -> isWideEnough(type.element(), modifier, schema.valueSchema(), item));
         }
         String fieldType = ColumnTypeMapper.of(schema);
         return switch (type.name()) {
             case "int2", "int4", "int8", "numeric", "float4", "float8" ->
                 !(NUMERIC_FIELD_TYPES.contains(fieldType) || fieldType.equals("text"))
-                        || holdsNumber(type.name(), modifier, schema, value);
-            case "varchar", "bpchar" ->
-                modifier < 0
-                        || !(value instanceof String text)
-                        || text.codePointCount(0, text.length()) <= modifier - MODIFIER_OFFSET;
+                        || isWideEnoughForNumber(type.name(), modifier, schema, value);
+            case "varchar", "bpchar" -> modifier < 0 || !isLongerText(value, modifier - MODIFIER_OFFSET);
             case "time", "timetz", "timestamp", "timestamptz" ->
-                modifier < 0
-                        || !fieldType.startsWith("time")
-                        || FRACTION.matcher(ValueEncoder.of(SelectedValue.of(schema, value), type))
-                                .results()
-                                .allMatch(digits -> digits.group(1).length() <= modifier);
+                modifier < 0 || !fieldType.startsWith("time") || keepsFraction(type, modifier, schema, value);
+            // A text must come back as it was written, and a timestamp would lose its time of day.
             case "date", "bool", "uuid" ->
                 fieldType.equals("text")
                         ? CANONICAL.get(type.name()).matcher(value.toString()).matches()
@@ -193,7 +195,18 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
         };
     }
 
-    private static boolean holdsNumber(String type, int modifier, Schema schema, Object value) {
+    private static boolean isLongerText(Object value, int length) {
+        return value instanceof String text && text.codePointCount(0, text.length()) > length;
+    }
+
+    /** The modifier of a time type is the number of digits that it keeps of a second's fraction. */
+    private static boolean keepsFraction(PostgresType type, int modifier, Schema schema, Object value) {
+        return FRACTION.matcher(ValueEncoder.of(SelectedValue.of(schema, value), type))
+                .results()
+                .allMatch(digits -> digits.group(1).length() <= modifier);
+    }
+
+    private static boolean isWideEnoughForNumber(String type, int modifier, Schema schema, Object value) {
         if (value instanceof Long || value instanceof Integer || value instanceof Short) {
             return holdsDecimal(type, modifier, BigDecimal.valueOf(((Number) value).longValue()));
         }
@@ -201,6 +214,7 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
                 && (value instanceof Float || (value instanceof Double && type.equals("float8")))) {
             return true;
         }
+        // A Struct is Debezium's decimal with a variable scale.
         if (value instanceof BigDecimal || value instanceof Struct) {
             // No wider column would help a decimal that is invalid or fits no type. The write rejects its record.
             return ConnectValues.decimal(value)
@@ -218,7 +232,8 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
             return !BITS_OF_INTEGER_COLUMNS.containsKey(type);
         }
         if (!(value instanceof Number) && !PLAIN_NUMBER.matcher(text).matches()) {
-            // Only a field of text can make its column text. Any other field has an invalid value.
+            // The value is no plain number. A text field then needs a text column, but a decimal field is just invalid,
+            // which no wider column would help.
             return LogicalType.of(schema) == LogicalType.DECIMAL;
         }
         if (value instanceof String && BITS_OF_INTEGER_COLUMNS.containsKey(type) && text.contains(".")) {
@@ -239,10 +254,10 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
                         && BigDecimal.valueOf(number.doubleValue()).compareTo(number) == 0;
             case "numeric" -> {
                 // The modifier has the precision in its upper 16 bits, and the signed scale in its lowest 11 bits.
+                // The two shifts keep those 11 of the 32 bits, and extend their sign.
                 int scale = (modifier - MODIFIER_OFFSET) << 21 >> 21;
-                yield modifier < 0
-                        || (number.scale() <= Math.max(scale, 0)
-                                && wholeDigits <= ((modifier - MODIFIER_OFFSET) >> 16) - scale);
+                int precision = (modifier - MODIFIER_OFFSET) >> 16;
+                yield modifier < 0 || (number.scale() <= Math.max(scale, 0) && wholeDigits <= precision - scale);
             }
             // No integer type has 20 digits, and that test spares the conversion of a huge number.
             default ->
