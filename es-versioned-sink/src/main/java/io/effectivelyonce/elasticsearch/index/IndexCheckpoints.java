@@ -20,10 +20,21 @@ import org.apache.kafka.common.TopicPartition;
  * versions are offsets. Each change of a mapping is a new cluster state, so a thread stores the checkpoints only about
  * every 15 minutes, and when the task stops. A checkpoint that is late or overwritten is still true, and only covers
  * fewer offsets. This class is thread-safe.
+ *
+ * <p>A checkpoint says that the sink had read up to the offset {@code to} by the time {@code readAt}, and had seen no
+ * timestamp above {@code newest}. A newer record at a covered offset then reveals another topic of the same name, whose
+ * offsets would be mistaken for old ids or versions. An assignment is one period in which the task has a partition, and
+ * its completed offset is the one up to which all records have their outcome.
+ *
+ * <p>This class sends no request. To store, {@link IndexRegistry} reads the {@code _meta}, calls {@link #addTo}, and
+ * writes the result if there is one. Tasks can overwrite each other, so {@code needsStoring} stays set until a later
+ * {@code addTo} finds the checkpoints in the index.
  */
 public final class IndexCheckpoints {
 
+    /** The key of the checkpoints among the sink's entries in {@code _meta}. */
     private static final String ENTRY = "read";
+
     private static final long TICK_MILLIS = 1_000;
     private static final long INTERVAL_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
@@ -47,8 +58,9 @@ public final class IndexCheckpoints {
         long due = nextDue(System.currentTimeMillis());
 
         /**
-         * Adopts a checkpoint with a higher offset, and returns whether it had one. So the newer records of another
-         * topic of the same name change nothing, as long as their offsets are not higher.
+         * Adopts the checkpoint if its offset is higher than the known one, and returns whether it did. The newest
+         * timestamp never falls, and rises only with the offset, so that another topic's records at covered offsets
+         * can't change it.
          */
         boolean raise(String partition, OffsetCheckpoint checkpoint) {
             OffsetCheckpoint known = checkpoints.getOrDefault(partition, OffsetCheckpoint.upTo(ReadPosition.NONE, 0));
@@ -63,6 +75,13 @@ public final class IndexCheckpoints {
             return true;
         }
 
+        boolean isAheadOf(Map<String, OffsetCheckpoint> stored) {
+            return checkpoints.entrySet().stream()
+                    .anyMatch(known -> !stored.containsKey(known.getKey())
+                            || stored.get(known.getKey()).to()
+                                    < known.getValue().to());
+        }
+
         void raiseToCompletedOffsets() {
             written.entrySet().removeIf(last -> raiseAndCheckFinished(last.getKey(), last.getValue()));
         }
@@ -72,6 +91,7 @@ public final class IndexCheckpoints {
          * look, because it has ended or the checkpoint covers its last write.
          */
         private boolean raiseAndCheckFinished(PartitionAssignment assignment, long lastWritten) {
+            // This is read first, so that the completed offset of an assignment that has ended is its last one.
             boolean ended = !assignment.isActive();
             ReadPosition completed = assignment.completed();
             needsStoring |= raise(
@@ -89,7 +109,10 @@ public final class IndexCheckpoints {
         index(index).written.put(record.assignment(), record.offset());
     }
 
-    /** Returns the checkpoint of a partition. It is known once the index is ready. */
+    /**
+     * Returns the checkpoint of a partition. A stored one is known only after {@link #read} has seen the index's
+     * {@code _meta}.
+     */
     public synchronized Optional<OffsetCheckpoint> of(String index, TopicPartition partition) {
         return Optional.ofNullable(indices.get(index)).map(known -> known.checkpoints.get(partition.toString()));
     }
@@ -105,9 +128,7 @@ public final class IndexCheckpoints {
             stored.forEach((partition, json) ->
                     parse(json).ifPresent(checkpoint -> found.put(partition.toString(), checkpoint)));
             found.forEach(index::raise);
-            index.needsStoring |= index.checkpoints.entrySet().stream()
-                    .anyMatch(known -> !found.containsKey(known.getKey())
-                            || found.get(known.getKey()).to() < known.getValue().to());
+            index.needsStoring |= index.isAheadOf(found);
         }
     }
 
@@ -127,7 +148,7 @@ public final class IndexCheckpoints {
         index(name).needsStoring = false;
     }
 
-    /** A {@code long} would be written as text. */
+    /** The numbers are BigIntegers, because our JSON writer would write a {@code long} as text. */
     private static Map<String, Object> json(OffsetCheckpoint checkpoint) {
         return Map.of(
                 "to",
@@ -148,14 +169,12 @@ public final class IndexCheckpoints {
                 : Optional.empty();
     }
 
-    /**
-     * Stores the checkpoints until {@link #close} is called. An index needs storing until it was read with its
-     * checkpoints, because tasks that write at the same moment overwrite each other.
-     */
+    /** Stores the due checkpoints until {@link #close} is called, and then all that are left. */
     public void storeUntilClosed(IndexRegistry registry) throws InterruptedException {
         while (!closed.await(TICK_MILLIS, TimeUnit.MILLISECONDS)) {
             store(registry, takeDue(System.currentTimeMillis()));
         }
+        // An attempt sends nothing for an index that is known to have its checkpoints.
         for (int attempt = 0; attempt < ATTEMPTS_AT_STOP; attempt++) {
             store(registry, raiseAndListUnstored());
         }
