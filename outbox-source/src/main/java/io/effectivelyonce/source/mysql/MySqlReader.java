@@ -21,24 +21,29 @@ import org.apache.kafka.connect.data.Struct;
 /**
  * Reads the keys and sizes of the first unpublished rows, and then the values of those that fit into a batch. A single
  * statement that adds up the sizes would copy the payloads to a temporary table.
+ *
+ * <p>A row is waiting if it has yet to be published. Its digest is a hash of its key and of the columns that reach its
+ * record. The digest later shows whether the row under that key is still the one that was read.
  */
 final class MySqlReader {
     private final OutboxTable<MySqlColumn> table;
-    private final List<MySqlColumn> compared;
+    private final List<MySqlColumn> digestColumns;
     private final PrimaryKey key;
     private final int maxBytes;
     private final String sizesQuery;
 
-    MySqlReader(OutboxTable<MySqlColumn> table, Indexes indexes, List<MySqlColumn> compared, int maxBytes) {
-        this.compared = compared;
+    MySqlReader(OutboxTable<MySqlColumn> table, Indexes indexes, List<MySqlColumn> digestColumns, int maxBytes) {
+        this.digestColumns = digestColumns;
         this.table = table;
         this.key = new PrimaryKey(table);
         this.maxBytes = maxBytes;
-        // with a backlog the optimizer may prefer an index of the order alone, and scan all published rows
+        // The index that finds the waiting rows in order is forced. With a backlog, the optimizer may otherwise prefer
+        // an index of the order column alone, and scan all published rows.
         Optional<String> index = PollIndex.of(table).in(indexes);
         String hint = index.map(name -> " FORCE INDEX (" + IdentifierSyntax.MYSQL.quoted(name) + ")")
                 .orElse("");
-        // without an index the rows are sorted anyway; with one, ties follow the primary key
+        // Without that index the server sorts anyway, so ties can follow the serial column, which numbers the rows in
+        // the order of insertion. With the index, ties follow the primary key, which spares the sort.
         String ties = table.serial()
                 .filter(serial -> index.isEmpty())
                 .map(serial -> ", " + serial.sql())
@@ -52,6 +57,10 @@ final class MySqlReader {
                 + table.order().sql() + ties + " LIMIT ?";
     }
 
+    /**
+     * Returns the rows that fit into {@code maxBytes}, with their values, and then the first row that doesn't fit,
+     * without values. If that row is the first of the result, the caller reports it as too large for any batch.
+     */
     List<Row> read(Connection connection, Schema schema, int limit) throws SQLException {
         List<Row> found = Sql.query(connection, sizesQuery, this::withoutValues, limit);
         int fitting = 0;
@@ -59,8 +68,9 @@ final class MySqlReader {
             left -= found.get(fitting).bytes();
         }
         List<Row> rows = withValues(connection, schema, found.subList(0, fitting));
-        // a row without values in the first place means that it is too large for any batch
-        if (fitting < found.size() && rows.size() == fitting) {
+        // If rows have vanished between the queries, the next row could come first and be mistaken for too large.
+        boolean noneVanished = rows.size() == fitting;
+        if (fitting < found.size() && noneVanished) {
             rows.add(found.get(fitting));
         }
         return rows;
@@ -80,12 +90,13 @@ final class MySqlReader {
     private List<Row> withValues(Connection connection, Schema schema, List<Row> rows) throws SQLException {
         record Content(List<String> key, String digest, Struct values) {}
         // SELECT key columns, digest, all columns FROM outbox FORCE INDEX (PRIMARY) WHERE waiting AND id IN (?, ?)
-        String query = "SELECT " + table.keySelected() + ", " + MySqlRowUpdater.digest(compared) + ", "
+        String query = "SELECT " + table.keySelected() + ", " + MySqlRowUpdater.digest(digestColumns) + ", "
                 + table.columns().stream().map(MySqlColumn::selected).collect(joining(", ")) + " FROM " + key.from()
                 + " WHERE " + table.rows().waiting() + " AND ";
-        int digestColumn = key.size() + 1;
+        int digestPosition = key.size() + 1;
         int firstValueColumn = key.size() + 2;
         Map<List<String>, Content> contents = new HashMap<>();
+        // The keys may be spread over several conditions, each of which gets its own query.
         for (PrimaryKey.Condition keys :
                 key.conditions(rows.stream().map(Row::key).toList())) {
             Sql.query(
@@ -93,7 +104,7 @@ final class MySqlReader {
                             query + keys.sql(),
                             row -> new Content(
                                     table.readKey(row),
-                                    row.getString(digestColumn),
+                                    row.getString(digestPosition),
                                     table.values(schema, row, firstValueColumn)),
                             keys.arguments().toArray())
                     .forEach(content -> contents.put(content.key(), content));

@@ -40,13 +40,18 @@ import java.util.stream.Stream;
  * <p>The owner is the only connector that may publish the outbox. A batch is stored from before it is sent until its
  * rows are set as published, so that the offset in Kafka tells the next task which rows are left. Each batch has a
  * separate row, so a task that was replaced can't disturb its successor.
+ *
+ * <p>The takeover is the moment from which only this source writes the published column, so that older values are
+ * another relay's. A digest is a hash of an outbox row, which shows whether its key still belongs to the same event.
+ * The last line of a batch has an empty key, and names the columns of the digests. The batches' column {@code read_at}
+ * has the time of the insert.
  */
 public abstract class StateTables extends PluginTable {
-    /** What a task tells those who can't ask it. The stored ids are made of these names. */
+    /** The kinds of message that a task leaves in the table. The stored ids are made of these names. */
     public enum StatusRow {
-        /** For the command: why it gets nowhere. */
+        /** Tells the CLI why the task makes no progress. */
         STALL,
-        /** For its connector: that it needs a new producer. */
+        /** Tells the connector that the task needs a new producer. */
         RESTART
     }
 
@@ -63,6 +68,7 @@ public abstract class StateTables extends PluginTable {
         this.outboxTable = table.name();
         this.keyColumns = table.key().size();
         this.connector = config.name();
+        // The superclass keeps the table that it was given above as its name.
         this.owners = name;
         this.batches = beside(table, "outbox_source_batches");
     }
@@ -87,19 +93,21 @@ public abstract class StateTables extends PluginTable {
         return List.of();
     }
 
-    /** The value of the column {@code keys}. */
+    /** Encodes the lines of a batch or a status row as the value of the column {@code keys}. */
     protected abstract Object encode(List<List<String>> keys);
 
-    /** The keys in the first column of a result. */
+    /** Decodes the lines from the first column of a result. */
     protected abstract List<List<String>> decode(ResultSet row) throws SQLException;
 
     /** Why this connector can't use the tables; empty if it can. */
     public Optional<String> problem(Connection connection) throws SQLException {
+        // If the tables exist, the second check looks for overlapping owners, through defect().
         return Check.first(
-                () -> exists(connection) ? Optional.empty() : overlappingOwner(connection),
+                () -> exists(connection) ? Optional.empty() : overlappingOwnerProblem(connection),
                 () -> problem(connection, Traces.NONE));
     }
 
+    /** Returns why the existing tables can't be used: a missing privilege, or another owner. */
     @Override
     protected Optional<String> defect(Connection connection) throws SQLException {
         if (!exists(connection)) {
@@ -108,7 +116,7 @@ public abstract class StateTables extends PluginTable {
         Grants grants = new Grants(connection, database);
         grants.tryStateTable(owners);
         grants.tryStateTable(batches);
-        return Check.first(grants::problem, () -> otherOwner(connection));
+        return Check.first(grants::problem, () -> otherOwnerProblem(connection));
     }
 
     @Override
@@ -133,7 +141,7 @@ public abstract class StateTables extends PluginTable {
      */
     public boolean takeOwnership(Connection connection) throws SQLException {
         boolean hadNoOwner = insertOwner(connection, outbox, connector) > 0;
-        Optional<String> other = otherOwner(connection);
+        Optional<String> other = otherOwnerProblem(connection);
         if (other.isPresent()) {
             throw new OptionException(SourceOptions.TABLE, other.get());
         }
@@ -171,11 +179,14 @@ public abstract class StateTables extends PluginTable {
         if (takeoverTime(connection, publishedColumn).isPresent()) {
             return;
         }
+        // A local time ahead of UTC looks like the future. A time from tomorrow on, such as the year 9999, means unset.
         String time = localTimes
                 ? "coalesce((SELECT max(%1$s) FROM %2$s WHERE %1$s > current_timestamp(6) AND %1$s%3$s), current_timestamp(6))"
                         .formatted(publishedColumn.sql(), outboxTable.sql(), PublishedRows.BEFORE_TOMORROW)
                 : "current_timestamp(6)";
+        // The concat() makes the server format the time, so that no time zone of the driver is involved.
         String text = Sql.text(connection, "SELECT concat(" + time + ")").orElseThrow();
+        // A stored time may belong to another published column.
         forgetTakeover(connection);
         insertOwner(connection, takeoverKey(), publishedColumn.name() + "=" + text);
     }
@@ -188,17 +199,18 @@ public abstract class StateTables extends PluginTable {
         return "(takeover) " + outbox;
     }
 
-    private Optional<String> otherOwner(Connection connection) throws SQLException {
-        Optional<String> other = otherOwner(connection, owners, outbox);
-        return other.isPresent() ? other : overlappingOwner(connection);
+    private Optional<String> otherOwnerProblem(Connection connection) throws SQLException {
+        Optional<String> other = otherOwnerProblem(connection, owners, outbox);
+        return other.isPresent() ? other : overlappingOwnerProblem(connection);
     }
 
-    private Optional<String> overlappingOwner(Connection connection) throws SQLException {
+    private Optional<String> overlappingOwnerProblem(Connection connection) throws SQLException {
         for (TableName table : overlapping(connection)) {
-            TableName itsOwners =
-                    new TableName(List.of(table.parts().get(0), owners.parts().get(1)), database.identifiers());
-            Optional<String> other =
-                    otherOwner(connection, itsOwners, table.parts().get(1));
+            String schema = table.parts().get(0);
+            String simpleName = table.parts().get(1);
+            TableName ownersInThatSchema =
+                    new TableName(List.of(schema, owners.parts().get(1)), database.identifiers());
+            Optional<String> other = otherOwnerProblem(connection, ownersInThatSchema, simpleName);
             if (other.isPresent()) {
                 return other;
             }
@@ -206,10 +218,11 @@ public abstract class StateTables extends PluginTable {
         return Optional.empty();
     }
 
-    private Optional<String> otherOwner(Connection connection, TableName in, String table) throws SQLException {
+    private Optional<String> otherOwnerProblem(Connection connection, TableName ownersTable, String table)
+            throws SQLException {
         Optional<String> other = Sql.text(
                 connection,
-                "SELECT connector FROM " + in.sql() + " WHERE outbox = ? AND connector <> ?",
+                "SELECT connector FROM " + ownersTable.sql() + " WHERE outbox = ? AND connector <> ?",
                 table,
                 connector);
         if (other.isEmpty()) {
@@ -217,7 +230,7 @@ public abstract class StateTables extends PluginTable {
         }
         return Optional.of("connector " + other.get() + " publishes " + table
                 + (table.equals(outbox) ? "" : ", which shares rows with " + outbox)
-                + ", and two would each get a part of the events. If it is gone, run: DELETE FROM " + in.sql()
+                + ", and two would each get a part of the events. If it is gone, run: DELETE FROM " + ownersTable.sql()
                 + " WHERE outbox = " + literal(connection, table));
     }
 
@@ -260,12 +273,14 @@ public abstract class StateTables extends PluginTable {
 
     /** The rows of a batch; none if they are set as published already, or if the table has got another primary key. */
     public ReadRows rows(Connection connection, String batch) throws SQLException {
-        List<List<String>> lines = lines(connection, batch, "true");
+        List<List<String>> lines = lines(connection, batch, /* condition= */ "true");
         List<String> last = lines.isEmpty() ? List.of() : lines.get(lines.size() - 1);
         if (isKeysOnlyFormat(last)) {
             return new ReadRows(
                     List.of(),
-                    lines.stream().map(key -> new ReadRows.Id(key, "", "")).toList());
+                    lines.stream()
+                            .map(key -> new ReadRows.Id(key, /* digest= */ "", /* transactionId= */ ""))
+                            .toList());
         }
         if (lacksColumnsLine(last)) {
             return ReadRows.NONE;
@@ -275,7 +290,8 @@ public abstract class StateTables extends PluginTable {
                         .map(name -> URLDecoder.decode(name, UTF_8))
                         .toList(),
                 lines.subList(0, lines.size() - 1).stream()
-                        .map(line -> new ReadRows.Id(line.subList(0, keyColumns), line.get(keyColumns), ""))
+                        .map(line -> new ReadRows.Id(
+                                line.subList(0, keyColumns), line.get(keyColumns), /* transactionId= */ ""))
                         .toList());
     }
 
