@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -30,6 +32,14 @@ import picocli.CommandLine.Option;
 /**
  * Moves a sink's offset past one record. The new offset also lies past the uncommitted records before that one, so the
  * CLI first writes those itself. An earlier record that can't be written is an obstacle, and must be skipped first.
+ *
+ * <p>A task resumes at the offset that Kafka has committed, or at the one that the sink has stored in its database if
+ * that is lower. Where Kafka has no usable offset, {@code auto.offset.reset} decides. The <i>plan</i> says what the
+ * other records would do when the tasks read them from there, and an unsafe plan needs --force.
+ *
+ * <p>{@link #repair} only checks and prints, until it calls {@link #carryOut}. The superclass provides the
+ * {@code sink}, its name as {@code connector}, the option {@code execute}, the {@code report}, and the {@code steps}
+ * that write records from this machine.
  */
 @Command(
         name = "skip",
@@ -57,7 +67,7 @@ final class SkipCommand extends AbstractRepairCommand {
     private boolean hasWritten;
 
     /** The offsets that Kafka had when the command began. */
-    private SinkOffsets committed;
+    private SinkOffsets kafkaOffsets;
 
     @Override
     boolean stopsConnector() {
@@ -68,20 +78,21 @@ final class SkipCommand extends AbstractRepairCommand {
     int repair() {
         refuseIfTopicsCollide();
         SinkEvidence evidence = new SinkEvidence(sink);
-        committed = evidence.offsets();
-        List<OffsetRange> all = sink.ranges();
-        List<RecordPosition> failedRecords = FailedRecords.of(sink, committed, all);
-        RecordEvidence record = choose(evidence, failedRecords);
+        kafkaOffsets = evidence.offsets();
+        List<OffsetRange> partitionRanges = sink.ranges();
+        List<RecordPosition> failedRecords = FailedRecords.of(sink, kafkaOffsets, partitionRanges);
+        RecordEvidence record = chooseAndPrintRecord(evidence, failedRecords);
         RecordPosition position = record.position();
         // If an earlier run has moved the offset and the sink runs, no task restarts, so there is nothing to check.
-        boolean keepsRunning = committed.of(position) == ReadState.COMMITTED_PAST
+        boolean keepsRunning = kafkaOffsets.of(position) == ReadState.COMMITTED_PAST
                 && !sink.connector().isStandingStill();
-        SinkOffsets offsets = keepsRunning ? committed : withStoredOffsets(committed, all);
+        SinkOffsets offsets = keepsRunning ? kafkaOffsets : withStoredOffsets(kafkaOffsets, partitionRanges);
         boolean isCommittedPast = offsets.of(position) == ReadState.COMMITTED_PAST;
         if (!isCommittedPast) {
-            offsets = checkUncommitted(record, failedRecords, offsets, rangeOf(position, all));
+            offsets = checkSkipAndAssumeOffsets(record, failedRecords, offsets, rangeOf(position, partitionRanges));
         }
-        ReplayPlan plan = plan(evidence.withOffsets(offsets), position, keepsRunning ? List.of() : all);
+        List<OffsetRange> readAfterRestart = keepsRunning ? List.of() : partitionRanges;
+        ReplayPlan plan = printPlanUnlessBlocked(evidence.withOffsets(offsets), position, readAfterRestart);
         if (givenRecord.isEmpty()) {
             return printCommandToSkip(position, plan);
         }
@@ -91,7 +102,7 @@ final class SkipCommand extends AbstractRepairCommand {
                 : "stop " + connector
                         + ", write the uncommitted records before it from this machine, and resume after it";
         if (execute.confirms(action, report)) {
-            carryOut(record, all, isCommittedPast);
+            carryOut(record, partitionRanges, isCommittedPast);
         }
         return ExitCodes.OK;
     }
@@ -121,7 +132,7 @@ final class SkipCommand extends AbstractRepairCommand {
         }
     }
 
-    private void carryOut(RecordEvidence record, List<OffsetRange> all, boolean isCommittedPast) {
+    private void carryOut(RecordEvidence record, List<OffsetRange> partitionRanges, boolean isCommittedPast) {
         // A restarted task forgets that Kafka has removed unread records, so such losses are stored first.
         new RemovedRecords(sink).storeNewLosses().ifPresent(report::message);
         if (isCommittedPast) {
@@ -129,13 +140,18 @@ final class SkipCommand extends AbstractRepairCommand {
         } else {
             steps.startTaskForSkip();
             sink.connect().requireAccessToOffsets(sink.connector());
-            sink.connect().stopFor(sink.connector(), () -> writeEarlierAndMoveOffset(record, all), () -> !hasWritten);
+            BooleanSupplier mayResumeAfterFailure = () -> !hasWritten;
+            sink.connect()
+                    .stopFor(
+                            sink.connector(),
+                            () -> writeEarlierAndMoveOffset(record, partitionRanges),
+                            mayResumeAfterFailure);
         }
         report.message((sink.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + record.position()
                 + ". A replay would meet the record again.");
     }
 
-    private RecordEvidence choose(SinkEvidence evidence, List<RecordPosition> failedRecords) {
+    private RecordEvidence chooseAndPrintRecord(SinkEvidence evidence, List<RecordPosition> failedRecords) {
         RecordPosition position = givenRecord
                 .or(() -> failedRecords.stream().findFirst())
                 .orElseThrow(() -> new CommandException(
@@ -151,10 +167,10 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     /**
-     * Checks that a record which the sink hasn't committed past may be skipped, and returns where the sink's tasks
-     * stand.
+     * Checks that a record which the sink hasn't committed past may be skipped, and returns the offsets from which its
+     * tasks are assumed to read.
      */
-    private SinkOffsets checkUncommitted(
+    private SinkOffsets checkSkipAndAssumeOffsets(
             RecordEvidence record,
             List<RecordPosition> failedRecords,
             SinkOffsets offsets,
@@ -164,7 +180,7 @@ final class SkipCommand extends AbstractRepairCommand {
             requireAmong(failedRecords, position);
         }
         SinkOffsets assumed = offsets.usesOffsetReset(partitionRange)
-                ? withoutOffset(offsets, partitionRange, position, failedRecords.contains(position))
+                ? assumeOffsetAfterReset(offsets, partitionRange, position, failedRecords.contains(position))
                 : offsets;
         if (failedRecords.isEmpty() && !force) {
             refuseIfOffsetMayBeReused(record);
@@ -189,32 +205,38 @@ final class SkipCommand extends AbstractRepairCommand {
      * Returns Kafka's offsets, lowered to those that the sink has stored in its database. The skip replaces the offset
      * in the database, after which no task would notice that a restore has lowered it.
      */
-    private SinkOffsets withStoredOffsets(SinkOffsets inKafka, List<OffsetRange> all) {
+    private SinkOffsets withStoredOffsets(SinkOffsets inKafka, List<OffsetRange> partitionRanges) {
         return inKafka.notAfter(
                 sink.inspector()
-                        .storedOffsets(all.stream().map(OffsetRange::partition).toList()),
-                all);
+                        .storedOffsets(partitionRanges.stream()
+                                .map(OffsetRange::partition)
+                                .toList()),
+                partitionRanges);
     }
 
-    private static OffsetRange rangeOf(RecordPosition position, List<OffsetRange> all) {
-        return all.stream()
+    private static OffsetRange rangeOf(RecordPosition position, List<OffsetRange> partitionRanges) {
+        return partitionRanges.stream()
                 .filter(range -> range.partition().equals(position.partition()))
                 .findAny()
                 .orElseThrow();
     }
 
     /** Prints what the records around the skipped one would do, and refuses if an earlier one is an obstacle. */
-    private ReplayPlan plan(SinkEvidence evidence, RecordPosition position, List<OffsetRange> all) {
+    private ReplayPlan printPlanUnlessBlocked(
+            SinkEvidence evidence, RecordPosition position, List<OffsetRange> partitionRanges) {
         AtomicReference<RecordEvidence> obstacle = new AtomicReference<>();
+        // An earlier record with an open dead letter is not written, so its dead letter stays open.
         Predicate<RecordEvidence> isLeftOpen = each -> isBefore(each.position(), position) && each.isOpen();
-        ReplayPlan plan = evidence.planReading(around(position, evidence.offsets(), all), isLeftOpen, each -> {
+        Consumer<RecordEvidence> keepFirstObstacle = each -> {
             // The obstacle with the lowest offset is named, and records may arrive out of order.
             RecordPosition limit =
                     obstacle.get() == null ? position : obstacle.get().position();
             if (isBefore(each.position(), limit) && stepFor(each).isObstacle()) {
                 obstacle.set(each);
             }
-        });
+        };
+        ReplayPlan plan = evidence.planReading(
+                around(position, evidence.offsets(), partitionRanges), isLeftOpen, keepFirstObstacle);
         if (obstacle.get() != null) {
             throw blockedBy(obstacle.get(), stepFor(obstacle.get()).obstacle());
         }
@@ -223,15 +245,17 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     /**
-     * Returns what the skip does with an earlier record. An unreadable one that the worker has already dropped is no
-     * obstacle: it only looks uncommitted, because the database's offset stays behind Kafka's there. The worker would
-     * drop it again, and the plan asks for --force in case it is unreadable only on this machine.
+     * Returns what the skip does with an earlier record: write it, leave it out, or refuse because it is an obstacle.
+     *
+     * <p>An unreadable record is no obstacle if Kafka's offset is past it. The worker has dropped it already, and would
+     * do so again; only the offset in the database has stayed behind. The plan still asks for --force, in case the
+     * record is unreadable only on this machine.
      */
     private EarlierRecord stepFor(RecordEvidence record) {
         EarlierRecord step = EarlierRecord.of(record, sink.settings());
         boolean wasDropped = step == EarlierRecord.UNREADABLE
                 && ReplayEffect.of(record) == ReplayEffect.UNREADABLE
-                && committed.of(record.position()) == ReadState.COMMITTED_PAST;
+                && kafkaOffsets.of(record.position()) == ReadState.COMMITTED_PAST;
         return wasDropped ? EarlierRecord.NOTHING_TO_WRITE : step;
     }
 
@@ -244,7 +268,7 @@ final class SkipCommand extends AbstractRepairCommand {
      * A task without a committed offset began where {@code auto.offset.reset} says. Unless that is the start of the
      * topic, the CLI can't know which earlier records the task was meant to read, so it assumes none.
      */
-    private SinkOffsets withoutOffset(
+    private SinkOffsets assumeOffsetAfterReset(
             SinkOffsets offsets, OffsetRange partitionRange, RecordPosition position, boolean failedThere) {
         if (sink.offsetReset().isEmpty()) {
             throw CommandException.usage(connector + " has no offset in " + position.partition()
@@ -265,8 +289,9 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     /** Returns the ranges that the sink will read when it resumes, without the skipped record. */
-    private static List<OffsetRange> around(RecordPosition position, SinkOffsets offsets, List<OffsetRange> all) {
-        return all.stream()
+    private static List<OffsetRange> around(
+            RecordPosition position, SinkOffsets offsets, List<OffsetRange> partitionRanges) {
+        return partitionRanges.stream()
                 .map(range -> range.notBefore(offsets.start(range)))
                 .flatMap(range -> range.partition().equals(position.partition())
                         ? Stream.of(range.before(position.offset()), range.notBefore(position.offset() + 1))
@@ -286,7 +311,10 @@ final class SkipCommand extends AbstractRepairCommand {
         }
     }
 
-    /** Connect forgets why a task has failed when its connector is stopped. */
+    /**
+     * Refuses if the record may be a new event at an offset that the sink has seen before, as in a recreated topic. The
+     * task's failure would show that, but Connect forgets failures when a connector is stopped.
+     */
     private void refuseIfOffsetMayBeReused(RecordEvidence record) {
         if (new RepairAdvice(record).mayHaveReusedOffset()
                 && !sink.connector().is("RUNNING")
@@ -303,15 +331,16 @@ final class SkipCommand extends AbstractRepairCommand {
      * Writes the uncommitted records before the skipped one, which the new offset would skip too, and then moves the
      * offset.
      */
-    private void writeEarlierAndMoveOffset(RecordEvidence record, List<OffsetRange> all) {
+    private void writeEarlierAndMoveOffset(RecordEvidence record, List<OffsetRange> partitionRanges) {
         RecordPosition position = record.position();
+        // The offsets are read again, because the tasks may have committed until they stopped.
         SinkEvidence stopped = new SinkEvidence(sink);
-        SinkOffsets offsets = withStoredOffsets(stopped.offsets(), all);
+        SinkOffsets offsets = withStoredOffsets(stopped.offsets(), partitionRanges);
         if (offsets.of(position) == ReadState.COMMITTED_PAST) {
             return;
         }
         SinkEvidence evidence = stopped.withOffsets(offsets);
-        OffsetRange partitionRange = rangeOf(position, all);
+        OffsetRange partitionRange = rangeOf(position, partitionRanges);
         long first = offsets.skipsRecords(partitionRange) ? position.offset() : offsets.start(partitionRange);
         for (long from = first; from < position.offset(); from += WRITTEN_AT_ONCE) {
             List<ConsumerRecord<byte[], byte[]>> earlier = new ArrayList<>();

@@ -28,13 +28,21 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Finds, for each record that overwrites, a record that writes the same row, document or resource, and may be later. It
- * keeps only these candidates in memory, and reads each partition of the sink's topics once at most.
+ * Finds, for each record that overwrites, a record that writes the same row, document or resource, and may be later.
+ * The records for which it searches are the <i>candidates</i>. It keeps only those in memory, and reads each partition
+ * of the sink's topics once at most.
  *
  * <p>Call {@link #add} for each record, and then {@link #finish}, which sets {@code context().later} in the candidates'
  * evidence. This can be repeated. A <i>name</i> is an object that stands for one row, document, resource or record key.
  * A candidate without a version is searched from its offset on. One with a version is searched from offset 0, because
  * any record may have a higher version. A claim is the row in which the sink has stored an event's id.
+ *
+ * <p>For example, a repair is about to write offset 5, which sets row 7. If offset 9 has set row 7 too, it is the later
+ * record, whose effect the repair would undo. If the other record is in another partition and no versions decide, the
+ * {@link Order} is {@code UNKNOWN}, and the record counts because it may be later.
+ *
+ * <p>A {@link Candidate} keeps the most certain of the findings that {@code recordAsLater} gives it. It
+ * {@code isFinishedIn} a partition once no record there could tell more.
  */
 final class LaterRecordSearch {
     /**
@@ -82,7 +90,8 @@ final class LaterRecordSearch {
      * @param among whether any record can be the later one, or only one with a claim
      */
     boolean add(RecordEvidence record, Among among) {
-        if (among == Among.CLAIMED && !hasClaims.orElse(true)) {
+        boolean isKnownToHaveNoClaims = hasClaims.equals(Optional.of(false));
+        if (among == Among.CLAIMED && isKnownToHaveNoClaims) {
             return false;
         }
         Optional<WriteSet> writes = sink.source().writeSet(record.recordToWrite());
@@ -90,7 +99,9 @@ final class LaterRecordSearch {
         boolean overwrites = writes.isPresent()
                 && !writes.get().overwrites().isEmpty()
                 && (writes.get().version().isEmpty() || record.mayPassVersionCheck());
-        if (!overwrites && record.context().unversionedRow.isEmpty()) {
+        // The sink has versions, but the target has none for this row, and so can't refuse an old record.
+        boolean rowLacksVersion = record.context().unversionedRow.isPresent();
+        if (!overwrites && !rowLacksVersion) {
             return false;
         }
         // This stays false for a record whose row merely lacks a version: the record gives it one, so that earlier
@@ -180,7 +191,7 @@ final class LaterRecordSearch {
     private void searchPartition(OffsetRange range, LongConsumer reached) {
         TopicPartition partition = range.partition();
         List<Candidate> unfinished = candidates.stream()
-                .filter(each -> !each.isFinishedIn(partition) && (each.among() == Among.ALL || hasClaims.orElseThrow()))
+                .filter(each -> !each.isFinishedIn(partition) && mayHaveLaterRecord(each))
                 .sorted(Comparator.comparingLong(each -> each.firstOffsetIn(partition)))
                 .toList();
         if (unfinished.isEmpty()) {
@@ -195,13 +206,18 @@ final class LaterRecordSearch {
                             || writeSetOf(record).touches().stream().anyMatch(isSought))
                     .toList();
             for (RecordEvidence other : sink.gather(related)) {
-                compare(other, amongAll);
+                offerAsLater(other, amongAll);
                 if (other.isClaimed()) {
-                    compare(other, amongClaimed);
+                    offerAsLater(other, amongClaimed);
                 }
             }
             reached.accept(batch.get(batch.size() - 1).offset());
         });
+    }
+
+    /** Must be called after {@link #search} has set {@link #hasClaims}. */
+    private boolean mayHaveLaterRecord(Candidate candidate) {
+        return candidate.among() == Among.ALL || hasClaims.orElseThrow();
     }
 
     private static Map<Object, Queue<Candidate>> byName(List<Candidate> unfinished, Among among) {
@@ -217,9 +233,14 @@ final class LaterRecordSearch {
         return byName;
     }
 
-    /** @param byName has the candidates of each name in the order in which their searches begin in this partition */
-    private void compare(RecordEvidence other, Map<Object, Queue<Candidate>> byName) {
-        if (byName.isEmpty() || (hadNoEffect(other) && !isWritten.test(other))) {
+    /**
+     * Records the other record as the later one of each candidate for which it counts, and removes the finished
+     * candidates from the queues.
+     *
+     * @param byName has the candidates of each name in the order in which their searches begin in this partition
+     */
+    private void offerAsLater(RecordEvidence other, Map<Object, Queue<Candidate>> byName) {
+        if (byName.isEmpty() || staysWithoutEffect(other)) {
             return;
         }
         RecordPosition position = other.position();
@@ -251,7 +272,8 @@ final class LaterRecordSearch {
             return Order.NOT_LATER;
         }
         Order byOffset = candidate.orderByOffset(other);
-        // Versions that are offsets explain what the target has kept, but a repair needs the true order.
+        // Offsets of different partitions, used as versions, explain which record the target has kept. They don't show
+        // which event came later, and a repair needs to know that.
         boolean versionsMislead =
                 byOffset == Order.UNKNOWN && sink.source().hasOffsetsAsVersions() && isWritten.test(candidate.record());
         return candidate.version().isEmpty() || versionsMislead ? byOffset : candidate.orderByVersion(other, writes);
@@ -263,20 +285,29 @@ final class LaterRecordSearch {
      */
     private boolean countsAsLater(Candidate candidate, RecordEvidence other, Order order) {
         if (order == Order.LATER && isWritten.test(other)) {
-            return candidate.orderByOffset(other) != Order.LATER && !hadNoEffect(other);
+            boolean isWrittenAfterCandidate = candidate.orderByOffset(other) == Order.LATER;
+            return !isWrittenAfterCandidate && !hadNoEffect(other);
         }
         return order != Order.NOT_LATER;
     }
 
-    /**
-     * A delete whose document is absent may have had its effect even if the sink keeps deleted documents today, because
-     * the sink may still have removed them then.
-     */
+    private boolean staysWithoutEffect(RecordEvidence record) {
+        return hadNoEffect(record) && !isWritten.test(record);
+    }
+
+    /** Returns whether the record is known to have left the target unchanged so far. */
     private boolean hadNoEffect(RecordEvidence record) {
-        return record.certainlyHadNoEffect()
-                && !(record.shows(Finding.ABSENT_OR_DELETED)
-                        && record.state() == RecordState.NOT_APPLIED
-                        && writeSetOf(record.recordToWrite()).deletes());
+        return record.certainlyHadNoEffect() && !isDeleteOfAbsentDocument(record);
+    }
+
+    /**
+     * Such a delete looks unapplied if the sink keeps deleted documents today. It may have had its effect all the same,
+     * under earlier settings with which the sink removed them.
+     */
+    private boolean isDeleteOfAbsentDocument(RecordEvidence record) {
+        return record.shows(Finding.ABSENT_OR_DELETED)
+                && record.state() == RecordState.NOT_APPLIED
+                && writeSetOf(record.recordToWrite()).deletes();
     }
 
     /**

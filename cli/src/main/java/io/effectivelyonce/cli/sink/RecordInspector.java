@@ -41,7 +41,9 @@ public final class RecordInspector {
     public static final String KEY_STAGE = "key.converter";
 
     private static final int BATCH = 2_000;
-    private static final ValueFormat PRINTED = new ValueFormat(true, false, UnavailableValue.NONE);
+    private static final EventContent NO_CONTENT = new EventContent(0, 0);
+    private static final ValueFormat PRINTED =
+            new ValueFormat(/* compactMaps= */ true, /* numericDates= */ false, UnavailableValue.NONE);
 
     /**
      * The result of decoding one record.
@@ -277,10 +279,10 @@ public final class RecordInspector {
                             + " the service prevents a second effect",
                     /* withSameKey= */ true);
         }
-        boolean versioned = evidence.finding() == Finding.REPEATABLE
+        boolean versionIsOffset = evidence.finding() == Finding.REPEATABLE
                 || !first.map(WriteSet::version).equals(second.map(WriteSet::version));
         return new UnrecognisedRetry(
-                versioned
+                versionIsOffset
                         ? "the version comes from the offset, so a late retry replaces newer data; set version.from to"
                                 + " a version that the producer gives each event"
                         : evidence.reason(),
@@ -314,7 +316,7 @@ public final class RecordInspector {
                 decoded.id(),
                 failure.isPresent() ? failure.get().evidence() : new Evidence(Finding.FILTERED, "a transform drops it"),
                 failure.map(Failure::message),
-                failure.isPresent() ? InspectedRecord.writtenContent(decoded.raw()) : new EventContent(0, 0),
+                failure.isPresent() ? InspectedRecord.writtenContent(decoded.raw()) : NO_CONTENT,
                 /* filtered= */ false);
     }
 }

@@ -22,15 +22,25 @@ import org.apache.kafka.common.KafkaException;
 /**
  * Diagnoses a connector that is none of our sinks. A source stays RUNNING in Connect while it retries, so its database
  * is queried too.
+ *
+ * <p>A {@link Health} has a state, a cause and a remedy, and needs attention exactly if it has a remedy. The state
+ * RUNNING means that no check has found a problem. {@code reported} is the problem that Connect itself reports, such as
+ * a failed or paused task, and is empty if there is none.
  */
 final class SourceHealth {
-    private static final String NEEDS_LOGIN = "its offset and its database";
+    /** Names in messages what can't be checked without a login to the database. */
+    private static final String CHECKS_THAT_NEED_LOGIN = "its offset and its database";
+
+    private static final String NO_REMEDY = "";
 
     /** A plugin's first login also has to load its classes and to fetch a token. */
     private static final int FIRST_LOGIN_SECONDS = 30;
 
     private SourceHealth() {}
 
+    /**
+     * Returns the connector's health, and adds notices to the status, such as for a shared slot or a stalled source.
+     */
     static Health of(ConnectorStatus status, Cluster cluster) {
         QuarantinedRows.addTo(status, cluster);
         if (status.connector.isDeployed() && SharedSlotCheck.usesSlot(status.connector)) {
@@ -53,16 +63,18 @@ final class SourceHealth {
         WorkerConfig worker = cluster.worker();
         Connector connector = status.connector;
         Optional<Health> reported = ConnectHealth.of(connector);
-        if (cluster.usesOperatorsLogin()
+        // An operator who gives the CLI a separate Kafka login isn't expected to have the worker's secrets.
+        boolean lacksWorkersSecrets = cluster.usesOperatorsLogin()
                 && connector.isDeployed()
-                && CommandException.fails(() -> SourceDatabase.login(connector, worker))) {
-            status.addUnchecked(NEEDS_LOGIN);
+                && CommandException.fails(() -> SourceDatabase.login(connector, worker));
+        if (lacksWorkersSecrets) {
+            status.addUnchecked(CHECKS_THAT_NEED_LOGIN);
             return reported.orElse(Health.fine(Health.State.RUNNING));
         }
         try {
-            Optional<Health> withoutLogin = checkPluginLogin(connector, worker);
-            if (withoutLogin.isPresent()) {
-                return reported.orElse(withoutLogin.get());
+            Optional<Health> failedPluginLogin = checkPluginLogin(connector, worker);
+            if (failedPluginLogin.isPresent()) {
+                return reported.orElse(failedPluginLogin.get());
             }
             if (connector.kind() == ConnectorKind.POLLING_SOURCE) {
                 return OutboxHealth.of(status, cluster, reported);
@@ -78,8 +90,8 @@ final class SourceHealth {
     }
 
     /**
-     * Checks the database, then the connector's offset, and then whether a task reads the slot. Any other kind of
-     * connector has no login here, and so keeps what Connect reports.
+     * Checks the database, then the connector's offset, and then whether a task reads the slot. Connectors other than
+     * Debezium's come here too. The CLI knows no database login for them, so they keep what Connect reports.
      */
     private static Health diagnoseDebezium(ConnectorStatus status, Cluster cluster, Optional<Health> reported)
             throws SQLException {
@@ -100,8 +112,8 @@ final class SourceHealth {
     }
 
     /**
-     * Returns empty unless a login through a plugin fails. Such a failure says nothing about the connector, whose
-     * worker may have other jars and another cloud identity.
+     * Returns empty unless a login through a driver's plugin, such as for a cloud identity, fails. Such a failure says
+     * nothing about the connector, whose worker may have other jars and another cloud identity.
      */
     private static Optional<Health> checkPluginLogin(Connector connector, WorkerConfig worker) {
         Optional<ConnectionConfig> login = SourceDatabase.login(connector, worker);
@@ -115,13 +127,16 @@ final class SourceHealth {
             String reason = SourceDatabase.classify(e, connector, worker).getMessage();
             return Optional.of(new Health(
                     Health.State.CANNOT_KNOW,
-                    NEEDS_LOGIN + " could not be checked: " + reason,
+                    CHECKS_THAT_NEED_LOGIN + " could not be checked: " + reason,
                     "give the CLI the jars of the login plugin and the worker's identity, as in"
                             + " docs/reference/deployment.md#cloud-logins. If it has both, check the database"));
         }
     }
 
-    /** Returns empty if the connector's offset is up to date, or if the CLI doesn't support its database. */
+    /**
+     * Judges the offset by the connector's heartbeats, and adds a notice if that check fails. Returns empty if the
+     * offset is up to date, or if the CLI doesn't support the database.
+     */
     private static Optional<Health> checkOffset(ConnectorStatus status, Cluster cluster) throws SQLException {
         Optional<ConnectionConfig> login = SourceDatabase.login(status.connector, cluster.worker());
         if (login.isEmpty()) {
@@ -131,8 +146,8 @@ final class SourceHealth {
         Optional<Heartbeats> heartbeats = Heartbeats.of(options, cluster.worker());
         if (heartbeats.isEmpty()) {
             String text = "status can't tell whether this connector publishes; see " + DebeziumWatcher.PAGE;
-            // This is no advice, because on MySQL no setting would end it.
-            return Optional.of(new Health(Health.State.RUNNING, text, ""));
+            // The remark has no remedy, because on MySQL no setting would make it go away.
+            return Optional.of(new Health(Health.State.RUNNING, text, NO_REMEDY));
         }
         try (Connection database = ConnectionFactory.connect(login.get().within(ServerCheck.STEP_SECONDS))) {
             return new DebeziumWatcher(status.connector, cluster, heartbeats.get())

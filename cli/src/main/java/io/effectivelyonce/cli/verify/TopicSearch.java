@@ -34,6 +34,8 @@ import org.apache.kafka.common.TopicPartition;
  * <p>For each search, the caller fills {@link #sought}, calls {@link #begin}, calls {@link #searchNew} any number of
  * times, and ends with {@link #searchLast}. The rows that are then still sought are not in Kafka, and the caller
  * removes them.
+ *
+ * <p>The <i>quarantine</i> is the topic that gets invalid rows in place of their own topic.
  */
 final class TopicSearch {
     /**
@@ -43,6 +45,14 @@ final class TopicSearch {
      *     partition
      */
     record Removals(boolean byCompaction, long until) {}
+
+    /** The value of {@link Removals#until} if no partition has lost its beginning. */
+    private static final long NOTHING_REMOVED = Long.MIN_VALUE;
+
+    /** The value of {@link Removals#until} if the removed records may be of any time. */
+    private static final long ANY_TIME = Long.MAX_VALUE;
+
+    private static final String LEGAL_TOPIC_NAME = "[\\w.-]{1,249}";
 
     /** The rows that have not been found yet, by their event ids. */
     final Map<String, OutboxEvent> sought = new LinkedHashMap<>();
@@ -70,8 +80,9 @@ final class TopicSearch {
     }
 
     /**
-     * Starts a new search at the time of the oldest sought row, less the tolerance of that time. Returns the topics to
-     * be searched.
+     * Starts a new search at the time of the oldest sought row, and returns the topics to be searched.
+     *
+     * @param tolerance how much earlier than its row's time a record's timestamp may be
      */
     Set<String> begin(Duration tolerance) {
         Stream.of(starts, readUpTo, removals).forEach(Map::clear);
@@ -79,14 +90,14 @@ final class TopicSearch {
         topics.add(outbox.quarantine());
         sought.values().forEach(event -> topics.add(event.topic()));
         // A row can name a topic that Kafka doesn't allow, and the quarantine's name is empty if there is none.
-        topics.removeIf(topic -> !topic.matches("[\\w.-]{1,249}"));
+        topics.removeIf(topic -> !topic.matches(LEGAL_TOPIC_NAME));
         Instant first = sought.values().stream()
                 .map(event -> event.time().orElse(Instant.EPOCH))
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         Instant since = first.minus(tolerance).minus(Verification.CLOCK_SKEW);
         run.cluster
-                .reader(outbox.connector(), topics, true)
+                .reader(outbox.connector(), topics, /* committedOnly= */ true)
                 .ranges(topics, since)
                 .forEach(range -> starts.put(range.partition(), range.from()));
         readUpTo.putAll(starts);
@@ -95,19 +106,21 @@ final class TopicSearch {
 
     /** Reads the committed records that this search hasn't read yet, and returns whether any row is still sought. */
     boolean searchNew() {
-        readUpTo.putAll(OffsetRange.ends(search(/* committed= */ true, this::unread)));
+        List<OffsetRange> searched = search(/* committedOnly= */ true, this::unread);
+        readUpTo.putAll(OffsetRange.ends(searched));
         return !sought.isEmpty();
     }
 
     /**
-     * Also finds rows in or behind an open transaction, which count as waiting. Older records are read only if rows are
-     * still missing.
+     * Searches the new committed records, and then those in or behind an open transaction, whose rows count as waiting.
+     *
+     * @param alsoOlder whether rows that are still missing are then sought before the offsets at which the search began
      */
     void searchLast(boolean alsoOlder) {
         searchNew();
-        search(/* committed= */ false, this::unread);
+        search(/* committedOnly= */ false, this::unread);
         if (alsoOlder) {
-            search(/* committed= */ true, range -> range.before(starts.getOrDefault(range.partition(), 0L)));
+            search(/* committedOnly= */ true, range -> range.before(starts.getOrDefault(range.partition(), 0L)));
         }
     }
 
@@ -118,27 +131,27 @@ final class TopicSearch {
     /**
      * Reads one part of each partition until no row is sought, and returns those parts.
      *
-     * @param committed false to read the records of open and aborted transactions too
+     * @param committedOnly false to read the records of open and aborted transactions too
      */
-    private List<OffsetRange> search(boolean committed, UnaryOperator<OffsetRange> part) {
+    private List<OffsetRange> search(boolean committedOnly, UnaryOperator<OffsetRange> part) {
         if (sought.isEmpty()) {
             return List.of();
         }
-        TopicReader reader = run.cluster.reader(outbox.connector(), topics, committed);
+        TopicReader reader = run.cluster.reader(outbox.connector(), topics, committedOnly);
         List<OffsetRange> ranges = reader.ranges(topics).stream().map(part).toList();
         reader.readWhile(ranges, batch -> {
             run.rate.acquire(batch.size());
             for (ConsumerRecord<byte[], byte[]> record : batch) {
-                outbox.idOf(record).map(sought::remove).ifPresent(event -> count(event, record, committed));
+                outbox.idOf(record).map(sought::remove).ifPresent(event -> count(event, record, committedOnly));
             }
             return !sought.isEmpty();
         });
         return ranges;
     }
 
-    private void count(OutboxEvent event, ConsumerRecord<byte[], byte[]> record, boolean committed) {
+    private void count(OutboxEvent event, ConsumerRecord<byte[], byte[]> record, boolean committedOnly) {
         oldestFound.merge(record.topic(), event.time().orElse(Instant.MAX), BinaryOperator.minBy(Instant::compareTo));
-        if (!committed) {
+        if (!committedOnly) {
             tally.add(Grade.PENDING, RowOutcome.WAITING, 1);
         } else if (OutboxTopics.faultOf(record).isEmpty()) {
             tally.add(Grade.CORRECT, RowOutcome.PUBLISHED, 1);
@@ -162,16 +175,16 @@ final class TopicSearch {
     private Removals readRemovals(String topic) {
         KafkaAdmin admin = run.cluster.admin(run.cluster.loginToRead(outbox.connector(), List.of(topic)));
         if (!admin.topics().contains(topic)) {
-            return new Removals(false, Long.MIN_VALUE);
+            return new Removals(/* byCompaction= */ false, NOTHING_REMOVED);
         }
-        TopicReader reader = run.cluster.reader(outbox.connector(), List.of(topic), true);
+        TopicReader reader = run.cluster.reader(outbox.connector(), List.of(topic), /* committedOnly= */ true);
         List<OffsetRange> trimmed = new ArrayList<>(reader.ranges(List.of(topic)));
         trimmed.removeIf(range -> range.from() == 0);
         List<ConsumerRecord<byte[], byte[]>> first = reader.firstOfEach(trimmed);
-        long newest = first.stream().mapToLong(ConsumerRecord::timestamp).max().orElse(Long.MIN_VALUE);
+        long newest = first.stream().mapToLong(ConsumerRecord::timestamp).max().orElse(NOTHING_REMOVED);
         boolean compacts =
                 admin.retention(topic).filter(TopicRetention::compacts).isPresent();
-        // If a trimmed partition has no record left, its removed records may be of any time.
-        return new Removals(compacts, first.size() < trimmed.size() ? Long.MAX_VALUE : newest);
+        boolean hasEmptiedPartition = first.size() < trimmed.size();
+        return new Removals(compacts, hasEmptiedPartition ? ANY_TIME : newest);
     }
 }
