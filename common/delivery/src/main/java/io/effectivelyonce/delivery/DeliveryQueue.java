@@ -20,11 +20,16 @@ import java.util.stream.Stream;
  * Decides which record is sent next. Records with the same key are sent one after the other, each after the outcome of
  * the previous one. So a record that has to be sent again holds up only records with the same key. Used only by the
  * delivery thread.
+ *
+ * <p>A record waits in {@link #waitingByKey} until it is the first of its key, and then in {@link #ready}. It may move
+ * on to {@link #lookedUp}, when the caller wants to look it up in the delivery table ahead of its turn. A record that
+ * the caller has taken is in no queue, and the caller ends its attempt with {@link #again} or {@link #finished}. All
+ * times are nanoseconds on one clock.
  */
 final class DeliveryQueue<R extends Request> {
     private static final int INITIAL_CAPACITY = 16;
 
-    /** Puts the record last that has failed least often, and among those the newest. */
+    /** The greatest record is the likeliest to succeed: it has failed least often, and is the newest among those. */
     private static final Comparator<Delivery<?>> BY_CHANCE_OF_SUCCESS = Comparator.<Delivery<?>>comparingInt(
                     delivery -> -delivery.failures().attempts())
             .thenComparing(
@@ -63,6 +68,7 @@ final class DeliveryQueue<R extends Request> {
             ready.add(delivery);
             return;
         }
+        // Null means that no earlier record has the key, and noneWaiting that exactly one has it.
         Deque<Delivery<R>> waiting = waitingByKey.putIfAbsent(key.get(), noneWaiting);
         if (waiting == null) {
             ready.add(delivery);
@@ -81,18 +87,21 @@ final class DeliveryQueue<R extends Request> {
         Delivery<R> again = retries.peek();
         boolean due = again != null && again.due() - now <= 0;
         Deque<Delivery<R>> untried = lookedUp.isEmpty() ? ready : lookedUp;
-        lastWasRetry = due && (!lastWasRetry || untried.isEmpty());
-        return lastWasRetry ? Optional.of(retries.remove()) : Optional.ofNullable(untried.poll());
+        boolean isTurnOfRetry = !lastWasRetry || untried.isEmpty();
+        boolean takesRetry = due && isTurnOfRetry;
+        lastWasRetry = takesRetry;
+        return takesRetry ? Optional.of(retries.remove()) : Optional.ofNullable(untried.poll());
     }
 
     /**
-     * The next record while all seem to fail, and each failure costs a pause. Every second one is the likeliest to
-     * succeed, so that a good record doesn't wait for all the failing ones before it. The others come in the usual
-     * order, so that each record gets its turn.
+     * Replaces {@link #next} while all requests seem to fail, and each failure costs a pause. Every second call takes
+     * the record that is likeliest to succeed, so that a good record doesn't wait for all the failing ones before it.
+     * The others come in the usual order, so that each record gets its turn.
      */
     Optional<Delivery<R>> nextProbe(long now) {
-        lastWasLikeliest = !lastWasLikeliest;
-        if (!lastWasLikeliest) {
+        boolean takesLikeliest = !lastWasLikeliest;
+        lastWasLikeliest = takesLikeliest;
+        if (!takesLikeliest) {
             return next(now);
         }
         Stream<Delivery<R>> due = retries.stream().filter(again -> again.due() - now <= 0);
@@ -103,8 +112,9 @@ final class DeliveryQueue<R extends Request> {
     }
 
     /**
-     * To be called if the last record has needed no request, as a duplicate doesn't. Then {@link #next} returns a new
-     * record, and {@link #nextProbe} the likeliest one, so that a run of duplicates doesn't alternate with failures.
+     * To be called if the last record has needed no request, for example because it was a duplicate. Then {@link #next}
+     * returns a new record, and {@link #nextProbe} the likeliest one, so that a run of duplicates doesn't alternate
+     * with failures.
      */
     void preferNewRecordNext() {
         lastWasRetry = true;
@@ -129,8 +139,9 @@ final class DeliveryQueue<R extends Request> {
     }
 
     /**
-     * The nanoseconds until the next retry becomes due; {@code Long.MAX_VALUE} if there is none. The same holds for one
-     * that is due already, because it waits for a response, which wakes the thread.
+     * Returns how many nanoseconds the thread may sleep until the next retry is due. The result is
+     * {@code Long.MAX_VALUE} if there is no retry, and also if one is due already: that retry can only be waiting for
+     * another request's response, which wakes the thread.
      */
     long untilDue(long now) {
         long left = retries.isEmpty() ? 0 : retries.element().due() - now;
@@ -167,7 +178,13 @@ final class DeliveryQueue<R extends Request> {
     }
 
     private void moveRevoked(Collection<Delivery<R>> from, List<Delivery<R>> revoked) {
-        from.removeIf(delivery -> !delivery.isActive() && revoked.add(delivery));
+        from.removeIf(delivery -> {
+            if (delivery.isActive()) {
+                return false;
+            }
+            revoked.add(delivery);
+            return true;
+        });
     }
 
     /**

@@ -13,6 +13,20 @@ import java.util.function.Consumer;
  * final dot. {@link #claim} only reads the table, and {@link #confirm} writes the attempt just before that step. So a
  * crash leaves in doubt only the attempts that have got that far, which means that it is unknown whether they were
  * processed. Used only by the delivery thread.
+ *
+ * <p>An attempt takes these steps:
+ *
+ * <ol>
+ *   <li>{@link #claim} reads the event's row. The answer {@link ClaimResponse.Given} grants the attempt, and has a
+ *       {@code doubt} if an earlier attempt may have been processed. Any other answer means that nothing is sent.
+ *   <li>{@link #confirm} writes the attempt with {@code table.claim}, or renews its lease if it is called again. Its
+ *       callback gets whether the last step may follow. An attempt that fails earlier leaves this step out.
+ *   <li>{@link #storeResult} stores {@code SENT}, {@code NOT_DONE} (not processed, and to be sent again),
+ *       {@code REJECTED} or {@code UNKNOWN} (in doubt). Its callback gets false if the result doesn't count, because
+ *       the row has changed meanwhile.
+ * </ol>
+ *
+ * <p>A result for {@code attempt.notSent()} tells the table not to count the attempt as a request.
  */
 public final class LateClaimStore implements RequestStore {
     /** An attempt that was granted by reading the table, and has no result yet. */
@@ -25,8 +39,8 @@ public final class LateClaimStore implements RequestStore {
         ClaimResponse written;
 
         /**
-         * Whether a write of the attempt is under way. Any result but {@code sent} must follow it, or the write would
-         * reopen the row.
+         * Whether a write of the attempt is under way. A result other than {@code SENT} must wait for that write, which
+         * would otherwise set the row back to {@code SENDING}.
          */
         boolean writing;
 
@@ -52,7 +66,8 @@ public final class LateClaimStore implements RequestStore {
     private final Map<UUID, Unfinished> unfinished = new HashMap<>();
 
     /**
-     * Reading can't show that the table refuses an attempt, so the request's next attempt gets that answer from here.
+     * The requests whose event id or body the database can't store. Only a write shows that, so {@link #claim} takes
+     * the answer for their next attempts from here.
      */
     private final Map<Request, ClaimResponse> unwritable = new WeakHashMap<>();
 
@@ -101,7 +116,7 @@ public final class LateClaimStore implements RequestStore {
     @Override
     public void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
         Unfinished state = unfinished.remove(attempt.id());
-        Runnable write = () -> {
+        Runnable storeNow = () -> {
             if (state.written == null) {
                 storeUnclaimed(attempt, state, status, then);
             } else if (state.isConfirmed()) {
@@ -111,15 +126,16 @@ public final class LateClaimStore implements RequestStore {
             }
         };
         if (state.writing && status != RequestStatus.SENT) {
-            state.afterWrite = write;
+            state.afterWrite = storeNow;
         } else {
-            write.run();
+            storeNow.run();
         }
     }
 
     /**
-     * The attempt has ended before its last step, so it was never written. The row changes only if it has to show a
-     * rejection, or that the request is unknown.
+     * The attempt has ended before its last step, so it was never written. A row that was in doubt is taken over if the
+     * result is {@code UNKNOWN}, and otherwise stays as it is. Any other row gets the result, except that
+     * {@code NOT_DONE} needs no write.
      */
     private void storeUnclaimed(Attempt attempt, Unfinished state, RequestStatus status, Consumer<Boolean> then) {
         boolean wasInDoubt = state.read.doubt().isPresent();
@@ -133,8 +149,9 @@ public final class LateClaimStore implements RequestStore {
     }
 
     /**
-     * Replaces the earlier attempt. Its task may be alive, and could otherwise record a skipped request as not done,
-     * which would take it off the list of unknown ones.
+     * Writes this attempt over the earlier one that is in doubt, and stores {@code UNKNOWN}. The earlier attempt's task
+     * may be alive, and could otherwise still store {@code NOT_DONE}. A request that this task has skipped would then
+     * be missing from the list of unknown ones.
      */
     private void takeOverDoubt(Attempt attempt, Unfinished state, Consumer<Boolean> then) {
         table.claim(attempt, answer -> {
