@@ -20,15 +20,21 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * <p>Filtered records are not kept, since they neither hold back nor move the watermark. A completed record is removed
  * at once, even if an earlier one stays pending for long, so the records in memory are exactly those that count against
  * the limits. Only the task thread uses this class.
+ *
+ * <p>An <i>assignment</i> is one uninterrupted reading of a partition. It ends when the partition is revoked or
+ * <i>rewound</i>, which means read again from an earlier offset. A record is <i>delivered</i> when Connect hands it to
+ * the task. A {@link ReadPosition} is the offset of a delivered record, with the newest timestamp up to there. The
+ * <i>limits</i> bound the number and the memory of the pending records.
  */
 final class OffsetTracker<E> {
     private static final long UNKNOWN = -1;
 
     private final Map<TopicPartition, PartitionState<E>> states = new HashMap<>();
 
-    /** The number of pending records in all partitions. The next field has their memory. */
+    /** The number of pending records in all partitions. */
     private int records;
 
+    /** The memory of those records. */
     private long bytes;
 
     private static final class PartitionState<E> {
@@ -41,7 +47,7 @@ final class OffsetTracker<E> {
         long lastDelivered = UNKNOWN;
 
         /** The offset of the first delivered record, or Connect's position if that was known earlier. */
-        long begin = UNKNOWN;
+        long startOffset = UNKNOWN;
 
         /** The offset after the last record read. It also covers records that transforms dropped. */
         long next = UNKNOWN;
@@ -52,7 +58,7 @@ final class OffsetTracker<E> {
 
         void rememberDelivered(long offset) {
             lastDelivered = offset;
-            begin = begin == UNKNOWN ? offset : begin;
+            startOffset = startOffset == UNKNOWN ? offset : startOffset;
             next = offset + 1;
         }
 
@@ -61,24 +67,25 @@ final class OffsetTracker<E> {
                     pendingRecords.isEmpty() ? next : pendingRecords.first().offset();
             long firstUnconverted =
                     unconverted.isEmpty() ? next : unconverted.iterator().next().offset();
+            // A pending record's readBefore() is the position that the task had reached when that record arrived.
             ReadPosition readBeforeUnconverted = unconverted.isEmpty()
                     ? assignment.delivered
                     : unconverted.iterator().next().readBefore();
-            return new AssignmentOffsets(begin, watermark, firstUnconverted, next, readBeforeUnconverted);
+            return new AssignmentOffsets(startOffset, watermark, firstUnconverted, next, readBeforeUnconverted);
         }
     }
 
     /** Begins an assignment of the partition. Ends and returns the previous assignment, if there is one. */
     Optional<PartitionAssignment> open(TopicPartition partition) {
-        return begin(new PartitionAssignment(partition));
+        return replaceAssignment(new PartitionAssignment(partition));
     }
 
     /** Begins the assignment that follows a rewind. Ends and returns the previous assignment. */
     Optional<PartitionAssignment> rewind(PartitionAssignment assignment, Rewind rewind) {
-        return begin(assignment.after(rewind));
+        return replaceAssignment(assignment.after(rewind));
     }
 
-    private Optional<PartitionAssignment> begin(PartitionAssignment assignment) {
+    private Optional<PartitionAssignment> replaceAssignment(PartitionAssignment assignment) {
         Optional<PartitionAssignment> before = end(assignment.partition());
         states.put(assignment.partition(), new PartitionState<>(assignment));
         return before;
@@ -124,13 +131,15 @@ final class OffsetTracker<E> {
         return states.get(assignment.partition()).lastDelivered != UNKNOWN;
     }
 
-    /** Remembers that a record was delivered. Unless {@link #add} is the caller, the record holds back no offset. */
+    /** Remembers that a record was delivered, without making it pending. That is all that a filtered record needs. */
     void rememberDelivered(PartitionAssignment assignment, SinkRecord record) {
         states.get(assignment.partition()).rememberDelivered(record.originalKafkaOffset());
         assignment.rememberDelivered(record);
     }
 
-    /** Tells each assignment up to which position its records have their outcome. */
+    /**
+     * Stores in each assignment, for other threads to read, the position up to which all records have their outcome.
+     */
     void publishCompleted() {
         for (PartitionState<E> state : states.values()) {
             state.assignment.setCompleted(
@@ -146,11 +155,12 @@ final class OffsetTracker<E> {
      */
     void advanceTo(PartitionAssignment assignment, long next) {
         PartitionState<E> state = states.get(assignment.partition());
-        if (state.begin == UNKNOWN
-                && next <= assignment.begunBy().map(Rewind::newOffset).orElse(UNKNOWN)) {
+        long rewoundTo = assignment.begunBy().map(Rewind::newOffset).orElse(UNKNOWN);
+        boolean hasNotStarted = state.startOffset == UNKNOWN && next <= rewoundTo;
+        if (hasNotStarted) {
             return;
         }
-        state.begin = state.begin == UNKNOWN ? next : state.begin;
+        state.startOffset = state.startOffset == UNKNOWN ? next : state.startOffset;
         state.next = Math.max(state.next, next);
     }
 
@@ -158,7 +168,7 @@ final class OffsetTracker<E> {
     Map<PartitionAssignment, AssignmentOffsets> offsets() {
         Map<PartitionAssignment, AssignmentOffsets> offsets = new HashMap<>();
         for (PartitionState<E> state : states.values()) {
-            if (state.begin != UNKNOWN) {
+            if (state.startOffset != UNKNOWN) {
                 offsets.put(state.assignment, state.offsets());
             }
         }
@@ -227,6 +237,7 @@ final class OffsetTracker<E> {
         return states.values().stream()
                 .filter(state -> !state.pendingRecords.isEmpty())
                 .mapToLong(state -> state.pendingRecords.first().since())
+                // Values of nanoTime can overflow, so they are compared by their difference.
                 .reduce((one, other) -> one - other < 0 ? one : other);
     }
 
@@ -273,10 +284,10 @@ final class OffsetTracker<E> {
     boolean isFullWithout(List<PendingRecord<E>> entries, Limits limits) {
         List<PendingRecord<E>> pending =
                 entries.stream().filter(this::isPending).toList();
-        return isFull(limits, records - pending.size(), bytes - size(pending));
+        return isFull(limits, records - pending.size(), bytes - bytesOf(pending));
     }
 
-    private long size(List<PendingRecord<E>> entries) {
+    private long bytesOf(List<PendingRecord<E>> entries) {
         return entries.stream().mapToLong(PendingRecord::bytes).sum();
     }
 
@@ -287,17 +298,20 @@ final class OffsetTracker<E> {
     Set<TopicPartition> filledBy(List<PendingRecord<E>> entries, Limits limits) {
         List<PendingRecord<E>> pending =
                 entries.stream().filter(this::isPending).toList();
-        if (!isFull(limits, pending.size(), size(pending))) {
+        if (!isFull(limits, pending.size(), bytesOf(pending))) {
             return Set.of();
         }
         Map<TopicPartition, List<PendingRecord<E>>> byPartition = new HashMap<>(pending.stream()
                 .collect(Collectors.groupingBy(entry -> entry.assignment().partition())));
         Limits share = limits.dividedBy(byPartition.size());
-        byPartition.values().removeIf(held -> !isFull(share, held.size(), size(held)));
+        byPartition.values().removeIf(held -> !isFull(share, held.size(), bytesOf(held)));
         return byPartition.keySet();
     }
 
-    /** Marks the assignments of these partitions, and of no others, as held up. */
+    /**
+     * Marks the assignments of these partitions, and of no others, as held up: paused because too many of their records
+     * wait in the writer.
+     */
     void setHeldUp(Set<TopicPartition> partitions) {
         states.forEach((partition, state) -> state.assignment.setHeldUp(partitions.contains(partition)));
     }

@@ -11,6 +11,10 @@ import org.apache.kafka.connect.data.Schema;
  * <p>StringConverter and the default header converter replace all bytes that aren't UTF-8 with the character U+FFFD.
  * That character is refused only in text that they may have decoded. In JSON or Avro it is what the producer wrote, so
  * a table that has it in its primary key can be copied.
+ *
+ * <p>A {@link Selector} says where the value was found: its root is a header, the key or the value, and it may name a
+ * field in that. The two {@code refuse} methods check ids and keys. The other public methods decide whether text with
+ * U+FFFD may be written where it identifies nothing.
  */
 public final class LostBytes {
     private static final char REPLACEMENT = '\uFFFD';
@@ -30,8 +34,8 @@ public final class LostBytes {
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[ ,.:;!?()/'_-]");
 
     /**
-     * Matches a word in which U+FFFD stands for letters with accents: in lower case, capitalised or in capitals. It
-     * also matches a number and an ampersand.
+     * Matches a word in which U+FFFD stands for letters with accents: in lower case, capitalised or in capitals. With ?
+     * for U+FFFD, examples are caf?, M?ller and M?LLER. It also matches a number and an ampersand.
      */
     private static final Pattern WORD =
             Pattern.compile("[A-Z]?[a-z" + REPLACEMENT + "]*|(?:[A-Z]" + REPLACEMENT + "?)++|\\d+|&");
@@ -43,22 +47,34 @@ public final class LostBytes {
         if (!(found.value() instanceof String text)) {
             return;
         }
-        if ((text.startsWith("java.nio.") || text.startsWith("[B@"))
-                && OBJECT_NAME.matcher(text).matches()) {
+        if (isObjectName(text)) {
             throw new RecordException(from
                     + " is the name of a Java object, not an id: the producer's StringConverter was given bytes, and"
                     + " they are lost. Set binary.id.handling.mode=text on the outbox transform, or"
                     + " binary.handling.mode=hex on Debezium's connector. Then publish those events again that no other"
                     + " sink has applied");
         }
-        // The numbers below 128 lose no bytes. They are refused too, or the target would keep them under wrong ids.
+        // A small Long or Integer begins with a zero byte. Below 128 it loses no bytes, but it is refused too, or the
+        // target would keep it under a wrong id.
         boolean binaryNumber = text.length() <= Long.BYTES && text.startsWith("\0");
-        // Transforms such as Cast replace the converter's schema, so binary data is refused with any schema.
-        boolean replaced = text.indexOf(REPLACEMENT) >= 0
-                && (from.root() == SelectorRoot.HEADER || isOfStringConverter(found) || !hasOnlyTextCharacters(text));
-        if (mayBeDecoded(from, found) && (binaryNumber || replaced)) {
+        boolean replaced = text.indexOf(REPLACEMENT) >= 0 && isReplacementFromConverter(from, found, text);
+        if (mayComeFromRawBytes(from, found) && (binaryNumber || replaced)) {
             throw notText(from);
         }
+    }
+
+    /** The prefixes are tested first, so that ordinary ids don't cost a match of the pattern. */
+    private static boolean isObjectName(String text) {
+        return (text.startsWith("java.nio.") || text.startsWith("[B@"))
+                && OBJECT_NAME.matcher(text).matches();
+    }
+
+    /**
+     * Returns whether the text's U+FFFD is taken for a converter's work, and not for the producer's. Transforms such as
+     * Cast replace the converter's schema, so control characters count as a sign of binary data with any schema.
+     */
+    private static boolean isReplacementFromConverter(Selector from, SelectedValue found, String text) {
+        return from.root() == SelectorRoot.HEADER || isOfStringConverter(found) || !hasOnlyTextCharacters(text);
     }
 
     /**
@@ -67,15 +83,15 @@ public final class LostBytes {
      */
     public static void refuseInDatabase(Selector from, SelectedValue found) {
         refuse(from, found);
-        if (found.value() instanceof String text && text.startsWith("\0") && mayBeDecoded(from, found)) {
+        if (found.value() instanceof String text && text.startsWith("\0") && mayComeFromRawBytes(from, found)) {
             throw notText(from);
         }
     }
 
     /**
      * Returns whether the value has U+FFFD but is recognisably text: it has no control characters, and it has few
-     * U+FFFD, is a file name, or consists of words. Such text is written wherever it identifies nothing. Of random
-     * UUIDs in binary form, fewer than one in a thousand look like that.
+     * U+FFFD, is a file name, or consists of words. Fewer than one in a thousand random UUIDs in binary form pass this
+     * test.
      */
     public static boolean looksLikeDamagedText(SelectedValue found) {
         if (!(found.value() instanceof String text)
@@ -113,7 +129,7 @@ public final class LostBytes {
      * Returns whether a converter may have decoded the value from raw bytes. A transform such as HoistField puts a
      * decoded key into a field, which keeps the converter's optional schema.
      */
-    private static boolean mayBeDecoded(Selector from, SelectedValue found) {
+    private static boolean mayComeFromRawBytes(Selector from, SelectedValue found) {
         return switch (from.root()) {
             case HEADER -> true;
             case KEY ->
