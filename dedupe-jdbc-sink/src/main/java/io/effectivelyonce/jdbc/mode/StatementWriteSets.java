@@ -25,6 +25,14 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *
  * <p>An event's {@link WriteSet} has two sets of names for rows: the rows that it touches, and those whose later
  * changes it would overwrite. A late event is harmful if it overwrites a name that a later event touches.
+ *
+ * <p>For example, statement 0 is {@code UPDATE t SET a = :a WHERE id = :id}, and statement 1 deletes from t by id. Each
+ * is a <i>neighbour</i> of the other and of itself. A run of statement 0 for id 7 touches {@code Row(0, id=7)}, and
+ * overwrites both that name and {@code Row(1, id=7)}, which a later delete would touch.
+ *
+ * <p>In {@link StatementFacts}, a statement {@code onlyAdds} if all its assignments are sums such as {@code n = n +
+ * :amount}, whose order doesn't matter. It {@code namesKey} if WHERE or ON CONFLICT names the columns that find its
+ * row. A column's <i>version column</i> is the one by which the statement keeps a late event from changing it.
  */
 final class StatementWriteSets {
     private static final Pattern NUMBER = Pattern.compile("null|[+-]?[\\d.]+([eE][+-]?\\d+)?");
@@ -99,8 +107,9 @@ final class StatementWriteSets {
                     overwrites.add(new KeyInTable(table, keyText));
                 }
             }
-            // A routine may have deleted what an insert brings back. Only the insert's own topic counts for that, or
-            // every parent row would need --force for the events of its children.
+            // Even a harmless insert may bring back a row that a routine has deleted. Only events with the same key in
+            // the same topic count for that. Otherwise the repair of any parent row would need --force because of the
+            // events of its children.
             boolean mayUndoRoutine = hasRoutine && !mayOverwrite;
             if (overwritesKey || mayUndoRoutine) {
                 overwrites.add(keyInTopic);
@@ -121,7 +130,9 @@ final class StatementWriteSets {
         return WriteSet.nameOf(run.arguments().get(index).value());
     }
 
-    /** A minus sign also removes a member from a JSON value, which is no sum. */
+    /**
+     * Returns whether all subtracted operands are numbers. Otherwise the minus may remove a member from a JSON value.
+     */
     private static boolean subtractsNumbers(Analysis analysis, StatementRun run) {
         return analysis.subtracted().stream()
                 .allMatch(token -> token.isParameter()
@@ -137,17 +148,22 @@ final class StatementWriteSets {
                 .filter(other -> other.mayWrite(statement.table()))
                 .toList();
         List<Neighbour> neighbours = writers.stream()
-                .filter(other -> !onlyAddsRows(statement) || !onlyAddsRows(other))
+                .filter(other -> mayWriteSameRow(statement, other))
                 .map(other -> new Neighbour(other.position(), sharedKeyColumns(statement, other)))
                 .filter(neighbour -> !neighbour.sharedKeyColumns().isEmpty())
                 .toList();
         List<Token> subtracted = statement.onlyAdds() ? statement.subtracted() : List.of();
-        boolean needsRecordKey = !statement.namesKey() || neighbours.size() < writers.size();
+        boolean sharesKeyWithAllWriters = neighbours.size() == writers.size();
+        boolean needsRecordKey = !statement.namesKey() || !sharesKeyWithAllWriters;
         return new Analysis(tables, neighbours, alwaysOverwrites(statement, writers), subtracted, needsRecordKey);
     }
 
-    /** Returns whether the statement is an insert without a named key. Two of those never write the same row. */
-    private static boolean onlyAddsRows(StatementFacts statement) {
+    /** Two inserts that name no key never write the same row. */
+    private static boolean mayWriteSameRow(StatementFacts one, StatementFacts other) {
+        return !(isInsertWithoutKey(one) && isInsertWithoutKey(other));
+    }
+
+    private static boolean isInsertWithoutKey(StatementFacts statement) {
         return statement.onlyInserts() && !statement.namesKey();
     }
 
@@ -171,8 +187,12 @@ final class StatementWriteSets {
             return statement.columns().stream()
                     .anyMatch(column -> writers.stream().anyMatch(other -> other.mayReplace(column)));
         }
-        return !statement.hasVersionColumns()
-                || !statement.columns().stream()
+        return !isProtectedByVersions(statement, writers);
+    }
+
+    private static boolean isProtectedByVersions(StatementFacts statement, List<StatementFacts> writers) {
+        return statement.hasVersionColumns()
+                && statement.columns().stream()
                         .allMatch(column -> allStoreVersion(
                                 writers,
                                 column,
@@ -182,10 +202,15 @@ final class StatementWriteSets {
     /** Returns whether every statement that gives the column a value also stores the version of that value. */
     private static boolean allStoreVersion(List<StatementFacts> writers, String column, String versionColumn) {
         return writers.stream()
-                .noneMatch(other -> other.insertsWithout(column, versionColumn)
-                        || (other.mayChange(column)
-                                && other.versionColumnOf(column)
-                                        .filter(versionColumn::equals)
-                                        .isEmpty()));
+                .noneMatch(other ->
+                        other.insertsWithout(column, versionColumn) || changesWithout(other, column, versionColumn));
+    }
+
+    private static boolean changesWithout(StatementFacts statement, String column, String versionColumn) {
+        return statement.mayChange(column)
+                && statement
+                        .versionColumnOf(column)
+                        .filter(versionColumn::equals)
+                        .isEmpty();
     }
 }

@@ -21,6 +21,14 @@ import org.apache.kafka.common.TopicPartition;
  * The rows of the offsets table that one transaction writes and checks, together with the values that those rows had
  * before.
  *
+ * <p>A row holds one number, and its key is a {@link TopicPartition}. The row of a partition has the next offset to
+ * read. Further rows have a suffix after the topic, such as {@code orders (read until)}: those of the checkpoint, and
+ * <em>counter rows</em>, whose value rises with each transaction. If a row is lower than the server has confirmed to
+ * this task, commits were lost, as in a failover, and the partition is rewound. Writes only raise rows, so offsets that
+ * belong to another topic of the same name have to be <em>lowered</em> in a separate transaction.
+ *
+ * <p>The server's <em>commit loop</em> commits a batch's events one by one, and may stop before the last one.
+ *
  * <p>One writer's thread uses an instance, and calls it in this order:
  *
  * <ol>
@@ -28,14 +36,20 @@ import org.apache.kafka.common.TopicPartition;
  *   <li>{@link #requireEstablishedRows} and {@link #verify} check those values. After {@link Decision#LOWER_ROWS}, a
  *       separate transaction calls {@link #withoutRows}, {@link #lower} and {@link #lowered}.
  *   <li>{@link #ensureLossWouldShow} follows when the new events are known.
- *   <li>With the server's commit loop, {@link #mayStopEarly} precedes the third step, {@link #bounds} tells the loop
- *       what to store, and {@link #stopBefore} follows the loop.
+ *   <li>With the server's commit loop, {@link #mayStopEarly()} precedes {@link #ensureLossWouldShow}, {@link #bounds}
+ *       tells the loop what to store, and {@link #stopBefore} follows the loop.
  * </ol>
  *
  * <p>A <em>checkpoint</em> is the last offset that the sink has read in a partition, with the newest timestamp up to
  * there. It reveals another topic of the same name, which was recreated or is on another cluster.
  */
 public final class OffsetUpdates {
+
+    /** With this value in its row "read until", a checkpoint covers no offset. */
+    private static final long NO_CHECKPOINT = 0;
+
+    /** As {@link Bound#commits}, this makes a limit apply however many events are committed. */
+    private static final int ALWAYS = Integer.MAX_VALUE;
 
     private final JdbcOffsetStore<?> store;
     /** The checkpoints that the transaction stores together with the offsets. */
@@ -103,6 +117,7 @@ public final class OffsetUpdates {
     public Map<TopicPartition, OptionalLong> rows() {
         Map<TopicPartition, OptionalLong> rows =
                 new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
+        // The rows that are only checked come first, so that a value to write replaces the empty one.
         establishedRows.forEach(row -> rows.put(row, OptionalLong.empty()));
         if (store.hasCheckpoints()) {
             for (PartitionAssignment assignment : assignments()) {
@@ -166,11 +181,12 @@ public final class OffsetUpdates {
         for (Map.Entry<PartitionAssignment, Long> each : offsetsToLower.entrySet()) {
             TopicPartition partition = each.getKey().partition();
             StoredCheckpoint found = storedCheckpoint(partition);
+            // Each call has the row, the value that it must still have, and its new value.
             rows.lower(partition, found.offset().next(), Math.min(found.offset().next(), each.getValue()));
             rows.lower(
                     StoredCheckpoint.row(partition, StoredCheckpoint.UNTIL),
                     found.until().next(),
-                    0);
+                    NO_CHECKPOINT);
         }
     }
 
@@ -209,13 +225,15 @@ public final class OffsetUpdates {
      * Returns the limits that keep each stored offset below the first record that the server-side commit loop has not
      * reached.
      *
+     * <p>For example, with new events at offsets 10 and 11 and the planned offset 12, the row is limited to 10 unless
+     * one event is committed, to 11 unless two are, and always to 12.
+     *
      * @param commits for each record, how many events the loop must commit to reach that record
      */
     public List<Bound> bounds(List<? extends PendingRecord<?>> records, int[] commits) {
         Map<TopicPartition, OptionalLong> rows = rows();
         List<Bound> bounds = new ArrayList<>();
-        // The planned value limits its row however many events are committed.
-        rows.forEach((row, next) -> next.ifPresent(value -> bounds.add(new Bound(row, value, Integer.MAX_VALUE))));
+        rows.forEach((row, next) -> next.ifPresent(value -> bounds.add(new Bound(row, value, ALWAYS))));
         for (int i = 0; i < records.size(); i++) {
             TopicPartition row = records.get(i).assignment().partition();
             if (commits[i] > 0 && rows.getOrDefault(row, OptionalLong.empty()).isPresent()) {
@@ -246,7 +264,7 @@ public final class OffsetUpdates {
     }
 
     /**
-     * Lowers the planned offsets to those that the server-side commit loop has stored when it stopped before these
+     * Reduces the planned offsets to those that the server-side commit loop has stored when it stopped before these
      * records.
      */
     public void stopBefore(List<? extends PendingRecord<?>> unreached) {

@@ -23,16 +23,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes records that may not share a transaction through the server's {@link CommitLoop}. Each message confirms as
- * many of the leading records as the loop has reached, and the remaining records go into the next message.
+ * Writes records that may not share a transaction through the server's {@link CommitLoop}. That loop runs in the
+ * database, commits events one by one, and waits for the disk only once. A <em>message</em> is one call of the loop,
+ * with many events. The loop may stop early, such as after a tenth of a second. So each message confirms as many of the
+ * leading records as the loop has reached, and the remaining records go into the next message.
  *
  * <p>A failure of the loop never rejects a record. After a failed message, the next message has no events: it only
  * finds out which records were committed, and makes those commits durable. The first uncommitted record is then written
  * alone by the {@link TransactionWriter}, which shows whether the record is invalid.
  *
- * <p>The claims show which events a failed message has committed. A sink without claims learns that from its
- * {@link LoopCounters}, which each event's transaction raises. A record is <em>fresh</em> if its event has yet to be
- * committed.
+ * <p>The claims, which are the stored ids of applied events, show which events a failed message has committed. A sink
+ * without claims learns that from its {@link LoopCounters}, which each event's transaction raises. A record is
+ * <em>fresh</em> if its event has yet to be committed.
  */
 final class CommitLoopWriter {
     private static final int MOST_RECORDS = 2_000;
@@ -49,7 +51,7 @@ final class CommitLoopWriter {
     private final IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> unconfirmed =
             new IdentityHashMap<>();
 
-    /** The server's loop has stopped at this record, so the record is next written in an ordinary transaction. */
+    /** The record that the loop couldn't write, and that is next written in an ordinary transaction; null if none. */
     private PendingRecord<JdbcEvent> alone;
 
     /**
@@ -74,7 +76,7 @@ final class CommitLoopWriter {
         return !unconfirmed.isEmpty();
     }
 
-    /** Drops the records of a failed message, because a worker keeps a stopped task that has failed. */
+    /** Frees the memory of the remembered records, because Connect keeps a failed task after it has stopped it. */
     void forgetRecords() {
         unconfirmed.clear();
         alone = null;
@@ -91,22 +93,25 @@ final class CommitLoopWriter {
         if (mayUseLoop && !unconfirmed.containsKey(records.get(0))) {
             unconfirmed.clear();
         }
+        boolean followsFailedMessage = mayUseLoop && lastMessageFailed();
         // Without claims, even a single record is sent to the loop, because that stops a loop that the partition's
         // previous owner may have left running.
-        return new AttemptPolicy.Loop(messageSize, mayUseLoop && lastMessageFailed(), !hasClaims());
+        boolean takesSingleRecords = !hasClaims();
+        return new AttemptPolicy.Loop(messageSize, followsFailedMessage, takesSingleRecords);
     }
 
     /**
      * Sends one message. If it succeeds, the result covers only the records that the loop has reached, and the offsets
-     * are lowered to match those records.
+     * are lowered to match those records. In any other result, {@link Repeat} asks the caller for another attempt,
+     * {@link RecordFailed} says that one of the records is invalid, and {@link FailurePolicy} judges a database error.
      */
     TransactionResult write(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, Attempt attempt) {
         transactions.startTiming(records);
         boolean succeeded = false;
         try {
-            TransactionResult result =
-                    send(session, records, offsets, prepare(session, records, offsets, attempt), attempt);
+            Message message = prepare(session, records, offsets, attempt);
+            TransactionResult result = send(session, records, offsets, message, attempt);
             succeeded = result instanceof Committed;
             return result;
         } catch (DatabaseException e) {
@@ -126,6 +131,7 @@ final class CommitLoopWriter {
         return error.kind() == Kind.CONFLICT || error.kind() == Kind.ENVIRONMENT;
     }
 
+    /** Forgets any failed message, and makes {@link #needsOrdinaryTransaction} true for the record. */
     private Repeat useOrdinaryTransaction(PendingRecord<JdbcEvent> record) {
         unconfirmed.clear();
         alone = record;
@@ -142,6 +148,9 @@ final class CommitLoopWriter {
             List<CommitLoop.Event> events,
             IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> results) {}
 
+    /**
+     * Finds the fresh records, and builds either a message with their events or, after a failure, one without events.
+     */
     private Message prepare(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, Attempt attempt)
             throws DatabaseException {
@@ -154,8 +163,8 @@ final class CommitLoopWriter {
             offsets.mayStopEarly();
             transactions.checkResults(message.results().values(), offsets);
         } else {
-            // The failed message has already passed the check that its loss would be visible, and may since have raised
-            // the offsets beyond that message's records.
+            // checkResults makes sure that the offsets table would reveal lost commits. It is left out here, because
+            // the failed message has passed it, and may since have raised the offsets beyond these records.
             findCommitted(loop, message);
         }
         return message;
@@ -212,10 +221,12 @@ final class CommitLoopWriter {
             OffsetUpdates offsets,
             Message message,
             Attempt attempt) {
+        // This is read first, because the steps below change what lastMessageFailed() returns.
         boolean afterFailure = lastMessageFailed();
         int[] needed = commitsNeeded(records, message.fresh());
         int commits;
         try {
+            // fenced() sends nothing if a partition was revoked, and makes a rebalance wait for the commits.
             commits = transactions.fenced(
                     session,
                     records,
@@ -237,7 +248,8 @@ final class CommitLoopWriter {
         int confirmed =
                 (int) Arrays.stream(needed).filter(each -> each <= commits).count();
         records.subList(0, confirmed).forEach(unconfirmed::remove);
-        if (confirmed < records.size() && (afterFailure || commits == 0)) {
+        boolean loopIsStuck = confirmed < records.size() && (afterFailure || commits == 0);
+        if (loopIsStuck) {
             useOrdinaryTransaction(records.get(confirmed));
         }
         messageSize = nextMessageSize(confirmed, records.size());
@@ -246,12 +258,17 @@ final class CommitLoopWriter {
                 .map(message.results()::get)
                 .toList();
         transactions.afterCommit(results, Optional.of(offsets));
-        // A tie is a newly claimed event with the version that its row already has. Without claims, a tie can't be
-        // distinguished from a redelivery.
-        long ties = message.fresh().subList(0, hasClaims() ? commits : 0).stream()
+        return new Committed(results, countTies(message, commits));
+    }
+
+    /**
+     * A tie is a newly claimed event with the version that its row already has. Without claims, a tie can't be
+     * distinguished from a redelivery, so none is counted.
+     */
+    private int countTies(Message message, int commits) {
+        return (int) message.fresh().subList(0, hasClaims() ? commits : 0).stream()
                 .filter(record -> hasOutcome(message.results().get(record), Outcome.DUPLICATE))
                 .count();
-        return new Committed(results, (int) ties);
     }
 
     /**
@@ -265,7 +282,7 @@ final class CommitLoopWriter {
 
     /**
      * Returns, for each record, how many events the loop must commit before that record and all earlier records have
-     * their results.
+     * their results. For a duplicate, a fresh record, a duplicate and a fresh record, that is 0, 1, 1, 2.
      */
     private static int[] commitsNeeded(List<PendingRecord<JdbcEvent>> records, List<PendingRecord<JdbcEvent>> fresh) {
         int[] needed = new int[records.size()];

@@ -16,13 +16,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Holds the records that wait for the change of another row. Later records may overtake a record that has a whole row
- * and a version, because the awaited change may come later in the same partition. Any other record keeps its order, so
- * the rest of its partition waits behind it.
+ * Holds the records that wait for the change of another row, such as a child whose parent row hasn't arrived. Later
+ * records may overtake a record that has a whole row and a version, because the awaited change may come later in the
+ * same partition. Any other record keeps its order, so the rest of its partition waits behind it.
  *
  * <p>A record that may be overtaken <em>waits alone</em>. The writer encloses each batch in {@link #beginBatch} and
  * {@link #endBatch}, and each retry in {@link #beginRetry} and {@link #endRetry}. In between, it calls {@link #admit}
  * before each transaction, and {@link #add} for each record that has to wait.
+ *
+ * <p>A change may <em>omit</em> a column that its source didn't send, such as a large value that is unchanged. The
+ * table would keep that value, but not if the earlier change that has it is still waiting. So this class also copies
+ * such values into the later changes of a waiting row.
  */
 final class WaitingRecords {
     private final InstantSource clock;
@@ -61,7 +65,7 @@ final class WaitingRecords {
         }
     }
 
-    /** Forgets the batch, whose written records no longer count against the limits of the task. */
+    /** Forgets the batch, so that its written records don't stay in memory, where the task no longer counts them. */
     void endBatch() {
         unmergedBatch = List.of();
     }
@@ -81,7 +85,12 @@ final class WaitingRecords {
      */
     private static PendingRecord<JdbcEvent> fillOmittedColumnsAndReturnNewer(
             PendingRecord<JdbcEvent> last, PendingRecord<JdbcEvent> next) {
-        return last.assignment().isActive() && row(last).handOnTo(row(next)) == row(last) ? last : next;
+        if (!last.assignment().isActive()) {
+            return next;
+        }
+        // handOnTo compares the versions, and fills the omitted columns of the next change if that is newer.
+        RowChange newer = row(last).handOnTo(row(next));
+        return newer == row(last) ? last : next;
     }
 
     /** Returns the row of a record that {@linkplain #waitsAlone waits alone}. */
@@ -89,6 +98,7 @@ final class WaitingRecords {
         return record.event().change().versionedRow().orElseThrow();
     }
 
+    /** Lets a record wait. If it waits alone, the later changes of its row in this batch need its values. */
     void add(PendingRecord<JdbcEvent> record) {
         waiting.put(record, since(record));
         if (waitsAlone(record)) {
@@ -140,13 +150,17 @@ final class WaitingRecords {
     boolean endRetry() {
         boolean fewer = waiting.size() < retried.size();
         retried = Map.of();
+        forgetRowsThatNoLongerWait();
+        return fewer;
+    }
+
+    private void forgetRowsThatNoLongerWait() {
         newestByRow
                 .keySet()
                 .retainAll(waiting.keySet().stream()
                         .filter(WaitingRecords::waitsAlone)
                         .map(record -> row(record).rowId())
                         .collect(Collectors.toSet()));
-        return fewer;
     }
 
     List<PendingRecord<JdbcEvent>> all() {

@@ -28,6 +28,13 @@ import java.util.Optional;
  * <p>An expected type is a {@link MySqlParameter}, whose {@link Use} says how the value reaches its column.
  * {@code through(use)} keeps the type for the argument of a function that may return it. A function call with an empty
  * name is a bare pair of parentheses.
+ *
+ * <p>For example, in {@code UPDATE t SET n = coalesce(:n, 0) WHERE id = :id}, the assignment hands the type of the
+ * column n through COALESCE to {@code :n}, and the comparison derives the type of {@code :id} from the column id.
+ *
+ * <p>An {@link Expression} is a list of tokens. {@code has(i, words)} tests one token, and is false out of range.
+ * {@code find} and {@code split} ignore the insides of parentheses and CASE, and {@code after(i)} steps over them.
+ * {@code find} returns the size if there is no such word.
  */
 final class ParameterTypeResolver {
     private static final String[] CLAUSES = {
@@ -64,9 +71,15 @@ final class ParameterTypeResolver {
     };
 
     private final Expression whole;
+    /** Has the declared types of columns and of routines' parameters. */
     private final DeclaredTypes catalog;
+    /** Asks the server for the type of an expression, in the FROM clauses that have been added to it. */
     private final TypeProbe probe;
+    /** Derives the type that is expected of an operand from the other operands. */
     private final OperandTypes types;
+    /**
+     * Collects how the columns of subqueries are used, so that a parameter in such a column gets the type of that use.
+     */
     private final DerivedColumns derived;
 
     /** The result, by parameter. {@link #visit} sets an element when it arrives at that parameter. */
@@ -94,6 +107,8 @@ final class ParameterTypeResolver {
         resolver.visitStatement(all);
         for (int i = 0; i < resolver.bindings.size(); i++) {
             MySqlParameter parameter = resolver.bindings.get(i);
+            // If the visits have found nothing for a parameter, the server is asked which columns of subqueries carry
+            // it.
             MySqlParameter traced = parameter.isUnprotected() ? resolver.derived.trace(i) : UNKNOWN;
             resolver.bindings.set(
                     i, traced.equals(UNKNOWN) ? parameter : traced.withNullIfLiteral(parameter.nullIfLiteral()));
@@ -136,7 +151,8 @@ final class ParameterTypeResolver {
         with = verb > 0 ? all.part(0, verb) : outer;
         // The query lies between the WITH clause and ON DUPLICATE KEY UPDATE or RETURNING.
         int duplicate = all.find("DUPLICATE");
-        Expression query = all.part(verb, all.has(duplicate + 1, "KEY") ? duplicate - 1 : all.find("RETURNING"));
+        int queryEnd = all.has(duplicate + 1, "KEY") ? duplicate - 1 : all.find("RETURNING");
+        Expression query = all.part(verb, queryEnd);
         Expression tables = query.from(query.has(0, "UPDATE") ? 1 : query.find("FROM") + 1);
         if (!tables.isEmpty()) {
             probe.addFromClause(new Part(with, tables.part(0, tables.find(AFTER_TABLES))));
@@ -222,7 +238,8 @@ final class ParameterTypeResolver {
 
     private void visitItem(Expression item, MySqlParameter expected) throws SQLException {
         Expression value = MySqlSyntax.unaliased(item);
-        Optional<MySqlParameter> ofAlias = value.size() < item.size() && expected.isUnknown()
+        boolean hasAlias = value.size() < item.size();
+        Optional<MySqlParameter> ofAlias = hasAlias && expected.isUnknown()
                 ? derived.expectedOf(item.last().name())
                 : Optional.empty();
         visit(value, ofAlias.orElse(expected).through(Use.INDIRECT));
@@ -290,9 +307,9 @@ final class ParameterTypeResolver {
         if (width == 1) {
             MySqlParameter expected = equality ? types.forEquality(operands) : types.forPartOfOrdering(operands);
             for (Expression operand : operands) {
-                visit(
-                        operand,
-                        !equality && operand.bareParameter().isPresent() ? types.forOrdering(operands) : expected);
+                boolean isOrderedParameter =
+                        !equality && operand.bareParameter().isPresent();
+                visit(operand, isOrderedParameter ? types.forOrdering(operands) : expected);
             }
             return;
         }
@@ -316,9 +333,9 @@ final class ParameterTypeResolver {
         if (summands.size() > 1) {
             visitAll(summands, types.forSummands(summands, expected));
         } else if (part.has(0, "INTERVAL")) {
-            visit(part.part(1, part.size() - 1), BuiltInFunctionTypes.amountOf(part.from(part.size() - 1)));
+            Expression unit = part.from(part.size() - 1);
+            visit(part.part(1, part.size() - 1), BuiltInFunctionTypes.amountOf(unit));
         } else if (MySqlSyntax.factors(part).size() > 1) {
-
             for (Expression each : MySqlSyntax.factors(part)) {
                 visit(each.from(each.has(0, "-") ? 1 : 0), OperandTypes.FACTOR);
             }
@@ -336,7 +353,8 @@ final class ParameterTypeResolver {
      * known forms.
      */
     private void visitOtherForm(Expression part, MySqlParameter expected) throws SQLException {
-        if (part.size() == 1 || (part.size() == 3 && part.has(1, "."))) {
+        boolean mayBeColumnName = part.size() == 1 || (part.size() == 3 && part.has(1, "."));
+        if (mayBeColumnName) {
             derived.addUse(part.last().name(), expected);
         }
         MySqlParameter inner = insideOf(part, expected);
@@ -392,7 +410,9 @@ final class ParameterTypeResolver {
         Expression first = arguments.get(0);
         Expression last = arguments.get(arguments.size() - 1);
         if (MySqlSyntax.isQuery(call.inside())) {
-            visitClauses(call.inside(), call.name().matches("|any|some|all") ? List.of(expected) : List.of());
+            // The item of a subquery is the operand itself in bare parentheses, and after ANY, SOME or ALL.
+            boolean yieldsItem = call.name().matches("|any|some|all");
+            visitClauses(call.inside(), yieldsItem ? List.of(expected) : List.of());
             return;
         }
         if (call.name().matches("decode|decode_oracle") && arguments.size() > 2) {
@@ -467,11 +487,13 @@ final class ParameterTypeResolver {
             Optional<MySqlParameter> known =
                     procedure ? Optional.empty() : BuiltInFunctionTypes.argument(call.name(), i);
             boolean hasParameter = arguments.get(i).tokens().stream().anyMatch(Token::isParameter);
-            boolean mayBeStored = known.isEmpty() && (procedure || !BatchSafeFunctions.contains(call.name()));
-            List<MySqlType> declared = mayBeStored ? catalog.parameters(call.name(), procedure) : List.of();
+            // BatchSafeFunctions lists built-in functions, which need no look-up in the catalog.
+            boolean mayBeStoredRoutine = known.isEmpty() && (procedure || !BatchSafeFunctions.contains(call.name()));
+            List<MySqlType> declared = mayBeStoredRoutine ? catalog.parameters(call.name(), procedure) : List.of();
             if (i < declared.size()) {
                 MySqlParameter expected = new MySqlParameter(declared.get(i), Use.INDIRECT);
-                // A subquery's column that is passed to a routine is protected only from rounding.
+                // An argument without a parameter may be a subquery's column that carries one. Of the declared type,
+                // only the danger of rounding to an integer is handed on to it.
                 visit(arguments.get(i), hasParameter ? expected : expected.throughUnknownForm());
             } else {
                 visit(arguments.get(i), known.orElse(otherwise));

@@ -17,6 +17,9 @@ import org.apache.kafka.connect.data.Struct;
  * would otherwise convert them silently, such as by rounding. {@code ParameterTypeResolver} derives the description
  * from the statement, with the methods that return a changed one.
  *
+ * <p>For example, the parameter in {@code SET n = if(c, :n, 0)} has the type of the column n and the use
+ * {@code BRANCH}.
+ *
  * @param type the type that the value is stored as, compared with or converted to
  * @param nullIfLiteral the literal in {@code NULLIF(:name, literal)}, as it is written; empty if there is none. A value
  *     that equals it becomes null, and so needn't fit the type.
@@ -122,7 +125,8 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
 
     /**
      * Returns the description for an argument of a function that may return that argument as its result. The type
-     * stays, and so does a use that says more than the given way.
+     * stays. The uses {@code DIRECT} and {@code INDIRECT} are replaced by the given way, and a JSON value becomes
+     * {@code TOWARDS_JSON}.
      */
     public MySqlParameter through(Use way) {
         return new MySqlParameter(
@@ -153,7 +157,10 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         return type.family() == MySqlType.Family.DECIMAL || type.name().equals("bigint");
     }
 
-    /** Returns whether the statement says nothing about the type of the value. */
+    /**
+     * Returns whether the value has no type and doesn't go into JSON. Unlike with {@link #isUnprotected}, its use may
+     * still call for a check, such as against rounding.
+     */
     public boolean isUnknown() {
         return type.name().isEmpty() && use != Use.JSON_VALUE && use != Use.TOWARDS_JSON;
     }
@@ -187,6 +194,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
      * Converts a record's value to the object from which its SQL literal is written, or to {@link Json} or
      * {@link AsInteger}.
      *
+     * @param name supplies the parameter's name for errors and warnings
      * @throws RecordException if the server would change the value
      */
     public Object bind(SelectedValue given, NamedValueEncoder encoder, Supplier<String> name) {
@@ -208,9 +216,14 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
                     .withContext(name.get());
         }
         if (use == Use.EQUALS || use == Use.AS_DOUBLE || use == Use.TOWARDS_INTEGER) {
-            return asTextIfNullIfComparesText(
-                    untyped(value, MySqlValues.of(value, MySqlType.UNKNOWN, encoder, name), name));
+            Object asInRecord = MySqlValues.of(value, MySqlType.UNKNOWN, encoder, name);
+            return asTextIfNullIfComparesText(untyped(value, asInRecord, name));
         }
+        return convertToType(value, encoder, name);
+    }
+
+    /** Converts a value that reaches its column or function indirectly. */
+    private Object convertToType(SelectedValue value, NamedValueEncoder encoder, Supplier<String> name) {
         try {
             return asTextIfNullIfComparesText(MySqlValues.of(value, typeFor(value), encoder, name));
         } catch (RecordException e) {
@@ -222,6 +235,10 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         }
     }
 
+    /**
+     * Replaces a midnight with an offset by its day for {@code IS_ITS_DAY}, and only warns of it for
+     * {@code IS_AMBIGUOUS}.
+     */
     private SelectedValue withLocalMidnightAsDay(
             SelectedValue given, NamedValueEncoder encoder, Supplier<String> name) {
         Optional<String> day =
@@ -244,7 +261,8 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
      * number.
      */
     private Object asTextIfNullIfComparesText(Object bound) {
-        return nullIfLiteral.startsWith("'") && bound instanceof Number number ? plain(number) : bound;
+        boolean comparesWithText = nullIfLiteral.startsWith("'");
+        return comparesWithText && bound instanceof Number number ? plain(number) : bound;
     }
 
     /** Converts or rejects a value for the uses in which no column gives it a type. */
@@ -256,6 +274,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
             return switch (use) {
                 case EQUALS -> UntypedValues.comparedWith(type, bound);
                 case AS_DOUBLE -> UntypedValues.exactAsDouble(bound);
+                // The remaining use is TOWARDS_INTEGER.
                 default -> UntypedValues.whole(bound);
             };
         } catch (RecordException e) {
@@ -276,13 +295,14 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
     /** Returns the type to which a value is converted, or the unknown type if it is sent as the record has it. */
     private MySqlType typeFor(SelectedValue selected) {
         Object value = selected.value();
-        if (!nullIfLiteral.isEmpty()
-                && nullIfLiteral.equals(value instanceof String ? "'" + value + "'" : value.toString())) {
+        if (becomesNull(value)) {
             return MySqlType.UNKNOWN;
         }
         if (use == Use.TIME) {
             return value instanceof String text ? timeTypeOf(text) : MySqlType.UNKNOWN;
         }
+        // A function on the way may itself convert between text, bytes and times, as UNHEX and DATE_FORMAT do, so such
+        // values are left as they are.
         boolean converts = switch (type.family()) {
             case BYTES, GEOMETRY -> MySqlBytesEncoder.isUuidFor(type, value);
             case TEXT, OTHER ->
@@ -293,6 +313,15 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         return converts ? type : MySqlType.UNKNOWN;
     }
 
+    private boolean becomesNull(Object value) {
+        return !nullIfLiteral.isEmpty()
+                && nullIfLiteral.equals(value instanceof String ? "'" + value + "'" : value.toString());
+    }
+
+    /**
+     * Returns the type for a text that is read as a time. A whole timestamp keeps its date even if the type is TIME,
+     * and a time of day is converted only for that type. Any other text is left to the server.
+     */
     private MySqlType timeTypeOf(String text) {
         if (MySqlTimeEncoder.isTimestamp(text)) {
             return type.family() == MySqlType.Family.TIME ? DATETIME : type;

@@ -26,6 +26,12 @@ import java.util.stream.Collectors;
  * end of a statement, in the order of its rows. So within one transaction, a statement for many rows appends the same
  * rows as a statement for each, provided that it has the rows in the order of their events.
  *
+ * <p>A typical case is a trigger that inserts each changed row into a history table. The <i>reached tables</i> are
+ * those that the sink's write changes, also through partitions and cascades. A table's <i>order sources</i> are the
+ * sequences and the clock from which its defaults take values. If two tables share one, its values show that all rows
+ * were written before the first trigger ran. A {@link CatalogDigest} is a hash of catalog rows, which changes with a
+ * migration.
+ *
  * @param digests for each trigger, the digest of the tables that get its rows; empty if there are no such triggers
  */
 public record AppendingTriggers(Set<CatalogDigest> digests) {
@@ -34,8 +40,9 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
     public static final String REASON = "the table's triggers only append rows to other tables";
 
     /**
-     * Selects the triggers with the given OIDs, but only one of the copies that the partitions have of a trigger. In
-     * {@code tgtype}, the flag 1 means FOR EACH ROW and the flag 2 means BEFORE.
+     * Selects the triggers with the given OIDs, but only one of the copies that the partitions have of a trigger: the
+     * copies agree in their function, kind and WHEN condition. In {@code tgtype}, the flag 1 means FOR EACH ROW and the
+     * flag 2 means BEFORE.
      */
     private static final String TRIGGERS = """
             SELECT DISTINCT ON (tgfoid, after_row, tgqual::text) concat(tgrelid::regclass, ' has trigger ', tgname) AS description,
@@ -51,7 +58,8 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
      * All rows of a statement are written before its first trigger runs. Selects how the table to which a trigger
      * appends could reveal that, or null if it can't. The parameters are the name of the trigger's table, the OIDs of
      * all tables that the event writes, and the name of the table that gets the rows. {@link RowOrder#FROM_TABLE}
-     * provides a table as {@code c}, and its OID with those of its partitions as {@code family}.
+     * provides a table as {@code c}, and its OID with those of its partitions as {@code family}. In the subquery that
+     * is the trigger's table, and elsewhere the table that gets the rows.
      */
     private static final String REVEALS_ORDER =
             """
@@ -87,7 +95,7 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
         Set<CatalogDigest> digests = new HashSet<>();
         for (Trigger trigger : Sql.query(connection, TRIGGERS, reader, Catalog.array(connection, oids))) {
             try {
-                digests.add(prove(connection, reached, trigger));
+                digests.add(proveOne(connection, reached, trigger));
             } catch (NotCombinableException e) {
                 throw new NotCombinableException(
                         trigger.description() + ", which may do more than append rows: " + e.getMessage());
@@ -96,28 +104,16 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
         return new AppendingTriggers(digests);
     }
 
-    private static CatalogDigest prove(Connection connection, ReachedTables reached, Trigger trigger)
+    /**
+     * Throws unless this trigger only appends rows. Returns the digest of the tables and functions that the proof
+     * relies on.
+     */
+    private static CatalogDigest proveOne(Connection connection, ReachedTables reached, Trigger trigger)
             throws SQLException, NotCombinableException {
         refuseIf(trigger.obstacle() != null, trigger.obstacle());
         AppendingBody body = AppendingBody.of(trigger.definition(), trigger.source());
-        Set<String> calls = new HashSet<>();
-        for (Expression each : body.expressions()) {
-            refuseIf(
-                    !Collections.disjoint(each.names(), StatementFootprint.SYSTEM_COLUMNS), "it reads a system column");
-            calls.addAll(each.calls());
-        }
-        Set<String> tables = new HashSet<>();
-        for (List<String> name : body.tables()) {
-            if (name.size() == 1) {
-                refuseIf(
-                        trigger.setsRoleOrSearchPath(),
-                        "it has its own role or search path, and names a table without its schema");
-            } else {
-                boolean usable = Catalog.isTrue(connection, HAS_SCHEMA_USAGE, name.get(0));
-                refuseIf(!usable, "the sink's role lacks USAGE on schema " + name.get(0));
-            }
-            tables.add(new TableName(name).sql());
-        }
+        Set<String> calls = checkedCalls(body);
+        Set<String> tables = checkedTableNames(connection, trigger, body);
         // The digest is read first, so that any migration during the following steps makes it outdated.
         CatalogDigest digest = CatalogDigest.read(connection, tables, List.copyOf(calls));
         Set<String> sources = orderSources(connection, reached.table());
@@ -128,6 +124,36 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
         }
         CalledFunctions.refuseUnlisted(connection, body.expressions(), types, calls, ALLOWED_FUNCTIONS);
         return digest;
+    }
+
+    /** Returns the functions that the body calls, and throws if it reads a system column. */
+    private static Set<String> checkedCalls(AppendingBody body) throws NotCombinableException {
+        Set<String> calls = new HashSet<>();
+        for (Expression each : body.expressions()) {
+            refuseIf(
+                    !Collections.disjoint(each.names(), StatementFootprint.SYSTEM_COLUMNS), "it reads a system column");
+            calls.addAll(each.calls());
+        }
+        return calls;
+    }
+
+    /** Returns the tables to which the body appends, and throws unless the sink's session finds the same ones. */
+    private static Set<String> checkedTableNames(Connection connection, Trigger trigger, AppendingBody body)
+            throws SQLException, NotCombinableException {
+        Set<String> tables = new HashSet<>();
+        for (List<String> name : body.tables()) {
+            boolean lacksSchema = name.size() == 1;
+            if (lacksSchema) {
+                refuseIf(
+                        trigger.setsRoleOrSearchPath(),
+                        "it has its own role or search path, and names a table without its schema");
+            } else {
+                boolean usable = Catalog.isTrue(connection, HAS_SCHEMA_USAGE, name.get(0));
+                refuseIf(!usable, "the sink's role lacks USAGE on schema " + name.get(0));
+            }
+            tables.add(new TableName(name).sql());
+        }
+        return tables;
     }
 
     /**
@@ -165,8 +191,9 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
     }
 
     /**
-     * Requests a repeat if a table that gets the rows has been altered. Must be called after the writes of a batch. The
-     * triggers themselves are part of the {@link CatalogDigest} of the table that has them.
+     * Closes the connection and requests a repeat of the transaction if a table that gets the rows has been altered.
+     * Must be called after the writes of a batch. The triggers themselves are part of the {@link CatalogDigest} of the
+     * table that has them.
      */
     public void checkCurrent(Connection connection) throws SQLException, RepeatException {
         for (CatalogDigest digest : digests) {

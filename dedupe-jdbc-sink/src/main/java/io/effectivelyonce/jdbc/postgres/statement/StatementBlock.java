@@ -79,6 +79,7 @@ final class StatementBlock {
 
     private StatementBlock(Connection connection, String block) {
         this.connection = connection;
+        // IS NULL keeps the server from sending the whole input back.
         this.sql = "SELECT set_config('effectively_once.loop', ?, true) IS NULL; DO " + LoopStatement.quoted(block)
                 + "; SELECT current_setting('effectively_once.loop')::int[]";
     }
@@ -89,6 +90,7 @@ final class StatementBlock {
      */
     static StatementBlock of(Connection connection, List<StatementExecutor> statements)
             throws SQLException, NotCombinableException {
+        // These functions read the client's statement, and would see the block in its place.
         List<String> readers = DoBlockCheck.readersOfClientStatement(connection);
         StringBuilder cases = new StringBuilder();
         for (StatementExecutor statement : statements) {

@@ -110,24 +110,33 @@ final class PostgresTableCatalog implements TableCatalog {
                 .findFirst();
     }
 
+    /** Returns a hash of each table's catalog rows, which changes with a migration and with maintenance. */
     @Override
     public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
         CatalogDigest found = CatalogDigest.read(
-                connection, tables.stream().map(TableName::sql).collect(Collectors.toSet()), List.of());
+                connection,
+                tables.stream().map(TableName::sql).collect(Collectors.toSet()),
+                /* functions= */ List.of());
         return tables.stream()
                 .collect(Collectors.toMap(
                         table -> table, table -> found.digests().get(table.sql())));
     }
 
+    /** Returns a hash of each table's definition alone, which survives new partitions and rebuilt indexes. */
     @Override
     public Map<TableName, String> definitionDigests(Set<TableName> tables) throws SQLException {
         DefinitionDigest found = DefinitionDigest.read(
-                connection, tables.stream().map(TableName::sql).collect(Collectors.toSet()), List.of());
+                connection,
+                tables.stream().map(TableName::sql).collect(Collectors.toSet()),
+                /* functions= */ List.of());
         return tables.stream()
                 .collect(Collectors.toMap(
                         table -> table, table -> found.digests().get(table.sql())));
     }
 
+    /**
+     * Returns the problem that the table's triggers or cascades cause in a copy, unless this session switches them off.
+     */
     @Override
     public Optional<String> replicaProblem(TableConfig config) throws SQLException {
         return switchesOffTriggers
@@ -156,7 +165,15 @@ final class PostgresTableCatalog implements TableCatalog {
         return database.isGranted(connection, table, privilege);
     }
 
-    /** Returns the strongest restriction, and also stores what {@link #batching} returns for the table. */
+    /**
+     * Returns the strongest restriction on writing the table's events together, or none. It also stores what
+     * {@link #batching(TableDefinition)} returns for the table. Each event needs its own commit if the write runs
+     * something that could notice a shared transaction. Otherwise the rows must keep the order of their events if
+     * triggers append rows to other tables, or the table may need a statement for each row.
+     *
+     * <p>{@code transaction.per.event} overrides the choice of separate commits: with ALWAYS nothing is left to
+     * restrict, and with NEVER the events share a transaction whatever the write runs.
+     */
     @Override
     public List<BatchRestriction> batchRestriction(TableName table, TableConfig config, WrittenColumns columns)
             throws SQLException {
@@ -166,11 +183,14 @@ final class PostgresTableCatalog implements TableCatalog {
         if (switchesOffTriggers) {
             PostgresTriggersAndCascades.trySwitchingOff(connection);
         }
-        TableWrite write = write(table, config, columns);
-        ReachedTables reached =
-                new ReachedTables(connection, write, config.transactionPerEvent() == TransactionPerEvent.NEVER);
+        TableWrite write = possibleWrites(table, config, columns);
+        boolean sharesTransaction = config.transactionPerEvent() == TransactionPerEvent.NEVER;
+        // These are the table, and those that the write reaches through partitions, inheritance and cascades.
+        ReachedTables reached = new ReachedTables(connection, write, sharesTransaction);
         RowBatching rows = RowBatching.read(connection, write, reached);
-        Sql.text(connection, TABLE, table.sql()).ifPresent(name -> batching.put(name, rows));
+        // The first column of TABLE is the name with its schema, which TableDefinition.sql() has too.
+        Optional<String> nameInSql = Sql.text(connection, TABLE, table.sql());
+        nameInSql.ifPresent(name -> batching.put(name, rows));
         Optional<BatchRestriction> obstacle = SharedTransactionProof.obstacle(reached);
         if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
             return List.of(DoBlockCheck.separateCommits(connection, obstacle.get(), storesOffsets));
@@ -183,8 +203,11 @@ final class PostgresTableCatalog implements TableCatalog {
                 .toList();
     }
 
-    /** Whatever the mode is, a soft delete updates its row, and inserts a missing row if it has a version to store. */
-    private static TableWrite write(TableName table, TableConfig config, WrittenColumns columns) {
+    /**
+     * Describes what the sink may do to the table. A soft delete sets a flag column: whatever the mode is, it updates
+     * its row, and inserts a missing row if it has a version to store.
+     */
+    private static TableWrite possibleWrites(TableName table, TableConfig config, WrittenColumns columns) {
         boolean softDeletes =
                 config.deletes().flatMap(TableConfig.Deletes::flag).isPresent();
         boolean inserts = config.mode() != TableConfig.InsertMode.UPDATE
@@ -205,6 +228,7 @@ final class PostgresTableCatalog implements TableCatalog {
         return batching.getOrDefault(table.sql(), RowBatching.UNKNOWN);
     }
 
+    /** Returns the statement that makes the column compare texts exactly, or empty if it does so already. */
     @Override
     public Optional<String> exactComparisonSql(TableDefinition table, String column) {
         ColumnShape shape = table.column(column);
@@ -228,7 +252,7 @@ final class PostgresTableCatalog implements TableCatalog {
                 row.getBoolean("partitioned"),
                 row.getBoolean("captured"),
                 row.getBoolean("upserts"),
-                Optional.empty());
+                /* problem= */ Optional.empty());
     }
 
     private static boolean hasOrderedDefault(Column column) {
@@ -262,8 +286,8 @@ final class PostgresTableCatalog implements TableCatalog {
     }
 
     /**
-     * The catalog lists no unique keys for a view. So the planner is asked to explain an upsert, for which it looks for
-     * the index of the underlying table.
+     * Adds the key to a view's definition if it is unique there. The catalog lists no unique keys for a view. So the
+     * planner is asked to explain an upsert, for which it looks for the index of the underlying table.
      */
     @Override
     public TableDefinition withKey(TableDefinition definition, Set<String> key) throws SQLException {
