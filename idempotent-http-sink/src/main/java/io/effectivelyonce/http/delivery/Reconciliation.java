@@ -59,10 +59,15 @@ final class Reconciliation {
         controlQuery = controlQuery.or(() -> latestDelivered);
     }
 
+    /**
+     * Asks about a request that is in doubt. After a "yes" the result is that it was delivered. It is {@code DELAYED}
+     * after a "no" within the settling time, and {@code UNRESOLVED} after a later one; both lead to another attempt.
+     * Only a "no" that the control query confirms clears the doubt.
+     */
     void ask(Delivery<DeliveryRequest> delivery, Consumer<AttemptResult> then) {
         OutcomeQuery query = delivery.request().outcomeQuery().orElseThrow();
         boolean hasSettled = clock.nanoTime() - delivery.doubt().orElseThrow().latest() >= settlingTime.toNanos();
-        ask(delivery, query, then, done -> {
+        sendQuery(delivery, query, then, done -> {
             if (done) {
                 then.accept(AttemptResult.delivered(CAUSE));
             } else if (hasSettled) {
@@ -82,7 +87,8 @@ final class Reconciliation {
     private void confirmNo(Delivery<DeliveryRequest> delivery, OutcomeQuery query, Consumer<AttemptResult> then) {
         Consumer<Boolean> onControl = found -> then.accept(found ? onConfirmedNo(delivery) : onUnconfirmedNo());
         Optional<OutcomeQuery> control = controlQuery.or(() -> controlQueryFromTable(delivery, query));
-        control.ifPresentOrElse(known -> ask(delivery, known, then, onControl), () -> onControl.accept(false));
+        control.ifPresentOrElse(
+                known -> sendQuery(delivery, known, /* failed= */ then, onControl), () -> onControl.accept(false));
     }
 
     /** Returns the query for another event, which the delivery table shows as sent; empty if none can be built. */
@@ -120,7 +126,7 @@ final class Reconciliation {
      * @param failed gets the failure if there is no response, or one that says neither "yes" nor "no"
      * @param answered gets true for "yes", and false for "no"
      */
-    private void ask(
+    private void sendQuery(
             Delivery<DeliveryRequest> delivery,
             OutcomeQuery query,
             Consumer<AttemptResult> failed,
@@ -135,6 +141,7 @@ final class Reconciliation {
                         if (answer.isPresent()) {
                             answered.accept(answer.get());
                         } else {
+                            // The query is repeated at once after renewed credentials, but only once for each record.
                             boolean hasNewCredentials =
                                     exchange.renewCredentials().getAsBoolean()
                                             && delivery.rememberIfFirst(Delivery.Once.NEW_CREDENTIALS);
@@ -169,9 +176,12 @@ final class Reconciliation {
     private boolean mayBeMaintenancePage(HttpResult.Response response, OutcomeQuery query) {
         int status = response.status();
         String body = textOf(response);
-        if (!query.text().isEmpty() || !query.wasDone(status, body).orElse(false)) {
+        boolean onlyStatusSaysYes =
+                query.text().isEmpty() && query.wasDone(status, body).orElse(false);
+        if (!onlyStatusSaysYes) {
             return false;
         }
+        // The missing part of the body may have had a rule's text.
         if (ReceiverClient.hasBrokenOff(response) && textRules.lacksTextOfFirstRule(status, body)) {
             return true;
         }
