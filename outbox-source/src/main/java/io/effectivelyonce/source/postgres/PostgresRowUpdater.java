@@ -22,10 +22,16 @@ import java.util.stream.Stream;
  *       ELSE NOT is_published AND row_digest IN (SELECT unnest(?::text[])) END -- the digests
  * </pre>
  *
- * <p>CASE and coalesce hide other conditions from the planner, which would scan the index of the backlog.
+ * <p>A key alone doesn't identify a row, because after a failover a serial key can belong to another event. So a row
+ * must also be as it was read, which its <i>digest</i> shows: a hash of its key and of the values in its record. A row
+ * is <i>pending</i> if it meets the outbox's condition for unpublished rows, and <i>waiting</i> if it is also due.
  *
- * <p>An unchanged {@code xmin} is a shortcut that saves computing a row's digest again. The rows have their
- * {@code xmin} only if the server still has the stored batch, because transaction ids repeat after a failover.
+ * <p>CASE and coalesce hide all conditions but the key from the planner, which would otherwise scan the index of all
+ * pending rows.
+ *
+ * <p>An unchanged {@code xmin} is a shortcut that saves computing a row's digest again. Transaction ids repeat after a
+ * failover, so the caller leaves them empty unless the server still has the batch that the source stored when it read
+ * the rows.
  */
 final class PostgresRowUpdater implements RowUpdater {
     /** The condition that a row is as it was read; {@link #isAsRead} names its three parts. */
@@ -71,8 +77,8 @@ final class PostgresRowUpdater implements RowUpdater {
     }
 
     /**
-     * An expression for the digest of a row, from those of its values. A null adds nothing, and each position has its
-     * own seed.
+     * An expression for the digest of a row, from those of its values. The hashes are combined by XOR ({@code #}). A
+     * null adds nothing, and each position has its own seed, so that swapped values give another digest.
      */
     static String digest(List<String> values) {
         return IntStream.range(0, values.size())
@@ -97,13 +103,17 @@ final class PostgresRowUpdater implements RowUpdater {
                 connection,
                 selectKeys + hasKey + isPending(),
                 table::readKey,
-                arrays(keys).toArray());
+                keyArrays(keys).toArray());
     }
 
     private String isPending() {
         return "coalesce(" + table.rows().pending() + ", false)";
     }
 
+    /**
+     * Returns the condition that follows the keys. It has two parameters if the rows have digests, and otherwise none:
+     * a batch that an early release has stored has only keys.
+     */
     private String isAsRead(ReadRows rows) {
         if (!rows.hasDigests()) {
             return isPending();
@@ -120,16 +130,17 @@ final class PostgresRowUpdater implements RowUpdater {
         return AS_READ.formatted(mayUseXmin, isUnpublished, digest);
     }
 
+    /** Returns the arguments of {@link #hasKey}, and then those of {@link #isAsRead}. */
     private Object[] arguments(ReadRows rows) {
         Stream<String[]> transactionIdsAndDigests = Stream.of(
                 rows.ids().stream().map(ReadRows.Id::transactionId).distinct().toArray(String[]::new),
                 rows.ids().stream().map(ReadRows.Id::digest).toArray(String[]::new));
-        return Stream.concat(arrays(rows.keys()), rows.hasDigests() ? transactionIdsAndDigests : Stream.empty())
+        return Stream.concat(keyArrays(rows.keys()), rows.hasDigests() ? transactionIdsAndDigests : Stream.empty())
                 .toArray();
     }
 
     /** One array for each column of the primary key. */
-    private Stream<String[]> arrays(List<List<String>> keys) {
+    private Stream<String[]> keyArrays(List<List<String>> keys) {
         return IntStream.range(0, table.key().size())
                 .mapToObj(column -> keys.stream()
                         .map(key -> key.get(column))
