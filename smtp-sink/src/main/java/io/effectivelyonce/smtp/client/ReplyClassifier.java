@@ -21,6 +21,19 @@ import java.util.regex.Pattern;
  *
  * <p>A reply has a code such as 550, often a status such as 5.1.1, and words, which are its text without addresses. The
  * patterns whose names end in {@code _TEXT} match the words, and the others match the status.
+ *
+ * <p>The step of a reply says what it answers: the sender, a recipient, the upload, or the final dot that completes the
+ * mail. The outcomes mean:
+ *
+ * <ul>
+ *   <li>{@code INVALID}: the record is rejected at once.
+ *   <li>{@code FAILED}: the mail is tried again. {@code UNRESOLVED} is the same, but says nothing about the server's
+ *       health. {@code DEFERRED} counts against the mail only while the server accepts others.
+ *   <li>{@code MISCONFIGURED}: the refusal is permanent, but rarely the fault of one record.
+ *   <li>{@code DELAYED}: the records with this key wait, and nothing is wrong.
+ *   <li>{@code UNAVAILABLE} and {@code BLOCKED}: an outage. The second may affect only some mails.
+ *   <li>{@code PAUSED} and {@code THROTTLED}: all mails wait, because the server is off or wants fewer mails.
+ * </ul>
  */
 final class ReplyClassifier implements Statuses {
 
@@ -115,7 +128,10 @@ final class ReplyClassifier implements Statuses {
         return withWaitCause(AttemptResult.of(failure.outcome(), failure.label(), failure.getMessage()));
     }
 
-    /** The metrics count a server that shuts down as busy, but the operator must not look for a rate limit. */
+    /**
+     * Reports a server that is off as unavailable. Its cause {@link #BUSY} would make the operator look for a rate
+     * limit.
+     */
     private static AttemptResult withWaitCause(AttemptResult result) {
         return result.outcome() == AttemptOutcome.PAUSED ? result.waitingFor(WaitCause.UNAVAILABLE) : result;
     }
@@ -321,8 +337,8 @@ final class ReplyClassifier implements Statuses {
     }
 
     /**
-     * Postfix can also say this to a client without a login, so only the configured limits on retries reject such a
-     * mail.
+     * Returns whether a policy refuses this recipient. Postfix can also say that to a client without a login, so such a
+     * mail is not rejected at once, but only by the configured limits on retries.
      */
     private static boolean deniesRecipient(Reply reply, String words) {
         return reply.step() == Step.RECIPIENT
@@ -342,7 +358,10 @@ final class ReplyClassifier implements Statuses {
                 || words.contains("5.4.1 Recipient address rejected");
     }
 
-    /** Mails to the server's own domain succeed meanwhile, so their success doesn't show that this mail is at fault. */
+    /**
+     * Returns whether the server refuses the sender, or to relay. That counts as an outage even while other mails
+     * succeed, because those may go to the server's own domain.
+     */
     private static boolean refusesSenderOrRelay(Reply reply, String words) {
         boolean isPermanent = reply.code() >= 500;
         return switch (reply.step()) {
