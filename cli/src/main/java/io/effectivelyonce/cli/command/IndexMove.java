@@ -81,7 +81,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
      */
     void requireNoRoutingByAlias(Optional<JsonNode> changes) {
         JsonNode index = old().getValue();
-        boolean mayHaveSeveralShards = index.at("/settings/index/" + SHARDS).asInt() > 1
+        boolean mayHaveSeveralShards = hasSeveralShards(index)
                 || changes.map(JsonNode::toString).orElse("").contains(SHARDS);
         if (index.path("aliases").path(from).has("index_routing") && mayHaveSeveralShards) {
             throw CommandException.refused("nothing was changed: the alias " + from + " routes the documents to one"
@@ -92,8 +92,14 @@ record IndexMove(SearchCluster cluster, String from, String to) {
 
     /** Returns whether the old name is an alias whose filter or routing hides documents from the copy. */
     boolean hidesDocuments() {
-        JsonNode alias = old().getValue().path("aliases").path(from);
-        return alias.has("filter") || alias.has("search_routing");
+        JsonNode index = old().getValue();
+        JsonNode alias = index.path("aliases").path(from);
+        // Routing only chooses among shards, so it hides nothing in an index that has one.
+        return alias.has("filter") || (alias.has("search_routing") && hasSeveralShards(index));
+    }
+
+    private static boolean hasSeveralShards(JsonNode index) {
+        return index.at("/settings/index/" + SHARDS).asInt() > 1;
     }
 
     /** Refuses to go on if the copy may lack hidden documents, because deleting the old index would lose them. */

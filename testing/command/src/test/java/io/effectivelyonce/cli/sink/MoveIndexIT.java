@@ -31,6 +31,24 @@ class MoveIndexIT extends AbstractCommandIT {
         assertThat(get(name + "-1/_doc/hidden")).contains("\"found\":true");
     }
 
+    @Test
+    void removesIndexUnlessRoutingHidesAShard() throws Exception {
+        put("NAME-1", "{'settings': {'number_of_shards': 1}, 'aliases': {'NAME': {'routing': 'tenant'}}}");
+        put("NAME-3", "{'settings': {'number_of_shards': 4}, 'aliases': {'NAME-some': {'search_routing': 'tenant'}}}");
+        searchSink();
+        send("a", "{\"v\":1}");
+        deploy();
+        awaitOffset(1);
+
+        run(MOVE + " --remove-old").exits(0).prints("copied: 1");
+
+        set("index.name.format=NAME-some");
+        deploy();
+        run("move-index NAME --from NAME-some --to NAME-4 --execute --remove-old")
+                .exits(1)
+                .prints("leave out --remove-old");
+    }
+
     /** Routing has no effect in one shard, unless the copy gets more. */
     @Test
     void refusesToSeparateDocumentsFromRoutingOfAlias() throws Exception {
