@@ -29,10 +29,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * <p>For example, statement 0 is {@code UPDATE t SET a = :a WHERE id = :id}, and statement 1 deletes from t by id. Each
  * is a <i>neighbour</i> of the other and of itself. A run of statement 0 for id 7 touches {@code Row(0, id=7)}, and
  * overwrites both that name and {@code Row(1, id=7)}, which a later delete would touch.
- *
- * <p>In {@link StatementFacts}, a statement {@code onlyAdds} if all its assignments are sums such as {@code n = n +
- * :amount}, whose order doesn't matter. It {@code namesKey} if WHERE or ON CONFLICT names the columns that find its
- * row. A column's <i>version column</i> is the one by which the statement keeps a late event from changing it.
  */
 final class StatementWriteSets {
     private static final Pattern NUMBER = Pattern.compile("null|[+-]?[\\d.]+([eE][+-]?\\d+)?");
@@ -51,19 +47,17 @@ final class StatementWriteSets {
      * @param tables the tables that it may write
      * @param alwaysOverwrites whether it overwrites, whatever its arguments are
      * @param subtracted the operands after its minus signs, which make it overwrite unless they are numbers
-     * @param needsRecordKey whether only the record's key can show that another event writes its row
+     * @param columnsIdentifyRow whether it names its key in WHERE or ON CONFLICT, and shares key columns with all
+     *     statements that may write its table
      */
     private record Analysis(
             Set<String> tables,
             List<Neighbour> neighbours,
             boolean alwaysOverwrites,
             List<Token> subtracted,
-            boolean needsRecordKey) {}
+            boolean columnsIdentifyRow) {}
 
-    /**
-     * Names a row that the statement at this position writes, by the key columns that it shares with one neighbour. An
-     * event touches the names with its statement's position, and overwrites those with the neighbours' positions.
-     */
+    /** Names a row that the statement at this position writes, by the key columns that it shares with one neighbour. */
     private record Row(int position, Map<String, String> values) {}
 
     /** Names a row by the record's key, in any topic. */
@@ -90,32 +84,41 @@ final class StatementWriteSets {
         Set<Object> touches = new HashSet<>(Set.of(keyInTopic));
         Set<Object> overwrites = new HashSet<>();
         for (StatementRun run : runs) {
-            int position = run.statement().position();
-            Analysis analysis = analyses.get(position);
-            boolean mayOverwrite = analysis.alwaysOverwrites() || !subtractsNumbers(analysis, run);
-            boolean overwritesKey = mayOverwrite && (record.key() != null || analysis.needsRecordKey());
-            for (Neighbour neighbour : analysis.neighbours()) {
-                Map<String, String> values = values(neighbour.sharedKeyColumns(), run);
-                touches.add(new Row(position, values));
-                if (mayOverwrite) {
-                    overwrites.add(new Row(neighbour.position(), values));
+            Analysis analysis = analyses.get(run.statement().position());
+            List<KeyInTable> keyInTables = analysis.tables().stream()
+                    .map(table -> new KeyInTable(table, keyText))
+                    .toList();
+            touches.addAll(touchedRows(analysis, run));
+            touches.addAll(keyInTables);
+            if (analysis.alwaysOverwrites() || !subtractsNumbers(analysis, run)) {
+                overwrites.addAll(rowsOfNeighbours(analysis, run));
+                // All records without a key would count as one row, so a null key counts only if the columns don't
+                // suffice.
+                if (record.key() != null || !analysis.columnsIdentifyRow()) {
+                    overwrites.addAll(keyInTables);
+                    overwrites.add(keyInTopic);
                 }
-            }
-            for (String table : analysis.tables()) {
-                touches.add(new KeyInTable(table, keyText));
-                if (overwritesKey) {
-                    overwrites.add(new KeyInTable(table, keyText));
-                }
-            }
-            // Even a harmless insert may bring back a row that a routine has deleted. Only events with the same key in
-            // the same topic count for that. Otherwise the repair of any parent row would need --force because of the
-            // events of its children.
-            boolean mayUndoRoutine = hasRoutine && !mayOverwrite;
-            if (overwritesKey || mayUndoRoutine) {
+            } else if (hasRoutine) {
+                // Even a harmless insert may bring back a row that a routine has deleted. Only events with the same key
+                // in the same topic count for that. Otherwise the repair of any parent row would need --force because
+                // of the events of its children.
                 overwrites.add(keyInTopic);
             }
         }
         return new WriteSet(touches, overwrites, OptionalLong.empty());
+    }
+
+    private static List<Row> touchedRows(Analysis analysis, StatementRun run) {
+        return analysis.neighbours().stream()
+                .map(neighbour -> new Row(run.statement().position(), values(neighbour.sharedKeyColumns(), run)))
+                .toList();
+    }
+
+    /** Returns the names that the neighbours touch if they write the same row as this run. */
+    private static List<Row> rowsOfNeighbours(Analysis analysis, StatementRun run) {
+        return analysis.neighbours().stream()
+                .map(neighbour -> new Row(neighbour.position(), values(neighbour.sharedKeyColumns(), run)))
+                .toList();
     }
 
     /** The column's type or collation may ignore case, so the values do too. */
@@ -140,6 +143,8 @@ final class StatementWriteSets {
     }
 
     private Analysis analyse(StatementFacts statement) {
+        // A statement has one main table, but may write more: a routine may write any table. So the tables that this
+        // statement may write are looked up apart from the statements that may write its main table.
         Set<String> tables = statements.stream()
                 .map(StatementFacts::table)
                 .filter(statement::mayWrite)
@@ -154,8 +159,8 @@ final class StatementWriteSets {
                 .toList();
         List<Token> subtracted = statement.onlyAdds() ? statement.subtracted() : List.of();
         boolean sharesKeyWithAllWriters = neighbours.size() == writers.size();
-        boolean needsRecordKey = !statement.namesKey() || !sharesKeyWithAllWriters;
-        return new Analysis(tables, neighbours, alwaysOverwrites(statement, writers), subtracted, needsRecordKey);
+        boolean columnsIdentifyRow = statement.namesKey() && sharesKeyWithAllWriters;
+        return new Analysis(tables, neighbours, alwaysOverwrites(statement, writers), subtracted, columnsIdentifyRow);
     }
 
     /** Two inserts that name no key never write the same row. */
@@ -168,21 +173,24 @@ final class StatementWriteSets {
     }
 
     private static Map<String, Integer> sharedKeyColumns(StatementFacts statement, StatementFacts other) {
-        Map<String, Integer> parameters = statement.rowParameters();
+        Map<String, Integer> parameters = new HashMap<>(statement.rowParameters());
         parameters.keySet().retainAll(other.rowParameters().keySet());
         return parameters;
     }
 
     /** @param writers the statements that may write this statement's table, including itself */
     private static boolean alwaysOverwrites(StatementFacts statement, List<StatementFacts> writers) {
-        // An insert would bring a deleted row back, and any other statement may find a newer row in its place.
+        // An insert or upsert would bring a deleted row back, and any other statement may find a newer row in its
+        // place.
         if (writers.stream().anyMatch(StatementFacts::deletes)
                 && writers.stream().anyMatch(StatementFacts::inserts)) {
             return true;
         }
+        // Unlike an upsert, such an insert never changes an existing row.
         if (statement.onlyInserts()) {
             return false;
         }
+        // The order of sums such as n = n + :amount matters only if some statement also sets n in another way.
         if (statement.onlyAdds()) {
             return statement.columns().stream()
                     .anyMatch(column -> writers.stream().anyMatch(other -> other.mayReplace(column)));
@@ -190,6 +198,7 @@ final class StatementWriteSets {
         return !isProtectedByVersions(statement, writers);
     }
 
+    /** A column's version column is the one by which the statement keeps a late event from changing it. */
     private static boolean isProtectedByVersions(StatementFacts statement, List<StatementFacts> writers) {
         return statement.hasVersionColumns()
                 && statement.columns().stream()
@@ -199,13 +208,17 @@ final class StatementWriteSets {
                                 statement.versionColumnOf(column).orElseThrow()));
     }
 
-    /** Returns whether every statement that gives the column a value also stores the version of that value. */
+    /**
+     * Returns whether every statement that gives the column a value, in a new or an existing row, also stores the
+     * version of that value.
+     */
     private static boolean allStoreVersion(List<StatementFacts> writers, String column, String versionColumn) {
         return writers.stream()
                 .noneMatch(other ->
                         other.insertsWithout(column, versionColumn) || changesWithout(other, column, versionColumn));
     }
 
+    /** Any change of an existing row counts here, even a sum. */
     private static boolean changesWithout(StatementFacts statement, String column, String versionColumn) {
         return statement.mayChange(column)
                 && statement

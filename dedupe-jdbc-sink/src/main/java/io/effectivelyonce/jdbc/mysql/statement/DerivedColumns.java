@@ -36,33 +36,27 @@ import java.util.stream.Stream;
  * parameter must be bound in a way that rejects fractions.
  *
  * <p>A {@link MySqlParameter} is a type together with the way in which a value is used. {@code UNKNOWN} says nothing,
- * and {@code TOWARDS_INTEGER} only that the value may be rounded. A {@link Part} is a piece of the statement, its
- * {@code body}, with the WITH clause that it may use. A parameter is identified by its number.
+ * and {@code TOWARDS_INTEGER} only rejects fractions. {@code becomesInteger()} holds for the latter and for all integer
+ * types. A {@link Part} is a piece of the statement, its {@code body}, with the WITH clause that it may use. A
+ * parameter is identified by its number.
  */
 final class DerivedColumns {
     /** Sends a whole number as its digits, so that 7 matches neither the text 007 nor the seventh member of an enum. */
     private static final MySqlParameter AS_DIGITS = new MySqlParameter(BuiltInFunctionTypes.TEXT, Use.EQUALS);
 
     /**
-     * Stands for the columns of a subquery that the server can't describe by itself, such as one that refers to an
-     * outer table, if the statement needs an integer of any column. To be safe, the parameter is assumed to arrive
-     * there.
-     */
-    private static final Destination MAY_BE_ROUNDED = new Destination(Flow.CONVERTED, TOWARDS_INTEGER);
-
-    /**
-     * A column that may carry a parameter.
+     * A column that may carry a parameter. The probe runs the subquery for no rows, once with a long decimal in the
+     * parameter's place and once without, and compares the column's types.
      *
-     * @param flow whether the parameter arrives in the column UNCHANGED or CONVERTED, or not at all (NONE). POSSIBLE
-     *     means that the column's type proves nothing.
-     * @param expected the type that the statement needs of the column. {@code TOWARDS_INTEGER} has no type, but rejects
-     *     fractions, because the server may round them.
+     * @param flow UNCHANGED if the column gets the type of that decimal, CONVERTED if it gets another type that can
+     *     hold it, POSSIBLE if it can hold it in either case, and NONE if it is too narrow
+     * @param expected the type that the statement needs of the column
      */
     private record Destination(Flow flow, MySqlParameter expected) {}
 
     private final TypeProbe probe;
 
-    /** The type that the statement needs where it uses a name, by that name in lower case. */
+    /** The type that the statement needs at the first use of a name that has one, by that name in lower case. */
     private final Map<String, MySqlParameter> expectedByName = new HashMap<>();
 
     /** The names, in lower case, whose value the server may round at any of their uses. */
@@ -78,19 +72,12 @@ final class DerivedColumns {
         this.probe = probe;
     }
 
-    /** Records the type that the statement needs at one place where it uses the name. The first known type counts. */
+    /** Records the type that the statement needs at one place where it uses the name. */
     void addUse(String name, MySqlParameter expected) {
-        expectedByName.merge(MySqlStatementFootprint.folded(name), expected, DerivedColumns::betterKnown);
+        expectedByName.merge(MySqlStatementFootprint.folded(name), expected, MySqlParameter::orBetterKnown);
         if (expected.becomesInteger()) {
             addIntegerUse(name);
         }
-    }
-
-    private static MySqlParameter betterKnown(MySqlParameter first, MySqlParameter next) {
-        // The constant UNKNOWN says nothing at all. A use for which isUnknown() holds lacks a type, but may name a
-        // danger.
-        boolean nextSaysMore = first.equals(UNKNOWN) || (first.isUnknown() && !next.isUnknown());
-        return nextSaysMore ? next : first;
     }
 
     /** Records that the server may round the value of a column of this name. */
@@ -129,8 +116,9 @@ final class DerivedColumns {
 
     /**
      * Returns how to bind a parameter to which the statement's text gives no type, going by the columns that carry it.
+     * Empty if they call for no conversion or check.
      */
-    MySqlParameter trace(int parameter) throws SQLException {
+    Optional<MySqlParameter> trace(int parameter) throws SQLException {
         List<Destination> destinations = destinations(parameter);
         // A parameter stands in one place, so once it has shown up in a column, the columns that prove nothing can be
         // ignored.
@@ -140,13 +128,12 @@ final class DerivedColumns {
         boolean mayBeRounded = destinations.stream()
                 .anyMatch(each -> each.flow() != Flow.NONE && each.expected().becomesInteger());
         if (mayBeRounded) {
-            return TOWARDS_INTEGER;
+            return Optional.of(TOWARDS_INTEGER);
         }
         return destinations.stream()
                 .filter(each -> each.flow() == Flow.UNCHANGED)
                 .flatMap(each -> safeFor(each.expected().type()).stream())
-                .findFirst()
-                .orElse(UNKNOWN);
+                .findFirst();
     }
 
     private List<Destination> destinations(int parameter) throws SQLException {
@@ -168,31 +155,41 @@ final class DerivedColumns {
     private List<Destination> destinationsInTable(Part table, int parameter) throws SQLException {
         Optional<List<TracedColumn>> columns = probe.trace("SELECT * FROM", table, parameter);
         if (columns.isEmpty()) {
-            return namesUsedAsIntegers.isEmpty() ? List.of() : List.of(MAY_BE_ROUNDED);
+            return assumedDestinations(!namesUsedAsIntegers.isEmpty());
         }
-        List<Destination> destinations = new ArrayList<>();
-        for (TracedColumn column : columns.get()) {
-            boolean rounded = namesUsedAsIntegers.contains(MySqlStatementFootprint.folded(column.name()));
-            destinations.add(new Destination(
-                    column.flow(),
-                    rounded ? TOWARDS_INTEGER : expectedOf(column.name()).orElse(UNKNOWN)));
-        }
-        return destinations;
+        return columns.get().stream()
+                .map(column -> new Destination(column.flow(), expectedOfTraced(column.name())))
+                .toList();
+    }
+
+    /** For a traced column, any use as an integer outranks the type of the first use. */
+    private MySqlParameter expectedOfTraced(String name) {
+        boolean mayBeRounded = namesUsedAsIntegers.contains(MySqlStatementFootprint.folded(name));
+        return mayBeRounded ? TOWARDS_INTEGER : expectedOf(name).orElse(UNKNOWN);
     }
 
     /** The columns of a query with a star are matched with their uses by position. */
     private List<Destination> destinationsInStarQuery(Part query, int parameter) throws SQLException {
         List<MySqlParameter> expected = starQueries.get(query);
+        // Unlike a table, a query needs no words before it to be run.
         List<TracedColumn> columns =
                 probe.trace(/* prefix= */ "", query, parameter).orElse(List.of());
-        if (columns.isEmpty() && expected.stream().anyMatch(MySqlParameter::becomesInteger)) {
-            return List.of(MAY_BE_ROUNDED);
+        if (columns.isEmpty()) {
+            return assumedDestinations(expected.stream().anyMatch(MySqlParameter::becomesInteger));
         }
         List<Destination> destinations = new ArrayList<>();
         for (int i = 0; i < Math.min(expected.size(), columns.size()); i++) {
             destinations.add(new Destination(columns.get(i).flow(), expected.get(i)));
         }
         return destinations;
+    }
+
+    /**
+     * The probe finds no columns if the server can't run a subquery by itself, such as one that refers to an outer
+     * table. To be safe, the parameter is then assumed to arrive in an integer column, if there may be one.
+     */
+    private static List<Destination> assumedDestinations(boolean anyColumnBecomesInteger) {
+        return anyColumnBecomesInteger ? List.of(new Destination(Flow.CONVERTED, TOWARDS_INTEGER)) : List.of();
     }
 
     private static boolean contains(Part part, int parameter) {
@@ -207,6 +204,7 @@ final class DerivedColumns {
      */
     private static Optional<MySqlParameter> safeFor(MySqlType type) {
         if (type.isTime()) {
+            // This use converts texts in ISO 8601, and leaves all other values to the server.
             return Optional.of(new MySqlParameter(type, Use.TIME));
         }
         return type.family() == MySqlType.Family.TEXT || !type.labels().isEmpty()

@@ -17,17 +17,20 @@ import java.util.Optional;
 
 /**
  * Derives the type that an operand must have from the other operands and from the type that is expected of the result.
- * Each {@code for} method returns a {@link MySqlParameter}: that type, together with the {@link Use} that says how the
- * value reaches its column. It applies to every parameter among the operands.
+ * Each {@code for} method returns a {@link MySqlParameter}, which is that type with a {@link Use}. The use decides what
+ * is done with a record's value:
  *
- * <p>A value's use is {@code DIRECT} if it is stored in a column or compared with one, {@code INDIRECT} if it goes
- * through a function or a cast, and {@code BRANCH} if it is in a branch of IF or CASE that the server may not take. It
- * is {@code EQUALS} if it is compared with an expression whose type only the server can tell, through the
- * {@link TypeProbe}. {@code through(use)} replaces only {@code DIRECT} and {@code INDIRECT} by the given use, because
- * the others say more.
+ * <ul>
+ *   <li>{@code DIRECT}, if at most an operator lies between the value and its column: it is converted to the type.
+ *   <li>{@code INDIRECT}, if a function lies between, or there is no column: likewise, but conversions between text,
+ *       bytes and times are left to the function.
+ *   <li>{@code BRANCH}, inside IF or CASE: like {@code INDIRECT}, but an unfit number or time fails only if the server
+ *       takes the branch.
+ *   <li>{@code EQUALS}, if only the server can tell the type of the other side: a whole number is sent as a text,
+ *       unless that side is a number.
+ * </ul>
  *
- * <p>{@code isUnknown()} means that no type was found. {@code MySqlType.UNKNOWN} is that missing type, which goes with
- * any use. {@code MySqlParameter.UNKNOWN} lacks a special use too, so its value is sent as the record has it.
+ * <p>{@code through(INDIRECT)} records that a function lies between. It changes none of these uses but {@code DIRECT}.
  */
 final class OperandTypes {
     private static final MySqlType BIGINT = MySqlType.of("bigint");
@@ -69,64 +72,73 @@ final class OperandTypes {
 
     /**
      * Returns the type for compared operands. It comes from the first that is a column, or else from the first whose
-     * type the text shows. The server is not asked.
+     * type the text shows. If there is neither, the result {@code isUnknown()}.
      */
     MySqlParameter forComparison(List<Expression> operands) {
-        Optional<MySqlType> column =
-                operands.stream().flatMap(each -> catalog.column(each).stream()).findFirst();
+        Optional<MySqlType> column = firstColumnType(operands);
         Optional<MySqlType> type = column.or(() -> firstType(operands));
         if (type.isEmpty()) {
             return MySqlParameter.UNKNOWN;
         }
         MySqlParameter compared =
                 new MySqlParameter(ofComparison(type.get()), column.isPresent() ? Use.DIRECT : Use.INDIRECT);
+        // A date column stores 2026-03-04T00:00:00+01:00 as March 4, so the same text must find that day.
         return type.get().family() == MySqlType.Family.DATE
                 ? compared.withMidnight(LocalMidnight.IS_ITS_DAY)
                 : compared;
     }
 
-    /**
-     * Returns the type for the operands of an equality test. If no column or known function gives a type, the server is
-     * asked for the type of an operand.
-     */
+    /** Returns the type for the operands of an equality test. The server is asked if the statement shows no type. */
     MySqlParameter forEquality(List<Expression> operands) throws SQLException {
-        MySqlParameter known = forComparison(operands);
-        List<Expression> others =
-                operands.stream().filter(OperandTypes::hasFixedType).toList();
-        if (!known.isUnknown() || others.isEmpty()) {
-            return known;
-        }
-        for (Expression other : others) {
-            Optional<MySqlType> type = probe.typeOf(other.from(other.has(0, "ANY", "SOME", "ALL") ? 1 : 0));
-            if (type.isPresent()) {
-                // The probe reports json for every type that is neither a text nor a number, and so gives no type.
-                boolean isTextOrNumber = !type.get().name().equals("json");
-                return isTextOrNumber ? new MySqlParameter(type.get(), Use.EQUALS) : known;
-            }
-        }
-        return new MySqlParameter(MySqlType.UNKNOWN, Use.EQUALS);
+        MySqlParameter shown = forComparison(operands);
+        Optional<MySqlType> probed = shown.isUnknown() ? probedType(operands) : Optional.empty();
+        return probed.isPresent() ? new MySqlParameter(probed.get(), Use.EQUALS) : shown;
     }
 
     /**
-     * Returns the type for a parameter that is compared by {@code <}, {@code >} or BETWEEN. A number stays a number
-     * even if the other side is a text, because the text 10 is less than the text 9.
+     * Returns the type for a parameter that is a whole operand of {@code <}, {@code >} or BETWEEN. A number stays a
+     * number even if the server reports a text for the other side, because the text 10 is less than the text 9.
      */
-    MySqlParameter forOrdering(List<Expression> operands) throws SQLException {
-        // The type of the other side is found in the same way as for an equality test.
-        MySqlParameter equal = forEquality(operands);
-        boolean wasProbed = equal.use() == Use.EQUALS;
-        boolean mayBeText = wasProbed && !equal.type().isNumber();
-        return mayBeText || isComputedText(operands) ? keepingNumbers() : withAmbiguousMidnight(equal, operands);
+    MySqlParameter forOrderedParameter(List<Expression> operands) throws SQLException {
+        Optional<MySqlType> probed = forComparison(operands).isUnknown() ? probedType(operands) : Optional.empty();
+        if (probed.isEmpty()) {
+            return forOrderedExpression(operands);
+        }
+        return probed.get().isNumber() ? new MySqlParameter(probed.get(), Use.EQUALS) : keepingNumbers();
     }
 
-    /** Returns the type for a parameter that is only a part of such an operand, as in {@code coalesce(:v, 0)}. */
-    MySqlParameter forPartOfOrdering(List<Expression> operands) throws SQLException {
+    /**
+     * Returns the type for any other such operand, such as {@code coalesce(:v, 0)}. The server is not asked for a type.
+     */
+    MySqlParameter forOrderedExpression(List<Expression> operands) throws SQLException {
         return isComputedText(operands) ? keepingNumbers() : withAmbiguousMidnight(forComparison(operands), operands);
     }
 
     /**
+     * Asks the server for the type of the other side of a comparison.
+     *
+     * @return a text type, a number type, or {@code MySqlType.UNKNOWN} if it may be either; empty if it is neither, or
+     *     if no operand has a fixed type
+     */
+    private Optional<MySqlType> probedType(List<Expression> operands) throws SQLException {
+        List<Expression> others =
+                operands.stream().filter(OperandTypes::hasFixedType).toList();
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        for (Expression other : others) {
+            Optional<MySqlType> type = probe.typeOf(other.from(other.has(0, "ANY", "SOME", "ALL") ? 1 : 0));
+            if (type.isPresent()) {
+                // The probe reports json for every type that is neither a text nor a number.
+                return type.get().name().equals("json") ? Optional.empty() : type;
+            }
+        }
+        return Optional.of(MySqlType.UNKNOWN);
+    }
+
+    /**
      * If a date is compared by {@code <} or {@code >}, a midnight with an offset may be meant as a day or as an
-     * instant. With BETWEEN, which has three operands, it stays a day.
+     * instant, so it is sent as an instant, with a warning. With BETWEEN, which has three operands, it stays a day.
      */
     private static MySqlParameter withAmbiguousMidnight(MySqlParameter compared, List<Expression> operands) {
         return compared.midnight() == LocalMidnight.IS_ITS_DAY && operands.size() == 2
@@ -144,9 +156,8 @@ final class OperandTypes {
      * function may extract a number, whereas a text column or a cast shows that the user means the order of texts.
      */
     private boolean isComputedText(List<Expression> operands) {
-        MySqlParameter compared = forComparison(operands);
-        return compared.use() == Use.INDIRECT
-                && compared.type().equals(TEXT)
+        return firstColumnType(operands).isEmpty()
+                && forComparison(operands).type().equals(TEXT)
                 && operands.stream().noneMatch(each -> each.has(0, "CAST"))
                 && operands.stream().flatMap(each -> each.calls().stream()).anyMatch(BuiltInFunctionTypes::returnsText);
     }
@@ -174,6 +185,7 @@ final class OperandTypes {
      */
     MySqlParameter forGreatestOrLeast(List<Expression> arguments, MySqlParameter expected) {
         if (expected.use() == Use.EQUALS) {
+            // That use may send a number as a text, which would change the order of the arguments.
             return forComparison(arguments).through(Use.INDIRECT);
         }
         MySqlType type = expected.type();
@@ -225,6 +237,10 @@ final class OperandTypes {
             case TEXT -> column.isJson() ? TEXT_OF_JSON : TEXT;
             default -> column;
         };
+    }
+
+    private Optional<MySqlType> firstColumnType(List<Expression> all) {
+        return all.stream().flatMap(each -> catalog.column(each).stream()).findFirst();
     }
 
     private Optional<MySqlType> firstType(List<Expression> all) {

@@ -25,9 +25,10 @@ import java.util.Optional;
  * routine or cast down to the parameters. If the type is lost on the way, {@link MySqlParameter} sends the value in a
  * safe form or rejects the record.
  *
- * <p>An expected type is a {@link MySqlParameter}, whose {@link Use} says how the value reaches its column.
- * {@code through(use)} keeps the type for the argument of a function that may return it. A function call with an empty
- * name is a bare pair of parentheses.
+ * <p>An expected type is a {@link MySqlParameter}, whose {@link Use} says how the value reaches its column: as it is
+ * ({@code DIRECT}), through a function ({@code INDIRECT}), or through a branch that the server may not take
+ * ({@code BRANCH}). {@code through(use)} keeps the type and records such a step. {@code UNKNOWN} expects nothing, and
+ * {@code TOWARDS_INTEGER} only rejects fractions. A function call with an empty name is a bare pair of parentheses.
  *
  * <p>For example, in {@code UPDATE t SET n = coalesce(:n, 0) WHERE id = :id}, the assignment hands the type of the
  * column n through COALESCE to {@code :n}, and the comparison derives the type of {@code :id} from the column id.
@@ -37,39 +38,6 @@ import java.util.Optional;
  * {@code find} returns the size if there is no such word.
  */
 final class ParameterTypeResolver {
-    private static final String[] CLAUSES = {
-        "SELECT",
-        "FROM",
-        "JOIN",
-        "STRAIGHT_JOIN",
-        "LEFT",
-        "RIGHT",
-        "INNER",
-        "CROSS",
-        "NATURAL",
-        "ON",
-        "USING",
-        "SET",
-        "UPDATE",
-        "VALUES",
-        "WHERE",
-        "GROUP",
-        "HAVING",
-        "ORDER",
-        "LIMIT",
-        "OFFSET",
-        "FOR",
-        "LOCK",
-        "UNION",
-        "EXCEPT",
-        "INTERSECT",
-        "RETURNING"
-    };
-
-    private static final String[] AFTER_TABLES = {
-        "SET", "WHERE", "GROUP", "HAVING", "ORDER", "LIMIT", "FOR", "LOCK", "UNION", "EXCEPT", "INTERSECT"
-    };
-
     private final Expression whole;
     /** Has the declared types of columns and of routines' parameters. */
     private final DeclaredTypes catalog;
@@ -102,18 +70,27 @@ final class ParameterTypeResolver {
         Expression all = sql.expression();
         ParameterTypeResolver resolver =
                 new ParameterTypeResolver(connection, all, sql.parameters().size());
-        // The statement is visited twice, because it may use a subquery's columns before or after it defines them.
+        // In "SELECT :a AS x" inside a subquery, :a gets the type that is needed where x is used, which may be further
+        // on.
+        // The first visit collects those uses in DerivedColumns, and the second hands them to the aliases.
         resolver.visitStatement(all);
         resolver.visitStatement(all);
-        for (int i = 0; i < resolver.bindings.size(); i++) {
-            MySqlParameter parameter = resolver.bindings.get(i);
-            // If the visits have found nothing for a parameter, the server is asked which columns of subqueries carry
-            // it.
-            MySqlParameter traced = parameter.isUnprotected() ? resolver.derived.trace(i) : UNKNOWN;
-            resolver.bindings.set(
-                    i, traced.equals(UNKNOWN) ? parameter : traced.withNullIfLiteral(parameter.nullIfLiteral()));
-        }
+        resolver.traceUncheckedParameters();
         return List.copyOf(resolver.bindings);
+    }
+
+    /**
+     * Asks the server which columns of subqueries carry the parameters for which the visits have found neither a type
+     * nor a check.
+     */
+    private void traceUncheckedParameters() throws SQLException {
+        for (int i = 0; i < bindings.size(); i++) {
+            MySqlParameter visited = bindings.get(i);
+            Optional<MySqlParameter> traced = visited.isSentUnchecked() ? derived.trace(i) : Optional.empty();
+            if (traced.isPresent()) {
+                bindings.set(i, traced.get().withNullIfLiteral(visited.nullIfLiteral()));
+            }
+        }
     }
 
     private void visitStatement(Expression all) throws SQLException {
@@ -147,32 +124,14 @@ final class ParameterTypeResolver {
      */
     private void visitClauses(Expression all, List<MySqlParameter> selected) throws SQLException {
         Expression outer = with;
-        int verb = all.has(0, "WITH") ? all.find("SELECT", "UPDATE", "DELETE") : 0;
-        with = verb > 0 ? all.part(0, verb) : outer;
-        // The query lies between the WITH clause and ON DUPLICATE KEY UPDATE or RETURNING.
-        int duplicate = all.find("DUPLICATE");
-        int queryEnd = all.has(duplicate + 1, "KEY") ? duplicate - 1 : all.find("RETURNING");
-        Expression query = all.part(verb, queryEnd);
-        Expression tables = query.from(query.has(0, "UPDATE") ? 1 : query.find("FROM") + 1);
-        if (!tables.isEmpty()) {
-            probe.addFromClause(new Part(with, tables.part(0, tables.find(AFTER_TABLES))));
-        }
-        int begin = 0;
-        for (int at = 0; at <= all.size(); at = all.after(at)) {
-            if (at == all.size() || beginsClause(all, at)) {
-                visitClause(all.part(begin, at), selected, new Part(with, query));
-                begin = at;
-            }
+        MySqlClauses clauses = new MySqlClauses(all);
+        with = clauses.with().orElse(outer);
+        clauses.tables().ifPresent(tables -> probe.addFromClause(new Part(with, tables)));
+        Part query = new Part(with, clauses.query());
+        for (Expression clause : clauses.split()) {
+            visitClause(clause, selected, query);
         }
         with = outer;
-    }
-
-    private static boolean beginsClause(Expression all, int at) {
-        boolean function = all.has(at, "LEFT", "RIGHT", "VALUES") && all.has(at + 1, "(");
-        // On MySQL a column may be called offset or returning without quotes.
-        boolean column =
-                all.has(at - 1, ".") || all.has(at + 1, "=") || (all.has(at, "OFFSET") && !all.has(at - 2, "LIMIT"));
-        return all.has(at, CLAUSES) && !function && !column;
     }
 
     private void visitClause(Expression clause, List<MySqlParameter> selected, Part query) throws SQLException {
@@ -298,18 +257,23 @@ final class ParameterTypeResolver {
         visitComparison(operands, /* equality= */ true);
     }
 
-    /** Visits the operands of a comparison. Rows, as in {@code (a, b) = (:a, :b)}, are compared column by column. */
+    /**
+     * Visits the operands of a comparison. Rows, as in {@code (a, b) = (:a, :b)}, are compared column by column.
+     *
+     * @param equality false if the comparison orders its operands, as {@code <} and BETWEEN do. The types differ,
+     *     because 7 may be sent as the text 7 to be equal to a text, but the text 10 is less than the text 9.
+     */
     private void visitComparison(List<Expression> operands, boolean equality) throws SQLException {
         int width = operands.stream()
                 .mapToInt(each -> OperandTypes.columns(each).size())
                 .max()
                 .orElse(1);
         if (width == 1) {
-            MySqlParameter expected = equality ? types.forEquality(operands) : types.forPartOfOrdering(operands);
+            MySqlParameter expected = equality ? types.forEquality(operands) : types.forOrderedExpression(operands);
             for (Expression operand : operands) {
                 boolean isOrderedParameter =
                         !equality && operand.bareParameter().isPresent();
-                visit(operand, isOrderedParameter ? types.forOrdering(operands) : expected);
+                visit(operand, isOrderedParameter ? types.forOrderedParameter(operands) : expected);
             }
             return;
         }
@@ -320,7 +284,7 @@ final class ParameterTypeResolver {
                     .flatMap(each ->
                             OperandTypes.columns(each).stream().skip(index).limit(1))
                     .toList();
-            columns.add(equality ? types.forEquality(column) : types.forPartOfOrdering(column));
+            columns.add(equality ? types.forEquality(column) : types.forOrderedExpression(column));
         }
         for (Expression operand : operands) {
             visitRow(operand, columns);
@@ -468,9 +432,9 @@ final class ParameterTypeResolver {
         if (last.isLiteral()) {
             kept = kept.withNullIfLiteral(last.tokens().get(0).source());
         } else if (equal.type().family() == MySqlType.Family.TEXT && kept.use() != Use.TOWARDS_JSON) {
-            // The other argument is a text, so a number is sent as its digits, just as if that argument were a string
-            // literal.
-            kept = kept.withNullIfLiteral("''");
+            // The number 0 would equal any text that is no number, so numbers are sent as digits, except on their way
+            // into JSON.
+            kept = kept.withNullIfText();
         }
         visit(first, kept);
         visit(last, equal);

@@ -12,20 +12,15 @@ import io.effectivelyonce.mysql.MySqlDatabase;
 import io.effectivelyonce.mysql.MySqlSessions;
 import io.effectivelyonce.sql.Expression;
 import io.effectivelyonce.sql.Token;
-import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -51,6 +46,8 @@ final class SummedUpdate {
 
     private final TableStatement statement;
     private final TableCatalogEntry table;
+
+    /** The table's column types by name. The map ignores case. */
     private final Map<String, MySqlType> columns;
 
     /** The assigned columns, in lower case. */
@@ -72,8 +69,11 @@ final class SummedUpdate {
     private final Set<Token> constants = new HashSet<>();
 
     /**
-     * This map has the column type for each parameter that selects the row. Executions that differ in these parameters
-     * change different rows.
+     * The column type by parameter, for each {@code column = ?} of the WHERE whose type {@link #hasNormalForm}.
+     * Executions that differ in these parameters change different rows.
+     *
+     * <p>The key may be incomplete or empty, which only leads to fewer sums: an execution joins only the latest sum
+     * with its key, and only if all arguments other than the amounts are equal.
      */
     private final Map<Integer, MySqlType> key = new TreeMap<>();
 
@@ -137,14 +137,23 @@ final class SummedUpdate {
 
     private void checkForm() throws NotCombinableException {
         Expression all = statement.all();
-        boolean keyMayNotDetermineRows = all.contains("LIMIT", "ORDER", "XOR", "|", "&");
+        boolean limitsOrOrdersRows = all.contains("LIMIT", "ORDER");
+        // The search for the key understands AND, and finds no key if there is an OR. It doesn't understand XOR, || and
+        // &&, of which each character is a token.
+        boolean hasOtherLogicalOperator = all.contains("XOR", "|", "&");
         // Double quotes enclose a name or a string, depending on sql_mode.
         boolean hasDoubleQuotes =
                 all.tokens().stream().anyMatch(token -> token.source().startsWith("\""));
         boolean differsEachTime = all.calls().contains("uuid");
-        boolean assignsEachColumnOnce = all.split(",").size() == changed.size();
+        // The commas outside of parentheses separate the assignments.
+        int assignmentCount = all.split(",").size();
+        boolean assignsEachColumnOnce = assignmentCount == changed.size();
         refuseIf(
-                keyMayNotDetermineRows || hasDoubleQuotes || differsEachTime || !assignsEachColumnOnce,
+                limitsOrOrdersRows
+                        || hasOtherLogicalOperator
+                        || hasDoubleQuotes
+                        || differsEachTime
+                        || !assignsEachColumnOnce,
                 "it has more than plain assignments and conditions");
         refuseIf(
                 readsChanged(statement.condition()) || MySqlStatementFootprint.readsClock(statement.condition()),
@@ -193,7 +202,7 @@ final class SummedUpdate {
                 || (type.isNumber() && type.name().endsWith("int"));
     }
 
-    /** Returns whether {@link #normalForms} can tell which values of this type the server treats as equal. */
+    /** Returns whether {@link NormalizedKeys} can tell which values of this type the server treats as equal. */
     private static boolean hasNormalForm(MySqlType type) {
         return isExactNumber(type)
                 || type.family() == MySqlType.Family.TEXT
@@ -210,55 +219,10 @@ final class SummedUpdate {
     Optional<List<String>> summed(List<List<Object>> executions, Collations collations) throws SQLException {
         List<List<String>> literals =
                 executions.stream().map(MySqlStatement::literals).toList();
-        Map<Integer, Map<String, String>> normalValues = normalKeyValues(executions, literals, collations);
-        BiFunction<List<String>, Integer, String> keyValue =
-                (execution, parameter) -> normalValues.get(parameter).get(execution.get(parameter));
-        Function<List<String>, String> wholeKey = execution -> key.keySet().stream()
-                .map(parameter -> keyValue.apply(execution, parameter))
-                .collect(Collectors.joining("\0"));
-        return IncrementSums.of(literals, scales, wholeKey)
-                .map(sums ->
-                        order.sorted(sums, keyValue).stream().map(sql::with).toList());
-    }
-
-    /** Returns, for each parameter of the key, the normal form of each literal that it has in these executions. */
-    private Map<Integer, Map<String, String>> normalKeyValues(
-            List<List<Object>> executions, List<List<String>> literals, Collations collations) throws SQLException {
-        Map<Integer, Map<String, String>> byParameter = new TreeMap<>();
-        for (int parameter : key.keySet()) {
-            Map<String, Object> valuesByLiteral = new LinkedHashMap<>();
-            for (int i = 0; i < executions.size(); i++) {
-                valuesByLiteral.put(
-                        literals.get(i).get(parameter), executions.get(i).get(parameter));
-            }
-            byParameter.put(parameter, normalForms(valuesByLiteral, key.get(parameter), collations));
-        }
-        return byParameter;
-    }
-
-    /**
-     * Maps the literal of each key value to a normal form. Values that match the same rows get the same normal form,
-     * such as 1.0 and 1, or 'a' and 'A' in a collation that ignores case.
-     */
-    private static Map<String, String> normalForms(Map<String, Object> values, MySqlType type, Collations collations)
-            throws SQLException {
-        if (type.family() == MySqlType.Family.DATE) {
-            return values.keySet().stream().collect(Collectors.toMap(literal -> literal, literal -> literal));
-        }
-        Map<String, String> texts = collations.comparable(
-                values.values().stream()
-                        .filter(String.class::isInstance)
-                        .map(String.class::cast)
-                        .toList(),
-                type);
-        Map<String, String> forms = new HashMap<>();
-        values.forEach((literal, value) -> {
-            if (value instanceof Number) {
-                forms.put(literal, new BigDecimal(literal).stripTrailingZeros().toPlainString());
-            } else {
-                forms.put(literal, value instanceof String text ? texts.get(text) : literal);
-            }
-        });
-        return forms;
+        NormalizedKeys keys = new NormalizedKeys(key, executions, literals, collations);
+        return IncrementSums.of(literals, scales, keys::wholeKey)
+                .map(sums -> order.sorted(sums, keys::keyValue).stream()
+                        .map(sql::with)
+                        .toList());
     }
 }

@@ -10,17 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Describes how a statement uses one parameter, and converts record values accordingly, in {@link #bind}. The server
- * would otherwise convert them silently, such as by rounding. {@code ParameterTypeResolver} derives the description
- * from the statement, with the methods that return a changed one.
+ * Describes how a statement uses one parameter, and converts record values accordingly: {@link #bind} has one case for
+ * each use. The server would otherwise convert them silently, such as by rounding. {@code ParameterTypeResolver}
+ * derives the description from the statement, with the methods that return a changed one.
  *
  * <p>For example, the parameter in {@code SET n = if(c, :n, 0)} has the type of the column n and the use
  * {@code BRANCH}.
  *
- * @param type the type that the value is stored as, compared with or converted to
+ * @param type the type that the value is stored as, compared with or converted to; {@code MySqlType.UNKNOWN} converts
+ *     nothing
  * @param nullIfLiteral the literal in {@code NULLIF(:name, literal)}, as it is written; empty if there is none. A value
  *     that equals it becomes null, and so needn't fit the type.
  * @param midnight what a midnight with an offset means for the parameter
@@ -100,6 +102,10 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
      * text is a double. That would make a double of a whole IF, and so round its other branch.
      */
     public enum AsInteger {
+        /**
+         * {@link MySqlParameter#bind} returns a plain null, which {@code MySqlStatement} replaces by this inside an
+         * expression if the type is longer than a double.
+         */
         NULL("NULL"),
         UNFIT("'" + UNFIT_TEXT + "'");
 
@@ -148,6 +154,12 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         return new MySqlParameter(type, use, literal, midnight);
     }
 
+    /** Returns the description for the first argument of a NULLIF whose second is a text, but no literal. */
+    public MySqlParameter withNullIfText() {
+        // The literal '' stands in for that text, so that a number is sent as its digits.
+        return withNullIfLiteral("''");
+    }
+
     public MySqlParameter withMidnight(LocalMidnight meaning) {
         return new MySqlParameter(type, use, nullIfLiteral, meaning);
     }
@@ -158,11 +170,15 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
     }
 
     /**
-     * Returns whether the value has no type and doesn't go into JSON. Unlike with {@link #isUnprotected}, its use may
-     * still call for a check, such as against rounding.
+     * Returns whether a type is missing, and so should be looked for elsewhere. A value that goes into JSON needs none.
      */
     public boolean isUnknown() {
         return type.name().isEmpty() && use != Use.JSON_VALUE && use != Use.TOWARDS_JSON;
+    }
+
+    /** Returns this description, unless it says nothing at all, or needs a type while the other doesn't. */
+    public MySqlParameter orBetterKnown(MySqlParameter other) {
+        return equals(UNKNOWN) || (isUnknown() && !other.isUnknown()) ? other : this;
     }
 
     /**
@@ -177,8 +193,11 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         return type.family() == MySqlType.Family.INTEGER || use == Use.TOWARDS_INTEGER;
     }
 
-    /** Returns whether values are sent as they are, because neither a type nor a danger is known. */
-    public boolean isUnprotected() {
+    /**
+     * Returns whether {@link #bind} neither converts nor checks values: there is no type, and the use has no rule that
+     * works without one.
+     */
+    public boolean isSentUnchecked() {
         return type.name().isEmpty() && (use == Use.DIRECT || use == Use.INDIRECT || use == Use.BRANCH);
     }
 
@@ -200,38 +219,74 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
     public Object bind(SelectedValue given, NamedValueEncoder encoder, Supplier<String> name) {
         SelectedValue selected =
                 midnight == LocalMidnight.IS_AN_INSTANT ? given : withLocalMidnightAsDay(given, encoder, name);
-        if (use == Use.DIRECT) {
-            return MySqlValues.of(selected, type, encoder, name);
-        }
-        if (!selected.hasValue()) {
+        if (use != Use.DIRECT && !selected.hasValue()) {
             return null;
         }
-        SelectedValue value = type.unwrapped(selected);
-        if (use == Use.JSON_VALUE && (value.value() instanceof Boolean || isDocument(value))) {
-            return new Json(encoder.of(value, JSON, name));
-        }
-        if (use == Use.TOWARDS_JSON && value.value() instanceof Boolean) {
-            throw new RecordException("a boolean would become 1 or 0 on its way into JSON; pass it to the JSON function"
-                            + " directly, or as in json_extract(coalesce(cast(:name as char), 'false'), '$')")
-                    .withContext(name.get());
-        }
-        if (use == Use.EQUALS || use == Use.AS_DOUBLE || use == Use.TOWARDS_INTEGER) {
-            Object asInRecord = MySqlValues.of(value, MySqlType.UNKNOWN, encoder, name);
-            return asTextIfNullIfComparesText(untyped(value, asInRecord, name));
-        }
-        return convertToType(value, encoder, name);
+        SelectedValue value = use == Use.DIRECT ? selected : type.unwrapped(selected);
+        return switch (use) {
+            case DIRECT -> MySqlValues.of(value, type, encoder, name);
+            case INDIRECT -> forFunction(value, encoder, name);
+            case BRANCH -> forBranch(value, encoder, name);
+            case TIME -> asTextIfNullIfComparesText(MySqlValues.of(value, timeTypeOf(value), encoder, name));
+            case JSON_VALUE ->
+                value.value() instanceof Boolean || isDocument(value)
+                        ? new Json(encoder.of(value, JSON, name))
+                        : forFunction(value, encoder, name);
+            case TOWARDS_JSON -> {
+                rejectBoolean(value, name);
+                yield forFunction(value, encoder, name);
+            }
+            case EQUALS -> byRule(bound -> UntypedValues.comparedWith(type, bound), value, encoder, name);
+            case AS_DOUBLE -> byRule(UntypedValues::exactAsDouble, value, encoder, name);
+            case TOWARDS_INTEGER -> byRule(UntypedValues::whole, value, encoder, name);
+        };
     }
 
-    /** Converts a value that reaches its column or function indirectly. */
-    private Object convertToType(SelectedValue value, NamedValueEncoder encoder, Supplier<String> name) {
+    /** Converts the value to the type, unless NULLIF discards it or a function on its way may convert it. */
+    private Object forFunction(SelectedValue value, NamedValueEncoder encoder, Supplier<String> name) {
+        boolean staysAsItIs = becomesNull(value.value()) || isLeftToFunction(value);
+        return asTextIfNullIfComparesText(MySqlValues.of(value, staysAsItIs ? MySqlType.UNKNOWN : type, encoder, name));
+    }
+
+    /** A function may convert between text, bytes and times, as UNHEX and DATE_FORMAT do. */
+    private boolean isLeftToFunction(SelectedValue value) {
+        return switch (type.family()) {
+            case BYTES, GEOMETRY -> !MySqlBytesEncoder.isUuidFor(type, value.value());
+            case TEXT, OTHER ->
+                ConnectValues.isBytes(value.value())
+                        || LogicalType.of(value.schema()).isTemporal();
+            default -> false;
+        };
+    }
+
+    private Object forBranch(SelectedValue value, NamedValueEncoder encoder, Supplier<String> name) {
         try {
-            return asTextIfNullIfComparesText(MySqlValues.of(value, typeFor(value), encoder, name));
+            return forFunction(value, encoder, name);
         } catch (RecordException e) {
-            if (use == Use.BRANCH && (type.isNumber() || type.isTime())) {
+            if (type.isNumber() || type.isTime()) {
                 // The server may take the other branch, so it decides whether the record fails.
                 return isLongerThanDouble() ? AsInteger.UNFIT : UNFIT_TEXT;
             }
             throw e;
+        }
+    }
+
+    private static void rejectBoolean(SelectedValue value, Supplier<String> name) {
+        if (value.value() instanceof Boolean) {
+            throw new RecordException("a boolean would become 1 or 0 on its way into JSON; pass it to the JSON function"
+                            + " directly, or as in json_extract(coalesce(cast(:name as char), 'false'), '$')")
+                    .withContext(name.get());
+        }
+    }
+
+    /** Lets the rule convert or reject the value as the record has it. A boolean is exempt. */
+    private Object byRule(
+            UnaryOperator<Object> rule, SelectedValue value, NamedValueEncoder encoder, Supplier<String> name) {
+        Object asInRecord = MySqlValues.of(value, MySqlType.UNKNOWN, encoder, name);
+        try {
+            return asTextIfNullIfComparesText(value.value() instanceof Boolean ? asInRecord : rule.apply(asInRecord));
+        } catch (RecordException e) {
+            throw e.withContext(name.get());
         }
     }
 
@@ -265,23 +320,6 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         return comparesWithText && bound instanceof Number number ? plain(number) : bound;
     }
 
-    /** Converts or rejects a value for the uses in which no column gives it a type. */
-    private Object untyped(SelectedValue value, Object bound, Supplier<String> name) {
-        try {
-            if (value.value() instanceof Boolean) {
-                return bound;
-            }
-            return switch (use) {
-                case EQUALS -> UntypedValues.comparedWith(type, bound);
-                case AS_DOUBLE -> UntypedValues.exactAsDouble(bound);
-                // The remaining use is TOWARDS_INTEGER.
-                default -> UntypedValues.whole(bound);
-            };
-        } catch (RecordException e) {
-            throw e.withContext(name.get());
-        }
-    }
-
     private static boolean isDocument(SelectedValue value) {
         return value.value() instanceof Map
                 || value.value() instanceof List
@@ -292,27 +330,6 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         return number instanceof BigDecimal decimal ? decimal.toPlainString() : number.toString();
     }
 
-    /** Returns the type to which a value is converted, or the unknown type if it is sent as the record has it. */
-    private MySqlType typeFor(SelectedValue selected) {
-        Object value = selected.value();
-        if (becomesNull(value)) {
-            return MySqlType.UNKNOWN;
-        }
-        if (use == Use.TIME) {
-            return value instanceof String text ? timeTypeOf(text) : MySqlType.UNKNOWN;
-        }
-        // A function on the way may itself convert between text, bytes and times, as UNHEX and DATE_FORMAT do, so such
-        // values are left as they are.
-        boolean converts = switch (type.family()) {
-            case BYTES, GEOMETRY -> MySqlBytesEncoder.isUuidFor(type, value);
-            case TEXT, OTHER ->
-                !ConnectValues.isBytes(value)
-                        && !LogicalType.of(selected.schema()).isTemporal();
-            default -> true;
-        };
-        return converts ? type : MySqlType.UNKNOWN;
-    }
-
     private boolean becomesNull(Object value) {
         return !nullIfLiteral.isEmpty()
                 && nullIfLiteral.equals(value instanceof String ? "'" + value + "'" : value.toString());
@@ -320,9 +337,12 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
 
     /**
      * Returns the type for a text that is read as a time. A whole timestamp keeps its date even if the type is TIME,
-     * and a time of day is converted only for that type. Any other text is left to the server.
+     * and a time of day is converted only for that type. Any other value is left to the server.
      */
-    private MySqlType timeTypeOf(String text) {
+    private MySqlType timeTypeOf(SelectedValue value) {
+        if (becomesNull(value.value()) || !(value.value() instanceof String text)) {
+            return MySqlType.UNKNOWN;
+        }
         if (MySqlTimeEncoder.isTimestamp(text)) {
             return type.family() == MySqlType.Family.TIME ? DATETIME : type;
         }
