@@ -69,11 +69,12 @@ public record RecordEvidence(
         Context context) {
 
     /**
-     * What other records and earlier configurations add to a record's evidence. It is filled in after the record has
-     * been looked up.
+     * What other records and earlier configurations add to a record's evidence. A command sets only the fields that it
+     * needs, so the record's state can change until the command has run its comparisons and searches. The search for a
+     * later record reads {@link #unversionedRow}, and so must run after that is set.
      */
     static final class Context {
-        /** {@link ConfigHistory} sets this if an earlier configuration explains why the target lacks the effect. */
+        /** This is set at creation if an earlier configuration explains why the target lacks the effect. */
         Optional<Judgement> byConfigHistory = Optional.empty();
 
         /** {@link SharedIdComparison} sets this if an earlier record has the same event id. */
@@ -109,38 +110,40 @@ public record RecordEvidence(
     private static final Duration LONGEST_DISMISSAL = CLOCK_SKEW.multipliedBy(10);
 
     /** Collects the evidence for a record, with the value that an operator has given it in place of the topic's. */
-    static RecordEvidence of(SinkEvidence sink, InspectedRecord record, Optional<byte[]> correction) {
+    static RecordEvidence of(SinkEvidence sink, InspectedRecord original, Optional<byte[]> correction) {
         InspectedRecord corrected = correction
-                .map(value -> RecordPosition.withValue(record.raw(), value))
+                .map(value -> RecordPosition.withValue(original.raw(), value))
                 .map(raw -> sink.source().lookUp(List.of(raw)).get(0))
-                .orElse(record);
+                .orElse(original);
         // The fingerprint costs a checksum, and serves only to find decisions and dead letters, which most sinks lack.
         boolean needsFingerprint =
                 !sink.decisions().all().isEmpty() || !sink.queue().isEmpty();
         Optional<String> fingerprint =
-                needsFingerprint ? Optional.of(DeadLetter.fingerprint(record.raw())) : Optional.empty();
-        Optional<String> id = record.id().or(corrected::id);
+                needsFingerprint ? Optional.of(DeadLetter.fingerprint(original.raw())) : Optional.empty();
+        Optional<String> id = original.id().or(corrected::id);
         Context context = new Context();
-        context.byConfigHistory = sink.source().configHistory().judge(record, sink.offsets());
-        if (sink.offsets().of(record.position()) == ReadState.COMMITTED_PAST
+        context.byConfigHistory = sink.source().configHistory().judge(original, sink.offsets());
+        if (sink.offsets().of(original.position()) == ReadState.COMMITTED_PAST
                 && fingerprint.flatMap(sink.queue()::rejection).isEmpty()) {
-            sink.source().configHistory().warnIfUnreadable(record.evidence().finding());
+            sink.source().configHistory().warnIfUnreadable(original.evidence().finding());
         }
+        // The original's evidence is kept for asRead(), which a replay needs. The other rules use the corrected one's.
+        InspectedRecord inKafka = new InspectedRecord(
+                original.raw(),
+                id,
+                original.evidence(),
+                original.unreadable(),
+                corrected.content(),
+                corrected.filtered());
         return new RecordEvidence(
                 sink,
-                Optional.of(new InspectedRecord(
-                        record.raw(),
-                        id,
-                        record.evidence(),
-                        record.unreadable(),
-                        corrected.content(),
-                        corrected.filtered())),
+                Optional.of(inKafka),
                 id,
                 correction,
-                corrected.evidence(),
+                /* target= */ corrected.evidence(),
                 sink.decisions().about(fingerprint, id),
                 fingerprint.flatMap(known -> sink.decisions().latestRejection(known, sink.queue())),
-                sink.offsets().of(record.position()),
+                sink.offsets().of(original.position()),
                 context);
     }
 
@@ -167,18 +170,6 @@ public record RecordEvidence(
         return correction.map(value -> RecordPosition.withValue(raw(), value)).orElse(raw());
     }
 
-    /**
-     * Returns the evidence without the record's value, to save memory, unless the decision that a replay stores will
-     * need the value's checksum.
-     */
-    RecordEvidence withoutValue() {
-        Optional<InspectedRecord> small = inKafka.map(InspectedRecord::withoutValue);
-        return isOutdatedByReplay()
-                ? this
-                : new RecordEvidence(
-                        sink, small, id, Optional.empty(), target, decisions, rejection, readState, context);
-    }
-
     /** Returns what the target shows of the record as a task would read it, without a correction. */
     Evidence asRead() {
         return inspected()
@@ -195,44 +186,24 @@ public record RecordEvidence(
         return id.flatMap(known -> sink.source().consumerName());
     }
 
-    /** Returns the conclusion from this evidence: the record's state, such as applied or dismissed, and the reason. */
-    public Judgement judgement() {
-        return Judgement.of(this);
-    }
+    // What the offsets show.
 
-    public RecordState state() {
-        return judgement().state();
-    }
-
-    public String why() {
-        return judgement().why();
+    /** Returns whether the sink has committed past the record, or Kafka has removed the record. */
+    public boolean isCommittedPast() {
+        return readState == ReadState.COMMITTED_PAST || readState == ReadState.EXPIRED;
     }
 
     /**
-     * Returns whether the sink has committed past the record, and the target lacks the claim, delivery or document that
-     * it should have.
+     * Returns whether the sink has yet to read the record for the first time, unless a task has read it without
+     * committing.
      */
-    public boolean isMissing() {
-        return judgement().gap() == Judgement.Gap.MISSING;
+    boolean isUnread() {
+        // If the sink's table has rows, but only younger ones than the record, the sink has run and lost its offsets.
+        boolean hasRunBefore = shows(Finding.UNCOVERED) && target.at().isPresent();
+        return readState == ReadState.UNCOMMITTED || (readState == ReadState.STARTING && !hasRunBefore);
     }
 
-    /** Returns whether the record has a dead letter, and has since neither had its effect nor been dismissed. */
-    public boolean isOpen() {
-        return rejection.isPresent() && !state().isDone() && state() != RecordState.DISMISSED;
-    }
-
-    /** Returns when the target recorded the event, or else when an operator dismissed or wrote the record. */
-    public Optional<Instant> at() {
-        // With UNCOVERED, the target's time is that of the table's first row, and not that of this event.
-        if (target.at().isPresent() && !shows(Finding.UNCOVERED)) {
-            return target.at();
-        }
-        Optional<Decision> decision = lastWriteOrDismissal();
-        if (decision.isPresent() && (state() == RecordState.DISMISSED || state() == RecordState.APPLIED)) {
-            return Optional.of(decision.get().at());
-        }
-        return Optional.empty();
-    }
+    // What the target shows.
 
     boolean shows(Finding finding) {
         return target.finding() == finding;
@@ -260,12 +231,12 @@ public record RecordEvidence(
 
     /** Returns whether the sink would drop the record as a duplicate or as stale if the CLI wrote it now. */
     public boolean wouldBeDropped() {
-        return target.finding().isDone() || shows(Finding.DELETED);
+        return hasEventOrItsVersion(target.finding()) || shows(Finding.DELETED);
     }
 
-    /** Returns whether the record is superseded only because the target's document has a higher version. */
-    public boolean hasNewerDocument() {
-        return shows(Finding.SUPERSEDED) && state() == RecordState.SUPERSEDED;
+    /** A newer version counts too, so the findings are APPLIED, OTHER_CONTENT and SUPERSEDED. */
+    private static boolean hasEventOrItsVersion(Finding finding) {
+        return finding.isDone();
     }
 
     /** Returns the error with which the sink would reject {@link #recordToWrite} as invalid. */
@@ -276,13 +247,6 @@ public record RecordEvidence(
     /** Returns whether the target would take the record although a later one has written or deleted its document. */
     boolean mayPassVersionCheck() {
         return shows(Finding.ABSENT_OR_DELETED) || shows(Finding.REPLACEABLE);
-    }
-
-    /** Returns whether the record's state depends on whether a later record has deleted or replaced its document. */
-    boolean dependsOnLaterRecord() {
-        return mayPassVersionCheck()
-                && (state() == RecordState.NOT_APPLIED
-                        || (shows(Finding.REPLACEABLE) && state() == RecordState.NOT_READ_YET));
     }
 
     /** Returns whether the record's row has no version, or was deleted by a later record that has left none. */
@@ -309,32 +273,44 @@ public record RecordEvidence(
         return context.overwrites || !rowIsAbsent() || wasRejectedByAnotherSink;
     }
 
-    /**
-     * Returns whether a replay may give the record its effect, after which its dead letter or its last decision would
-     * mislead.
-     */
-    public boolean isOutdatedByReplay() {
-        Finding finding = asRead().finding();
-        boolean hasDeadLetterOrDecision = rejection.isPresent() || !decisions.isEmpty();
-        boolean replayWouldIgnoreIt = finding.isDone() || finding == Finding.INVALID || finding == Finding.FILTERED;
-        return hasDeadLetterOrDecision && !replayWouldIgnoreIt && !state().isDone();
-    }
-
     /** Returns whether the target would show nothing even if the record had had its effect. */
     boolean targetIsSilent() {
         return switch (target.finding()) {
-            case APPLIED,
-                    OTHER_CONTENT,
-                    REPLACEABLE,
-                    SUPERSEDED,
-                    IN_DOUBT,
-                    NOT_APPLIED,
-                    ABSENT,
-                    ABSENT_OR_DELETED,
-                    DELETED -> false;
+            // The target has the event, a version of its row or document, or an attempt to send it.
+            case APPLIED, OTHER_CONTENT, REPLACEABLE, SUPERSEDED, IN_DOUBT -> false;
+            // The target was searched for the claim or the document, and lacks it.
+            case NOT_APPLIED, ABSENT, ABSENT_OR_DELETED, DELETED -> false;
+            // The sink doesn't write the record, so only a claim could show an earlier effect.
             case INVALID, FILTERED -> consumerName().isEmpty();
-            case UNCOVERED, REPEATABLE, OVERWRITES, UNPROTECTED, TOO_OLD, STOPS_TASK -> true;
+            // The record is older than all claims, or too old for the sink.
+            case UNCOVERED, TOO_OLD, STOPS_TASK -> true;
+            // The sink records nothing.
+            case REPEATABLE, OVERWRITES, UNPROTECTED -> true;
         };
+    }
+
+    // What the decisions and the dead letter show.
+
+    Optional<Decision> last(Predicate<Decision> condition) {
+        return decisions.stream().filter(condition).reduce((first, second) -> second);
+    }
+
+    Optional<Decision> lastDecision() {
+        return last(decision -> true);
+    }
+
+    boolean hasDecision(Predicate<Decision> condition) {
+        return decisions.stream().anyMatch(condition);
+    }
+
+    /** Returns the last finished decision to write the record or to dismiss it. */
+    Optional<Decision> lastWriteOrDismissal() {
+        return last(Decision::isFinishedWriteOrDismissal);
+    }
+
+    /** Returns the record's dismissal, unless a later write has revoked it. */
+    public Optional<Decision> dismissal() {
+        return lastWriteOrDismissal().filter(decision -> decision.kind() == Kind.DISMISSED);
     }
 
     /**
@@ -370,43 +346,6 @@ public record RecordEvidence(
         return decision.kind().writes()
                 && !decision.lacksDetails()
                 && !decision.eventId().equals(id);
-    }
-
-    /** Returns whether the sink has committed past the record, or Kafka has removed the record. */
-    public boolean isCommittedPast() {
-        return readState == ReadState.COMMITTED_PAST || readState == ReadState.EXPIRED;
-    }
-
-    /**
-     * Returns whether the sink has yet to read the record for the first time, unless a task has read it without
-     * committing.
-     */
-    boolean isUnread() {
-        // If the sink's table has rows, but only younger ones than the record, the sink has run and lost its offsets.
-        boolean hasRunBefore = shows(Finding.UNCOVERED) && target.at().isPresent();
-        return readState == ReadState.UNCOMMITTED || (readState == ReadState.STARTING && !hasRunBefore);
-    }
-
-    Optional<Decision> last(Predicate<Decision> condition) {
-        return decisions.stream().filter(condition).reduce((first, second) -> second);
-    }
-
-    Optional<Decision> lastDecision() {
-        return last(decision -> true);
-    }
-
-    boolean hasDecision(Predicate<Decision> condition) {
-        return decisions.stream().anyMatch(condition);
-    }
-
-    /** Returns the last finished decision to write the record or to dismiss it. */
-    Optional<Decision> lastWriteOrDismissal() {
-        return last(Decision::isFinishedWriteOrDismissal);
-    }
-
-    /** Returns the record's dismissal, unless a later write has revoked it. */
-    public Optional<Decision> dismissal() {
-        return lastWriteOrDismissal().filter(decision -> decision.kind() == Kind.DISMISSED);
     }
 
     /**
@@ -449,25 +388,16 @@ public record RecordEvidence(
     }
 
     /**
-     * Returns whether the record is known to have had no effect. If the target records nothing, only an unreadable
-     * record is.
-     */
-    boolean certainlyHadNoEffect() {
-        return state().hadNoEffect()
-                && (shows(Finding.INVALID) || (!targetIsSilent() && !hadAnotherId()))
-                && !hasDecision(decision -> decision.kind().writes());
-    }
-
-    /**
      * Returns whether a dead letter says that the service may have carried out the request, and the delivery table
-     * doesn't deny it. A row that shows only a rejected attempt doesn't deny it if the service knows the idempotency
-     * key, because an earlier request may have left no row.
+     * doesn't deny it.
      */
     boolean mayBeDelivered() {
+        boolean tableDeniesEffect = shows(Finding.ABSENT);
         return switch (rejection.map(Rejection::doubt).orElse(Rejection.Doubt.NONE)) {
             case NONE -> false;
-            case UNCLEAR_RESPONSE -> !shows(Finding.ABSENT);
-            case KNOWN_KEY -> !shows(Finding.ABSENT) || target.rejected();
+            case UNCLEAR_RESPONSE -> !tableDeniesEffect;
+            // The service knows the idempotency key, so a rejected attempt may follow a request that has left no row.
+            case KNOWN_KEY -> !tableDeniesEffect || target.rejected();
         };
     }
 
@@ -482,10 +412,14 @@ public record RecordEvidence(
         return last(decision -> decision.kind() == Kind.SKIPPED).filter(this::showsNoEffectAfter);
     }
 
-    /** A missing row shows that only if the event id and the consumer name are still those of the skip. */
+    /**
+     * The skip itself says that the sink didn't write the record, so a missing claim is enough here, even if the record
+     * is older than all claims ({@code UNCOVERED}). But the event id and the consumer name must still be those of the
+     * skip.
+     */
     private boolean showsNoEffectAfter(Decision skip) {
-        boolean lacksRow = shows(Finding.NOT_APPLIED) || shows(Finding.UNCOVERED);
-        return shows(Finding.INVALID) || shows(Finding.ABSENT) || (lacksRow && hasIdAndConsumerOf(skip));
+        boolean lacksClaim = shows(Finding.NOT_APPLIED) || shows(Finding.UNCOVERED);
+        return shows(Finding.INVALID) || shows(Finding.ABSENT) || (lacksClaim && hasIdAndConsumerOf(skip));
     }
 
     /**
@@ -517,5 +451,96 @@ public record RecordEvidence(
         }
         Instant latest = dismissal.at().plus(dismissal.finished() ? tolerance : LONGEST_DISMISSAL);
         return target.at().filter(latest::isBefore).isEmpty();
+    }
+
+    // The conclusions. Each method below runs Judgement, which may therefore call only the methods above.
+
+    /** Returns the conclusion from this evidence: the record's state, such as applied or dismissed, and the reason. */
+    public Judgement judgement() {
+        return Judgement.of(this);
+    }
+
+    /**
+     * Returns what became of the record. The state {@code isDone} if the record is applied, a duplicate, conflicting or
+     * superseded. It {@code hadNoEffect} if the record is failed, filtered, rejected, dismissed or not applied.
+     */
+    public RecordState state() {
+        return judgement().state();
+    }
+
+    public String why() {
+        return judgement().why();
+    }
+
+    /**
+     * Returns whether the sink has committed past the record, and the target lacks the claim, delivery or document that
+     * it should have.
+     */
+    public boolean isMissing() {
+        return judgement().gap() == Judgement.Gap.MISSING;
+    }
+
+    /** Returns whether the record has a dead letter, and has since neither had its effect nor been dismissed. */
+    public boolean isOpen() {
+        return rejection.isPresent() && !state().isDone() && state() != RecordState.DISMISSED;
+    }
+
+    /** Returns when the target recorded the event, or else when an operator dismissed or wrote the record. */
+    public Optional<Instant> at() {
+        // With UNCOVERED, the target's time is that of the table's first row, and not that of this event.
+        if (target.at().isPresent() && !shows(Finding.UNCOVERED)) {
+            return target.at();
+        }
+        Optional<Decision> decision = lastWriteOrDismissal();
+        if (decision.isPresent() && (state() == RecordState.DISMISSED || state() == RecordState.APPLIED)) {
+            return Optional.of(decision.get().at());
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether the record is superseded only because the target's document has a higher version. */
+    public boolean hasNewerDocument() {
+        return shows(Finding.SUPERSEDED) && state() == RecordState.SUPERSEDED;
+    }
+
+    /** Returns whether the record's state depends on whether a later record has deleted or replaced its document. */
+    boolean dependsOnLaterRecord() {
+        return mayPassVersionCheck()
+                && (state() == RecordState.NOT_APPLIED
+                        || (shows(Finding.REPLACEABLE) && state() == RecordState.NOT_READ_YET));
+    }
+
+    /**
+     * Returns whether the record is known to have had no effect. If the target records nothing, only an unreadable
+     * record is.
+     */
+    boolean certainlyHadNoEffect() {
+        return state().hadNoEffect()
+                && (shows(Finding.INVALID) || (!targetIsSilent() && !hadAnotherId()))
+                && !hasDecision(decision -> decision.kind().writes());
+    }
+
+    /**
+     * Returns whether a replay may give the record its effect, after which its dead letter or its last decision would
+     * mislead.
+     */
+    public boolean isOutdatedByReplay() {
+        Finding finding = asRead().finding();
+        boolean hasDeadLetterOrDecision = rejection.isPresent() || !decisions.isEmpty();
+        boolean replayWouldIgnoreIt =
+                hasEventOrItsVersion(finding) || finding == Finding.INVALID || finding == Finding.FILTERED;
+        return hasDeadLetterOrDecision && !replayWouldIgnoreIt && !state().isDone();
+    }
+
+    /**
+     * Returns the evidence without the record's value, to save memory, unless the decision that a replay stores will
+     * need the value's checksum.
+     */
+    RecordEvidence withoutValue() {
+        Optional<InspectedRecord> small = inKafka.map(InspectedRecord::withoutValue);
+        return isOutdatedByReplay()
+                ? this
+                : new RecordEvidence(
+                        sink, small, id, Optional.empty(), target, decisions, rejection, readState, context);
     }
 }

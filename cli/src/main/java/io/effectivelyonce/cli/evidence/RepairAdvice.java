@@ -10,32 +10,32 @@ import java.util.stream.Stream;
  * Says which subcommand repairs a record, and which risk of writing the record from the CLI the operator must accept
  * with --force. Each risk is a text for the operator, and is empty if there is none.
  *
- * <p>The rules use these terms of {@link RecordEvidence}:
- *
- * <ul>
- *   <li>A record is <i>open</i> if it has a dead letter, and has since neither had its effect nor been dismissed.
- *   <li>It is <i>missing</i> if the sink has committed past it, and the target lacks the row or document that it should
- *       have.
- *   <li>It has a <i>consumer name</i> if the sink would store its event id in a table. That row is a <i>claim</i> in
- *       the JDBC sink, and a delivery in the HTTP and mail sinks.
- *   <li>A <i>decision</i> is an operator's write, dismissal, skip or replay, which the CLI has stored.
- *       {@code record.decisions()} has those about this record or its event, and {@code record.sink().decisions()} all
- *       of the sink's.
- *   <li>A {@link Finding}, which {@code record.shows} tests, is what the target alone shows. For example,
- *       {@code ABSENT} means that it shows that the effect is absent, and {@code UNPROTECTED} that the sink records
- *       nothing.
- *   <li>A {@link RecordState} is the conclusion from the finding, the dead letters, the decisions and the offsets. As a
- *       state, {@code NOT_APPLIED} says that the effect is absent; as a finding, only that the table lacks the event
- *       id.
- *   <li>A {@link ReadState} is the record's place in relation to the committed offset, and a {@link ReplayEffect} is
- *       what would happen if a task read the record now.
- * </ul>
+ * <p>{@code record.shows} tests a {@link Finding}, which is what the target alone shows. {@code record.state()} is the
+ * conclusion from that finding, the dead letters, the offsets and the <i>decisions</i>, which are the operators' stored
+ * writes, dismissals, skips and replays. A record has a <i>consumer name</i> if the sink would store its event id in a
+ * table, and that row is its <i>claim</i>.
  */
 public record RepairAdvice(RecordEvidence record) {
+    /** The subcommand that the operator should run next. Both the remedy and its precaution follow from it. */
+    private enum Step {
+        LIST_UNKNOWN,
+        SKIP,
+        PREVIEW,
+        REDRIVE,
+        REPLAY,
+        DISMISS,
+        REAPPLY,
+        NONE
+    }
+
     private static final String MAY_REPEAT = "it may have had its effect: ";
+    private static final String LOOK_AT_INVALID_RECORD =
+            "look at the target, and at the record with --values. Go on only if the effect is there or is not wanted";
 
     /** Returns the risk of writing the record with its correction, after the records that followed it. */
     public Optional<String> riskOfWriting() {
+        // The sink would drop such a record as a duplicate or as stale, filter it out or reject it, and so write
+        // nothing.
         if (record.wouldBeDropped() || record.shows(Finding.FILTERED) || record.shows(Finding.INVALID)) {
             return Optional.empty();
         }
@@ -86,7 +86,8 @@ public record RepairAdvice(RecordEvidence record) {
 
     private Optional<String> riskBeforeItIsRead() {
         boolean unread = record.state() == RecordState.NOT_READ_YET;
-        if (record.context().overwrites && !record.isCommittedPast()) {
+        boolean dependsOnOrderOfKey = record.context().overwrites;
+        if (dependsOnOrderOfKey && !record.isCommittedPast()) {
             return Optional.of(
                     "earlier records of its key may undo it: its offset is not committed; wait until the sink has committed it");
         }
@@ -117,20 +118,29 @@ public record RepairAdvice(RecordEvidence record) {
 
     private Optional<String> riskOfSecondEffect() {
         if (tableLacksEventId()) {
-            ReplayEffect effect = ReplayEffect.ifTargetLacksIt(record);
-            if (effect.verdict == ReplayEffect.Verdict.SAFE) {
-                return Optional.empty();
-            }
-            return Optional.of(MAY_REPEAT
-                    + (effect == ReplayEffect.REPEAT ? record.target().reason() : effect.why(record)));
+            return riskWithoutClaim();
         }
         // That the sink sends idempotency keys today doesn't show that an earlier request had one, unless the CLI
         // itself sent it.
         boolean hasIdempotencyKey = record.target().protectedUntil().isPresent();
+        // A record had no effect if it is failed, filtered, rejected, dismissed or not applied.
         if (hasIdempotencyKey && !record.state().hadNoEffect() && !wasInterruptedInCli()) {
             return Optional.of(MAY_REPEAT + record.why());
         }
         return Optional.empty();
+    }
+
+    /**
+     * A missing claim doesn't prove that the record had no effect, for example if its id has changed. A write by the
+     * CLI then has the same risk as a replay, so the rule for replays decides.
+     */
+    private Optional<String> riskWithoutClaim() {
+        ReplayEffect effect = ReplayEffect.ifTargetLacksIt(record);
+        if (effect.verdict == ReplayEffect.Verdict.SAFE) {
+            return Optional.empty();
+        }
+        boolean isKnownToBeApplied = effect == ReplayEffect.REPEAT;
+        return Optional.of(MAY_REPEAT + (isKnownToBeApplied ? record.target().reason() : effect.why(record)));
     }
 
     /** Returns whether the CLI was interrupted while it wrote the record, and the target doesn't show the result. */
@@ -169,65 +179,88 @@ public record RepairAdvice(RecordEvidence record) {
         return !record.shows(Finding.INVALID) && !record.shows(Finding.ABSENT) && !record.shows(Finding.IN_DOUBT);
     }
 
-    /**
-     * Returns what the operator must check before running the {@link #remedy}, if the evidence doesn't show that the
-     * remedy is right. Each case names the subcommand that it accompanies, and must change together with that case of
-     * {@link #remedy}.
-     */
-    public Optional<String> precaution(String connector) {
-        if (record.state() == RecordState.FAILED) { // skip
-            return Optional.of("repair the cause and restart the task, if you can. A skipped record has no effect");
+    private Step nextStep() {
+        if (record.shows(Finding.IN_DOUBT)) {
+            return Step.LIST_UNKNOWN;
         }
-        if (isLostByIndex()) { // replay
-            return Optional.of(
-                    "go on only if nobody has deleted documents on purpose. An index refuses a deleted one for the"
-                            + " time of its index.gc_deletes: wait that long, or lower it meanwhile. The replay is for a"
-                            + " restored index, and needs --force if the sink deletes documents");
+        if (record.state() == RecordState.FAILED) {
+            return Step.SKIP;
         }
-        if (record.isMissing() && record.invalid().isPresent()) { // dismiss, or redrive if it is also open
-            return Optional.of(
-                    "look at the target, and at the record with --values. Go on only if the effect is there or is not wanted");
+        if (record.state() == RecordState.CONFLICTING) {
+            return Step.PREVIEW;
         }
-        if (record.isOpen() && record.invalid().isPresent() && riskOfRedriving().isEmpty()) { // redrive
-            return Optional.of(
-                    "it would be rejected again. Correct the connector, or write the corrected value to a file"
-                            + " and add --value-file FILE");
+        // An open record has a dead letter, and has since neither had its effect nor been dismissed.
+        if (record.isOpen()) {
+            return Step.REDRIVE;
         }
-        if (riskOfRedriving().isPresent() && isOpenOrMissingWithoutDoubt()) { // redrive or reapply
-            return Optional.of("look at the target. Only if the effect is absent and still wanted, add --force to "
-                    + (record.isOpen() ? "redrive" : "reapply")
-                    + ". Otherwise run only this: effectively-once dead-letters dismiss " + connector + " --record "
-                    + record.position());
+        if (isLostByIndex()) {
+            return Step.REPLAY;
         }
-        return Optional.empty();
-    }
-
-    /** A record in doubt is left out, because its remedy only lists the requests and so needs no precaution. */
-    private boolean isOpenOrMissingWithoutDoubt() {
-        return (record.isOpen() || record.isMissing()) && !record.shows(Finding.IN_DOUBT);
+        // The sink has committed past a missing record, and the target lacks the row or document that it should have.
+        if (record.isMissing()) {
+            return record.invalid().isPresent() ? Step.DISMISS : Step.REAPPLY;
+        }
+        return Step.NONE;
     }
 
     /**
      * Returns the command line that repairs the record or shows more. It never has --force, so it refuses to do
-     * anything unsafe. The first case that applies decides; see also {@link #precaution}.
+     * anything unsafe.
      */
     public Optional<String> remedy(String connector) {
         String arguments = " " + connector + " --record " + record.position();
-        String command = null;
-        if (record.shows(Finding.IN_DOUBT)) {
-            command = "unknown list " + connector;
-        } else if (record.state() == RecordState.FAILED) {
-            command = "skip " + connector;
-        } else if (record.state() == RecordState.CONFLICTING) {
-            command = "preview" + arguments;
-        } else if (record.isOpen()) {
-            command = "dead-letters redrive" + arguments;
-        } else if (isLostByIndex()) {
-            command = "replay " + connector + " --from beginning";
-        } else if (record.isMissing()) {
-            command = (record.invalid().isPresent() ? "dead-letters dismiss" : "reapply") + arguments;
+        Optional<String> command = switch (nextStep()) {
+            case LIST_UNKNOWN -> Optional.of("unknown list " + connector);
+            case SKIP -> Optional.of("skip " + connector);
+            case PREVIEW -> Optional.of("preview" + arguments);
+            case REDRIVE -> Optional.of("dead-letters redrive" + arguments);
+            case REPLAY -> Optional.of("replay " + connector + " --from beginning");
+            case DISMISS -> Optional.of("dead-letters dismiss" + arguments);
+            case REAPPLY -> Optional.of("reapply" + arguments);
+            case NONE -> Optional.empty();
+        };
+        return command.map(line -> "effectively-once " + line);
+    }
+
+    /**
+     * Returns what the operator must check before running the {@link #remedy}, if the evidence doesn't show that the
+     * remedy is right.
+     */
+    public Optional<String> precaution(String connector) {
+        return switch (nextStep()) {
+            case LIST_UNKNOWN, PREVIEW, NONE -> Optional.empty();
+            case SKIP ->
+                Optional.of("repair the cause and restart the task, if you can. A skipped record has no effect");
+            case REDRIVE -> precautionForRedrive(connector);
+            case REPLAY ->
+                Optional.of(
+                        "go on only if nobody has deleted documents on purpose. An index refuses a deleted one for the"
+                                + " time of its index.gc_deletes: wait that long, or lower it meanwhile. The replay is for a"
+                                + " restored index, and needs --force if the sink deletes documents");
+            case DISMISS -> Optional.of(LOOK_AT_INVALID_RECORD);
+            case REAPPLY -> precautionIfRisky("reapply", connector);
+        };
+    }
+
+    private Optional<String> precautionForRedrive(String connector) {
+        if (record.isMissing() && record.invalid().isPresent()) {
+            return Optional.of(LOOK_AT_INVALID_RECORD);
         }
-        return Optional.ofNullable(command).map(line -> "effectively-once " + line);
+        if (record.invalid().isPresent() && riskOfRedriving().isEmpty()) {
+            return Optional.of(
+                    "it would be rejected again. Correct the connector, or write the corrected value to a file"
+                            + " and add --value-file FILE");
+        }
+        return precautionIfRisky("redrive", connector);
+    }
+
+    private Optional<String> precautionIfRisky(String subcommand, String connector) {
+        if (riskOfRedriving().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("look at the target. Only if the effect is absent and still wanted, add --force to "
+                + subcommand + ". Otherwise run only this: effectively-once dead-letters dismiss " + connector
+                + " --record " + record.position());
     }
 
     /** Returns the remedy for another cause than the one that {@link #remedy} assumes, with that cause. */

@@ -11,20 +11,6 @@ import java.util.Set;
  * the topic, which a task would read, and {@code record.shows} for the value with an operator's correction. A record
  * has a consumer name if the sink stores its event id, which is called a claim.
  *
- * <p>The findings whose names don't explain them are:
- *
- * <ul>
- *   <li>OTHER_CONTENT and REPLACEABLE: the target has the record's version with other contents, which stay or would be
- *       replaced.
- *   <li>NOT_APPLIED and UNCOVERED: the sink's table has no row for the event. With UNCOVERED, all its rows are newer
- *       than the record, so that proves nothing.
- *   <li>ABSENT: the target itself shows that the effect is absent. With ABSENT_OR_DELETED, another record may have
- *       deleted the document.
- *   <li>REPEATABLE, OVERWRITES and UNPROTECTED: the sink records nothing. A second write is then harmless because of an
- *       idempotency key or a version, undoes later events, or has a second effect.
- *   <li>STOPS_TASK: the record is too old, and the sink is set to stop for that.
- * </ul>
- *
  * <p>{@code record.state()} is what has become of the record so far. A <em>rejection</em> is its dead letter. A
  * <em>decision</em> is an operator's stored action on it, such as a write with a corrected value, or a
  * <em>dismissal</em>, after which it is meant to have no effect. A record is <em>unread</em> if the sink has yet to
@@ -101,13 +87,16 @@ public enum ReplayEffect {
     }
 
     private static ReplayEffect byItself(RecordEvidence record) {
-        return switch (record.asRead().finding()) {
-            case APPLIED, OTHER_CONTENT, SUPERSEDED, DELETED -> DUPLICATE;
-            case FILTERED -> FILTERED;
-            case TOO_OLD -> TOO_OLD;
-            case STOPS_TASK -> record.isUnread() ? INVALID : STOP;
-            case INVALID -> record.isUnread() ? INVALID : ofInvalid(record);
-            case IN_DOUBT -> record.isUnread() ? FIRST : IN_DOUBT;
+        Finding finding = record.asRead().finding();
+        return switch (finding) {
+            // The target has the event, its version or a newer one, or lacks the document that the record deletes.
+            case APPLIED, OTHER_CONTENT, SUPERSEDED, DELETED -> ReplayEffect.DUPLICATE;
+            case FILTERED -> ReplayEffect.FILTERED;
+            case TOO_OLD -> ReplayEffect.TOO_OLD;
+            // The record is too old, and the sink is set to stop for that.
+            case STOPS_TASK -> record.isUnread() ? ReplayEffect.INVALID : ReplayEffect.STOP;
+            case INVALID -> record.isUnread() ? ReplayEffect.INVALID : ofInvalid(record);
+            case IN_DOUBT -> record.isUnread() ? ReplayEffect.FIRST : ReplayEffect.IN_DOUBT;
             case NOT_APPLIED, UNCOVERED, ABSENT, ABSENT_OR_DELETED, REPLACEABLE, REPEATABLE, OVERWRITES, UNPROTECTED ->
                 ofWritten(record);
         };
@@ -135,18 +124,26 @@ public enum ReplayEffect {
         if (record.sink().decisions().readError().isPresent()) {
             return MAY_REPEAT;
         }
-        return switch (record.asRead().finding()) {
-            case UNPROTECTED -> record.isCommittedPast() ? REPEAT : UNCOMMITTED;
-            // Nothing bounds how long the sink takes, so the service may forget the idempotency key before the request
-            // is sent.
-            case REPEATABLE -> record.asRead().protectedUntil().isPresent() ? RESENT_WITH_KEY : ofVersioned(record);
-            case OVERWRITES, ABSENT_OR_DELETED, REPLACEABLE -> record.isUnread() ? FIRST : OVERWRITE;
-            // NOT_APPLIED, UNCOVERED and ABSENT remain.
+        Finding finding = record.asRead().finding();
+        return switch (finding) {
+            // The sink records nothing, and nothing else prevents a second effect.
+            case UNPROTECTED -> record.isCommittedPast() ? ReplayEffect.REPEAT : ReplayEffect.UNCOMMITTED;
+            case REPEATABLE -> ofRepeatable(record);
+            // The record would replace a row or document, or bring back one that may have been deleted.
+            case OVERWRITES, ABSENT_OR_DELETED, REPLACEABLE ->
+                record.isUnread() ? ReplayEffect.FIRST : ReplayEffect.OVERWRITE;
+            // The claim is missing (NOT_APPLIED, UNCOVERED), or the target shows that the effect is (ABSENT).
             default -> ifTargetLacksIt(record);
         };
     }
 
-    private static ReplayEffect ofVersioned(RecordEvidence record) {
+    /** The sink records nothing, but an idempotency key or else a version is meant to make a second write harmless. */
+    private static ReplayEffect ofRepeatable(RecordEvidence record) {
+        boolean hasIdempotencyKey = record.asRead().protectedUntil().isPresent();
+        if (hasIdempotencyKey) {
+            // Nothing bounds how long the sink takes, so the service may forget the key before the request is sent.
+            return RESENT_WITH_KEY;
+        }
         return record.lacksVersionInTarget() ? OVERWRITE : DUPLICATE;
     }
 
@@ -155,20 +152,24 @@ public enum ReplayEffect {
         if (wasRejectedBeforeTheTable(record) || record.hadAnotherId()) {
             return MAY_REPEAT;
         }
-        return switch (record.state()) {
-            case REJECTED -> TRIED_AGAIN;
+        RecordState state = record.state();
+        return switch (state) {
+            case REJECTED -> ReplayEffect.TRIED_AGAIN;
             // If the delivery table shows a rejected attempt, the sink would send the request again.
-            case UNKNOWN -> record.target().rejected() ? RESENT_WITH_KEY : IN_DOUBT;
-            case NOT_READ_YET, FAILED, NOT_APPLIED, DISMISSED -> FIRST;
-            case APPLIED -> REPEAT;
-            default -> record.shows(Finding.ABSENT) ? FIRST : MAY_REPEAT;
+            case UNKNOWN -> record.target().rejected() ? ReplayEffect.RESENT_WITH_KEY : ReplayEffect.IN_DOUBT;
+            // These records have had no effect. That a dismissed one should have none is for the callers to check.
+            case NOT_READ_YET, FAILED, NOT_APPLIED, DISMISSED -> ReplayEffect.FIRST;
+            case APPLIED -> ReplayEffect.REPEAT;
+            // A missing claim alone doesn't rule out an earlier effect, so the target must show that it is absent.
+            case CANNOT_KNOW, DUPLICATE, CONFLICTING, SUPERSEDED, FILTERED ->
+                record.shows(Finding.ABSENT) ? ReplayEffect.FIRST : ReplayEffect.MAY_REPEAT;
         };
     }
 
     /**
      * The delivery table, in which the HTTP and mail sinks record their requests, has a row for each request that was
-     * rejected while the table was in use. So a request that is older than all rows was rejected before that, and
-     * nothing shows whether it was sent again since.
+     * rejected while the table was in use. So a request that is older than all rows ({@code UNCOVERED}) was rejected
+     * before that, and nothing shows whether it was sent again since.
      */
     private static boolean wasRejectedBeforeTheTable(RecordEvidence record) {
         return record.shows(Finding.UNCOVERED) && record.rejection().isPresent() && mayHaveMadeRequest(record);
@@ -186,10 +187,11 @@ public enum ReplayEffect {
      * tasks otherwise write in order.
      */
     static boolean isWrittenLate(RecordEvidence record) {
-        // Even an unread record comes late if an operator has acted on it, for example before the offsets moved back.
+        // The state NOT_READ_YET is narrower than isUnread(): it excludes a record that has a dead letter or stops its
+        // task. Even with that state, a record comes late if an operator has acted on it.
         return record.consumerName().isPresent()
                 && UNCLAIMED.contains(record.asRead().finding())
-                && record.invalid().isEmpty()
+                && !record.shows(Finding.INVALID)
                 && (record.state() != RecordState.NOT_READ_YET
                         || !record.decisions().isEmpty());
     }
@@ -243,11 +245,13 @@ public enum ReplayEffect {
         };
     }
 
+    /** {@link ReplayPlan} also counts a record as OVERWRITE if its own effect {@link #trustsOtherVersions}. */
     private static String whyOverwrites(RecordEvidence record) {
         if (record.lacksVersionInTarget()) {
             return "no version protects its row, as after a switch from another sink";
         }
-        return of(record).trustsOtherVersions(record)
+        ReplayEffect ownEffect = of(record);
+        return ownEffect.trustsOtherVersions(record)
                 ? "version.from has changed since, so the stored versions don't protect against it"
                 : record.asRead().reason();
     }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,19 +41,12 @@ import org.apache.kafka.common.TopicPartition;
  * <p>Such a <em>later record</em> shows that a record without an effect was superseded, or that writing it now would
  * undo something. A {@link LaterRecordSearch} collects records with {@code add}, which returns whether the record
  * overwrites anything and so was included. When it finishes, it reads the topics and stores what it finds in each
- * record's evidence. It searches {@link Among#ALL} records, or only the {@link Among#CLAIMED} ones.
+ * record's evidence.
  *
  * <p>A <em>decision</em> is the stored record of a repair, such as a skip, a dismissal or a corrected value. A
  * {@link Finding} says what the sink's target shows of a record. A sink has a consumer name if it stores claims.
  */
 public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions decisions, DeadLetterQueue queue) {
-
-    /**
-     * A version fails to protect a row in two ways. A row without a version is OVERWRITTEN by any record, and a deleted
-     * row whose delete isn't remembered is INSERTED again.
-     */
-    private static final Set<UnversionedRow> OVERWRITTEN_OR_INSERTED =
-            Set.of(UnversionedRow.OVERWRITTEN, UnversionedRow.INSERTED);
 
     /** Prepares for checking any records of the sink, and keeps the contents of no dead letter. */
     public SinkEvidence(Sink sink) {
@@ -113,12 +107,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     private List<RecordEvidence> assess(
             List<ConsumerRecord<byte[], byte[]>> records, Predicate<TopicPartition> isSearched) {
         List<RecordEvidence> all = gather(records);
-        SharedIdComparison ids = new SharedIdComparison();
-        // The record that has made a claim must be compared first, so those that can't have made it go to the end.
-        all.stream()
-                .sorted(Comparator.comparing(SharedIdComparison::comesLast)
-                        .thenComparing(SharedIdComparison::followsItsClaim))
-                .forEach(ids::compare);
+        compareSharedIds(all);
         LaterRecordSearch search = LaterRecordSearch.withoutWriting(this);
         all.stream().filter(RecordEvidence::dependsOnLaterRecord).forEach(record -> search.add(record, Among.ALL));
         search.finishIn(isSearched);
@@ -126,14 +115,30 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     }
 
     /**
+     * The first record that is compared for an id counts as the one that has made the claim. So the records that were
+     * rejected or skipped ({@code comesLast}) go to the end. Before them go those that are newer than their claim
+     * ({@code followsItsClaim}). The others keep their order.
+     */
+    private static void compareSharedIds(List<RecordEvidence> records) {
+        SharedIdComparison ids = new SharedIdComparison();
+        records.stream()
+                .sorted(Comparator.comparing(SharedIdComparison::comesLast)
+                        .thenComparing(SharedIdComparison::followsItsClaim))
+                .forEach(ids::compare);
+    }
+
+    /**
      * Adds to each record's evidence the later record that it would undo if the CLI wrote all of these records. The CLI
      * must write those of a partition in offset order.
      */
     public void prepareWriting(List<RecordEvidence> records) {
-        UnversionedRow.lookUp(records, source, OVERWRITTEN_OR_INSERTED);
+        // This stores in each record's evidence whether its row lacks a version, which the search needs to know.
+        UnversionedRow.lookUp(records, source, EnumSet.allOf(UnversionedRow.class));
         Set<RecordPosition> written =
                 records.stream().map(RecordEvidence::position).collect(Collectors.toSet());
-        LaterRecordSearch search = new LaterRecordSearch(this, record -> written.contains(record.position()));
+        // A later record that the CLI writes after this one isn't undone, so the search must know what will be written.
+        LaterRecordSearch search =
+                new LaterRecordSearch(this, /* isWritten= */ record -> written.contains(record.position()));
         records.forEach(record -> search.add(record, Among.ALL));
         search.finish();
     }
@@ -228,37 +233,15 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     /** Returns the same plan for a repair that moves the offset past some open dead letters without writing them. */
     public ReplayPlan planReading(
             List<OffsetRange> ranges, Predicate<RecordEvidence> isLeftOpen, Consumer<RecordEvidence> action) {
-        ReplayPlan plan = new ReplayPlan();
-        // Without claims, an absent row comes back only for a while, because the sink repeats its later delete too.
-        Set<UnversionedRow> harmful =
-                source.consumerName().isPresent() ? OVERWRITTEN_OR_INSERTED : Set.of(UnversionedRow.OVERWRITTEN);
-        Predicate<RecordEvidence> isWrittenByReplay = record -> ReplayEffect.isWrittenLate(record)
-                && ReplayEffect.isCertainlyFirst(record)
-                && ranges.stream().anyMatch(range -> range.contains(record.position()));
-        LaterRecordSearch search = new LaterRecordSearch(this, isWrittenByReplay);
-        new RangeReader(this, search, action.andThen(record -> plan.add(record, isLeftOpen)))
-                .beforeJudging(batch -> UnversionedRow.lookUp(batch, source, harmful))
-                .addingToSearch(record -> addToReplaySearch(record, search))
-                .read(ranges);
-        return plan;
+        return new ReplayPlanner(this, ranges).plan(isLeftOpen, action);
     }
 
     /**
-     * Adds the record to the search if it needs a later record, and returns whether it was added.
+     * Reads like {@link #read}. The reader gives a record to the action at once, unless it is postponed or added to the
+     * search. The reader also finishes the search, and then gives the action the added records.
      *
-     * <p>A record is <em>written late</em> if the sink would write it now, after it has already read later ones. If it
-     * is <em>certainly first</em>, which means that it has had no effect yet, it can undo any later record. Otherwise
-     * it can undo only one with a claim: a later record without a claim shows that the sink's ids have changed, so the
-     * sink applies that record again too.
+     * @param postpone gets each record whose id is new to this read, and returns true if the caller judges it later
      */
-    private static boolean addToReplaySearch(RecordEvidence record, LaterRecordSearch search) {
-        if (ReplayEffect.isWrittenLate(record)) {
-            return search.add(record, ReplayEffect.isCertainlyFirst(record) ? Among.ALL : Among.CLAIMED);
-        }
-        return record.dependsOnLaterRecord() && search.add(record, Among.ALL);
-    }
-
-    /** @param postpone gets each record whose id is new to this read, and returns true if the caller judges it later */
     void readPostponing(List<OffsetRange> ranges, Predicate<RecordEvidence> postpone, Consumer<RecordEvidence> action) {
         LaterRecordSearch search = LaterRecordSearch.withoutWriting(this);
         new RangeReader(this, search, action)

@@ -114,15 +114,16 @@ final class OutboxCheck {
     }
 
     private List<OutboxReader> polledTable(Database kind) {
-        // If a published value says that a row is published, another writer may assign that value and leave the
-        // published column without a time.
+        // The reader may choose the period's rows by the time in the published column. With published.assignments it
+        // must not, because another writer may assign the published value and leave that column without a time.
         Optional<String> publishedColumn = SourceConfig.of(config)
                 .publishedColumn()
                 .filter(column -> !config.containsKey("published.assignments"));
         SqlTable table = new SqlTable(database, kind.tableName(RawOptions.text(config, "table.name")));
         OutboxReader reader = new OutboxReader(topics.router(), table, publishedColumn);
-        if (reader.periodColumn.isPresent()
-                && !reader.periodColumn.get().name().equalsIgnoreCase(publishedColumn.orElse(""))) {
+        boolean choosesRowsByAnotherColumn = reader.periodColumn.isPresent()
+                && !reader.periodColumn.get().name().equalsIgnoreCase(publishedColumn.orElse(""));
+        if (choosesRowsByAnotherColumn) {
             tally.leaveOut("single rows that were written before the period and set as published in it");
         }
         return List.of(reader);
@@ -156,33 +157,22 @@ final class OutboxCheck {
         return readers;
     }
 
-    /**
-     * Begins with the period's first record in each partition. If the row of such a record is older than the period,
-     * the source has worked off a backlog, and the check starts earlier. If the row is gone, the application deletes
-     * rows too early for a check.
-     *
-     * @return whether the outbox has a row of the period or before it
-     */
+    /** Returns whether the outbox has a row of the period or before it. */
     private boolean check(List<OutboxReader> outboxes, Instant since) {
-        Set<String> names = topics.names();
-        TopicReader reader = run.cluster.reader(connector, names, /* committedOnly= */ true);
-        // This begins with the event ids of the period's first records. An id is removed when its row is found.
-        Set<String> idsWithoutRow = new HashSet<>();
-        reader.firstOfEach(reader.ranges(names, since))
-                .forEach(record -> topics.idOf(record).ifPresent(idsWithoutRow::add));
-        if (idsWithoutRow.isEmpty() && !run.mayRun(connector)) {
+        // The period's first record in each partition serves as a sample. If no outbox has its row, rows were deleted.
+        Set<String> unmatchedSamples = idsOfFirstRecords(since);
+        if (unmatchedSamples.isEmpty() && !run.mayRun(connector)) {
             tally.fail("the rows from before the period", "It doesn't run, and has published nothing in the period");
         }
         boolean hasOlderRows = false;
         for (OutboxReader outbox : outboxes) {
-            Instant start = since;
-            for (OutboxEvent first : outbox.findIfCheap(idsWithoutRow)) {
-                idsWithoutRow.remove(first.id());
-                start = first.time().filter(start::isAfter).orElse(start);
-                reportIfWithoutTime(outbox, first);
-            }
+            // This finds no rows if the lookup would scan a large table, so the pages below are matched too.
+            List<OutboxEvent> sampleRows = outbox.findIfCheap(unmatchedSamples);
+            sampleRows.forEach(row -> unmatchedSamples.remove(row.id()));
+            sampleRows.forEach(row -> reportIfWithoutTime(outbox, row));
+            Instant start = startOfCheck(since, sampleRows);
             outbox.read(start, page -> {
-                page.forEach(event -> idsWithoutRow.remove(event.id()));
+                page.forEach(row -> unmatchedSamples.remove(row.id()));
                 addToSearch(outbox, page);
             });
             hasOlderRows |= outbox.hasRowBefore(start);
@@ -193,8 +183,33 @@ final class OutboxCheck {
         }
         reportTopicsWithoutSink();
         boolean hasCountedRows = tally.total() > 0;
-        reportDeletedRows(/* hasRecordWithoutRow= */ !idsWithoutRow.isEmpty(), hasOlderRows, hasCountedRows);
-        return hasOlderRows || hasCountedRows;
+        boolean hasAnyRow = hasOlderRows || hasCountedRows;
+        // An outbox that has rows both from before the period and in it is taken to keep its rows long enough.
+        boolean keepsRowsLongEnough = hasOlderRows && hasCountedRows;
+        if (!unmatchedSamples.isEmpty() && !keepsRowsLongEnough) {
+            failForDeletedRows();
+        } else if (!hasAnyRow) {
+            tally.leaveOut("rows that were deleted, as the outbox has none of the period or before it");
+        }
+        return hasAnyRow;
+    }
+
+    private Set<String> idsOfFirstRecords(Instant since) {
+        Set<String> names = topics.names();
+        TopicReader reader = run.cluster.reader(connector, names, /* committedOnly= */ true);
+        Set<String> ids = new HashSet<>();
+        reader.firstOfEach(reader.ranges(names, since))
+                .forEach(record -> topics.idOf(record).ifPresent(ids::add));
+        return ids;
+    }
+
+    /** If a sample's row is older than the period, the source has worked off a backlog, and the check starts there. */
+    private static Instant startOfCheck(Instant since, List<OutboxEvent> sampleRows) {
+        Instant start = since;
+        for (OutboxEvent row : sampleRows) {
+            start = row.time().filter(start::isAfter).orElse(start);
+        }
+        return start;
     }
 
     private void reportIfWithoutTime(OutboxReader outbox, OutboxEvent row) {
@@ -210,17 +225,10 @@ final class OutboxCheck {
                 .forEach(topic -> tally.leaveOut("the effects of the topic " + topic + ", which no known sink reads"));
     }
 
-    /** An outbox that has rows both from before the period and in it is taken to keep its rows long enough. */
-    private void reportDeletedRows(boolean hasRecordWithoutRow, boolean hasOlderRows, boolean hasCountedRows) {
-        boolean keepsRowsLongEnough = hasOlderRows && hasCountedRows;
-        if (hasRecordWithoutRow && !keepsRowsLongEnough) {
-            String why =
-                    "Its topics have events of the period whose rows are gone, so a lost event would leave no trace."
-                            + " Keep rows for longer than the period, or name only the other connectors";
-            tally.fail("the rows that were deleted", why);
-        } else if (!hasOlderRows && !hasCountedRows) {
-            tally.leaveOut("rows that were deleted, as the outbox has none of the period or before it");
-        }
+    private void failForDeletedRows() {
+        String why = "Its topics have events of the period whose rows are gone, so a lost event would leave no trace."
+                + " Keep rows for longer than the period, or name only the other connectors";
+        tally.fail("the rows that were deleted", why);
     }
 
     private void addToSearch(OutboxReader outbox, List<OutboxEvent> page) {
@@ -247,14 +255,17 @@ final class OutboxCheck {
         if (search.sought.isEmpty()) {
             return;
         }
-        Set<String> searched = search.begin(outbox.timeTolerance());
+        // The search begins at the time of the oldest sought row. Each searchNew reads the committed records that have
+        // not been read yet, and returns whether a row is still sought.
+        Set<String> searchedTopics = search.begin(outbox.timeTolerance());
         boolean isAnySought = search.searchNew();
         if (isAnySought && polled) {
             keepPublishedRows();
         } else if (isAnySought && !sourceLags) {
             // The search goes on during the wait, and ends the wait once it has found all rows.
-            sourceLags = !new CatchUpWaiter(run, connector, database).awaitDebezium(searched, search::searchNew);
+            sourceLags = !new CatchUpWaiter(run, connector, database).awaitDebezium(searchedTopics, search::searchNew);
         }
+        // This also reads open transactions and, with alsoOlder, the records from before the search's beginning.
         search.searchLast(/* alsoOlder= */ !sourceLags);
         // A source that lags because it doesn't run has yet to publish these rows.
         if (sourceLags && !run.mayRun(connector)) {
@@ -322,21 +333,18 @@ final class OutboxCheck {
      */
     private void countAbsent(OutboxReader outbox, OutboxEvent event) {
         String absent = "it is not in " + event.topic();
-        // A row without a time may be of any age, so it counts as older than all others.
-        Instant time = event.time().orElse(Instant.EPOCH);
-        Instant earliest = time.minus(outbox.timeTolerance()).minus(Verification.CLOCK_SKEW);
         if (sourceLags) {
             String remedy = CatchUpWaiter.remedyForLag(connector);
             countUnknown(outbox, event, absent + ", and the source hasn't caught up", remedy);
         } else if (search.removals(event.topic()).byCompaction()) {
             tally.add(Grade.UNCHECKABLE, RowOutcome.CANNOT_KNOW, 1);
             tally.leaveOut("rows whose records compaction may have removed");
-        } else if (earliest.toEpochMilli() <= search.removals(event.topic()).until()) {
+        } else if (mayBeRemovedFromTopic(outbox, event)) {
             String why = absent + ", from which Kafka has removed records that may be of its time";
             String remedy = "look for its effect in the target, or begin later with --since";
             String addTime = "give the outbox a column created_at, and let --since begin after that";
             countUnknown(outbox, event, why, event.time().isPresent() ? remedy : addTime);
-        } else if (time.isBefore(search.oldestFound.getOrDefault(event.topic(), Instant.MAX))) {
+        } else if (isOlderThanAllFoundRows(event)) {
             String why = absent + ", nor is an older row, so Kafka may have removed it with an earlier topic of that"
                     + " name, or an earlier relay may have sent it";
             String remedy = "look for its effect in the target. If you have recreated the topic or replaced a relay,"
@@ -354,6 +362,23 @@ final class OutboxCheck {
             Example example = new Example(outbox.table.toString(), event.id(), why, first, remedy);
             tally.add(Grade.WRONG, polled ? RowOutcome.MARKED : RowOutcome.MISSING, 1, example);
         }
+    }
+
+    /** Returns whether the row's record may be as old as those that Kafka has removed from the topic's beginning. */
+    private boolean mayBeRemovedFromTopic(OutboxReader outbox, OutboxEvent event) {
+        Instant earliest = timeOf(event).minus(outbox.timeTolerance()).minus(Verification.CLOCK_SKEW);
+        long newestRemovedTimestamp = search.removals(event.topic()).until();
+        return earliest.toEpochMilli() <= newestRemovedTimestamp;
+    }
+
+    private boolean isOlderThanAllFoundRows(OutboxEvent event) {
+        Instant oldestFoundInTopic = search.oldestFound.getOrDefault(event.topic(), Instant.MAX);
+        return timeOf(event).isBefore(oldestFoundInTopic);
+    }
+
+    /** A row without a time may be of any age, so it counts as older than all others. */
+    private static Instant timeOf(OutboxEvent event) {
+        return event.time().orElse(Instant.EPOCH);
     }
 
     private void countUnknown(OutboxReader outbox, OutboxEvent event, String why, String remedy) {

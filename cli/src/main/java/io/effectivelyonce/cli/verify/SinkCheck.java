@@ -38,6 +38,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * one that made the claim. If the target shows nothing of a record that the sink has read, the record's gap says why:
  * with {@code MISSING} there should be a trace, and with {@code UNRECORDED} none is expected, because the sink records
  * nothing or began to record later.
+ *
+ * <p>The run fails for the grades WRONG and UNKNOWN (evidence is missing), and for {@code tally.fail}. It only reports
+ * the grades PENDING (a later or another run can tell) and UNCHECKABLE (no run can), and {@code tally.leaveOut}.
  */
 final class SinkCheck {
     /**
@@ -113,11 +116,9 @@ final class SinkCheck {
             } else if (end.getAsLong() == 0) {
                 tally.leaveOut("the topic " + topic + ", which has never had a record");
             }
-            // Without a table that can be compared, the records of such a sink count as not checked.
-            sink.check(
-                            "the source table for the topic " + topic,
-                            () -> copiedWithoutClaims(topic),
-                            Optional.<FollowedTable>empty())
+            // If the lookup throws, the topic has no table to compare, and its records count as not checked.
+            Optional<FollowedTable> ifLookupFails = Optional.empty();
+            sink.check("the source table for the topic " + topic, () -> copiedWithoutClaims(topic), ifLookupFails)
                     .ifPresent(table -> followed.put(topic, table));
         }
     }
@@ -197,12 +198,18 @@ final class SinkCheck {
         });
     }
 
+    /**
+     * Counts the records of the ranges. Two further checks watch them for updates that were dropped as stale: because
+     * the producer's versions have begun again ({@code stale}), or because {@code version.from} has changed
+     * ({@code source}).
+     */
     private void checkPeriod(List<OffsetRange> ranges, SinkEvidence evidence) {
         SharedVersionComparison versions = new SharedVersionComparison(sink, evidence);
         versions.readBefore(ranges, verification.rate::acquire);
         StalePeriodCheck stale = new StalePeriodCheck(sink, versions);
         Optional<VersionSourceCheck> source = VersionSourceCheck.of(sink, evidence);
         new FirstRecordSearch(sink, evidence, since).read(ranges, record -> {
+            // This must come first, because it changes the record's state if an earlier change has the same version.
             versions.compare(record);
             stale.add(record);
             source.ifPresent(check -> check.add(record));
@@ -242,18 +249,19 @@ final class SinkCheck {
      * during the period.
      */
     private OffsetRange widened(OffsetRange period, OffsetRange whole, SinkEvidence evidence) {
-        long from = Math.min(period.from(), evidence.offsets().start(whole));
-        // The search goes back by 1, 2, 4, ... offsets, and probes the first record of each stretch. The range begins
-        // after the first probe that needs no check.
+        long nextToRead = evidence.offsets().start(whole);
+        long from = Math.min(period.from(), nextToRead);
+        // From offset 100, the search probes the first record of the stretches 99, 97 to 98, 93 to 96, and so on. If
+        // record 93 is the first probe that needs no check, the range is the partition from offset 94 on.
         for (long step = 1; from > whole.from(); step *= 2) {
-            OffsetRange before = whole.notBefore(from - step).before(from);
+            OffsetRange stretch = whole.notBefore(from - step).before(from);
             for (RecordEvidence probe :
-                    evidence.assessWithin(whole.partition(), sink.reader().firstOfEach(List.of(before)))) {
+                    evidence.assessWithin(whole.partition(), sink.reader().firstOfEach(List.of(stretch)))) {
                 if (!needsCheck(probe)) {
                     return whole.notBefore(probe.position().offset() + 1);
                 }
             }
-            from = before.from();
+            from = stretch.from();
         }
         return whole;
     }
@@ -279,6 +287,8 @@ final class SinkCheck {
             rememberChangedKey(raw);
             return;
         }
+        // If the record's document has a higher version, superseded counts it, after seeking the record of that
+        // version.
         if (superseded.intercept(record)) {
             return;
         }
@@ -297,26 +307,36 @@ final class SinkCheck {
         }
     }
 
-    /** Grades a record and adds it to the tally. It also sets {@link #hasEffect} and {@link #hasUnexplainedDrop}. */
     private void addToTally(RecordEvidence record, Judgement judgement) {
         ConsumerRecord<byte[], byte[]> raw = record.raw();
         RecordState state = judgement.state();
         boolean isBeforePeriod = raw.timestamp() < since.toEpochMilli();
+        boolean isAppliedOrDuplicate = state == RecordState.APPLIED || state == RecordState.DUPLICATE;
+        if (isAppliedOrDuplicate && !isBeforePeriod && !record.isComparedWithFirst() && hasOlderClaim(record)) {
+            addDroppedForOlderClaim(record);
+            return;
+        }
+        if (isAppliedOrDuplicate && !record.inspected().filtered()) {
+            hasEffect = true;
+        }
         Grade grade = grade(record, judgement, isBeforePeriod);
-        boolean isDone = state == RecordState.APPLIED || state == RecordState.DUPLICATE;
-        // Such a record was dropped for an older claim, and nothing shows that it is the same event. Its grade would be
-        // CORRECT, but it is counted as PENDING instead, unless the sink filters it out anyway.
-        boolean isUncompared = isDone && !isBeforePeriod && !record.isComparedWithFirst() && hasOlderClaim(record);
-        hasEffect |= isDone && !isUncompared && !record.inspected().filtered();
-        if (isUncompared && record.inspected().filtered()) {
-            tally.add(Grade.CORRECT, RecordState.FILTERED, 1);
-        } else if (isUncompared) {
-            hasUnexplainedDrop = true;
-            tally.add(Grade.PENDING, RecordState.DUPLICATE, 1);
-        } else if (grade == Grade.WRONG || grade == Grade.UNKNOWN || state == RecordState.REJECTED) {
+        if (grade == Grade.WRONG || grade == Grade.UNKNOWN || state == RecordState.REJECTED) {
             tally.add(grade, state, 1, () -> example(record, raw));
         } else {
             tally.add(grade, state, 1);
+        }
+    }
+
+    /**
+     * Counts a record whose claim was made by an older record that wasn't found, so that nothing shows that both are
+     * the same event. That doesn't matter if the sink filters the record out anyway.
+     */
+    private void addDroppedForOlderClaim(RecordEvidence record) {
+        if (record.inspected().filtered()) {
+            tally.add(Grade.CORRECT, RecordState.FILTERED, 1);
+        } else {
+            hasUnexplainedDrop = true;
+            tally.add(Grade.PENDING, RecordState.DUPLICATE, 1);
         }
     }
 
