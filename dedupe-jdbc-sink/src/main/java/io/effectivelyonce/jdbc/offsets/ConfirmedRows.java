@@ -12,29 +12,29 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Knows what the database has confirmed to one assignment in the partition's row of the offsets table and in its
- * counter rows. It plans the next values of those rows, and compares the values that a transaction finds.
+ * Plans the values that one assignment of a partition writes to the offsets table, and remembers those whose COMMIT has
+ * succeeded. If a later transaction finds less in a row, the database has lost commits, as in a failover.
  *
- * <p>A <em>counter row</em> is an extra row of the offsets table whose value, taken from the clock, rises with each
- * transaction. It shows a lost commit where the partition's offset can't, because that offset doesn't rise with the
- * transaction. A row is named by the suffix that follows the topic's name, such as {@code (writer 1)}.
+ * <p>That works only if each transaction raises a row. Usually that is the <em>partition's row</em>, which gets the
+ * <em>safe offset</em>: the offset below which all records have their outcome. Where that row may not rise, a
+ * <em>counter row</em> gets a rising value from the clock. For example:
  *
- * <p>There are two kinds of counter row. A <em>writer's row</em> is raised when the stored offset doesn't cover the
- * transaction's records. The <em>replay row</em> is raised while the task writes below the stored offset.
+ * <ul>
+ *   <li>The partition's row has 100, and records 100 to 109 are written. The row rises to 110.
+ *   <li>Record 100 still waits for its dead letter, and 101 to 109 are written. The partition's row stays at 100, so a
+ *       <em>writer's row</em> rises. Each of the task's writer threads has one. The first writer stores the offsets
+ *       ({@link #write}), and the others only raise their own row ({@link #raise}).
+ *   <li>The partition's row has 100, and a replay writes new events at 40 to 49. The <em>replay row</em> rises.
+ * </ul>
  *
- * <p>An <em>assignment</em> lasts from when a task gets a partition until it loses or rewinds it. A value is
- * <em>confirmed</em> once its COMMIT has succeeded, although a failover can still lose it. The <em>safe offset</em> of
- * a transaction is the one below which all records have their outcome after the commit.
- *
- * <p>For each transaction, {@link JdbcOffsetStore} plans the rows with {@link #write}, {@link #raise} or
- * {@link #check}, calls {@link #compare} for each row, and {@link #committed} after the commit. It calls this class
- * under its lock.
+ * <p>{@link JdbcOffsetStore} calls this class under its lock. The methods follow the steps of a transaction: plan the
+ * rows, compare what was found in them, start a replay if necessary, and record the commit.
  *
  * <p>A task trusts only values that it has written itself, because a replaced task can raise a counter row again after
  * a failover.
  */
 final class ConfirmedRows {
-    /** The row with the partition's offset has no suffix. */
+    /** A row is named by a suffix after the topic, such as {@code (writer 1)}. The partition's row has none. */
     private static final String PARTITION_ROW = "";
 
     private static final String REPLAY_ROW = OffsetUpdate.COUNTER;
@@ -48,8 +48,8 @@ final class ConfirmedRows {
         /** The row gives no sign that commits were lost. */
         AS_EXPECTED,
         /**
-         * This task has not written the partition's row yet, so the row can only be compared with the offset committed
-         * to Kafka.
+         * The row is the partition's row, never a counter row, and this task has not written it yet. So it can only be
+         * compared with the offset committed to Kafka.
          */
         FIRST_READ,
         /** The row is missing or lower than the server has confirmed, so commits were lost. */
@@ -65,27 +65,22 @@ final class ConfirmedRows {
     private final long begin;
 
     /** The highest safe offset of a committed transaction, whichever row that transaction has raised, or NONE. */
-    private long confirmedOffset = NONE;
+    private long highestSafeOffset = NONE;
 
     /**
-     * This map has the last value that the server confirmed to this task for each row, by the row's suffix, or NONE if
-     * there is none.
+     * The last value that this task has committed to each row, or NONE. A planned row carries it as
+     * {@link OffsetUpdate#confirmed()}.
      */
-    private final Map<String, Long> confirmedBySuffix = new TreeMap<>(Map.of(PARTITION_ROW, NONE));
+    private final Map<String, Long> committedBySuffix = new TreeMap<>(Map.of(PARTITION_ROW, NONE));
 
-    /**
-     * For each counter row, this map has the values that this task has tried to write since the last confirmed value.
-     */
-    private final Map<String, Set<Long>> unconfirmedBySuffix = new HashMap<>();
+    /** The values that this task has tried to write to each counter row since it last committed one. */
+    private final Map<String, Set<Long>> attemptedBySuffix = new HashMap<>();
 
     /** This is the highest value that this task has written to a counter row or found in one. */
     private long highestCounterValue;
 
-    /**
-     * If an event was new although the stored offset was already past it, as in a replay, this is that stored offset,
-     * and each transaction raises the replay row. Otherwise it is NONE.
-     */
-    private long replayRowUpTo = NONE;
+    /** The offset in the partition's row when this task last started a replay below it, or NONE. */
+    private long replayEnd = NONE;
 
     ConfirmedRows(PartitionAssignment assignment, long begin, InstantSource clock) {
         this.assignment = assignment;
@@ -94,19 +89,16 @@ final class ConfirmedRows {
     }
 
     /**
-     * Returns the rows for a transaction with these records: the partition's row if its offset increases, and a counter
-     * row if one is needed. The other counter rows are only checked, so that no offset is stored that covers a lost
-     * commit.
-     *
-     * @param safeOffset the offset below which all records have their outcome once the transaction is committed
+     * Plans the rows for a transaction of the first writer. Rows that it doesn't write are still checked, so that no
+     * offset is stored that covers a lost commit.
      */
     List<OffsetUpdate> write(List<? extends PendingRecord<?>> records, long safeOffset) {
         OptionalLong safe = OptionalLong.of(safeOffset);
         Map<String, OffsetUpdate> rows = checks();
-        if (safeOffset > replayRowUpTo) {
+        if (isOutsideReplay(safeOffset)) {
             rows.put(PARTITION_ROW, row(PARTITION_ROW, safe, safe));
         }
-        if (usesReplayRow()) {
+        if (hasStartedReplay()) {
             rows.put(REPLAY_ROW, planRaise(REPLAY_ROW, safe));
         } else if (!records.isEmpty() && records.get(records.size() - 1).offset() >= safeOffset) {
             // The stored offset doesn't cover the last record, because an earlier record has no outcome yet.
@@ -115,7 +107,12 @@ final class ConfirmedRows {
         return List.copyOf(rows.values());
     }
 
-    /** Returns the rows for a transaction that raises this counter row and only checks the partition's other rows. */
+    /** Returns true without a replay, because NONE is below every offset, and for an offset beyond the replay's end. */
+    private boolean isOutsideReplay(long offset) {
+        return offset > replayEnd;
+    }
+
+    /** Plans the rows for another writer's transaction, which raises this counter row and only checks the others. */
     List<OffsetUpdate> raise(String suffix) {
         Map<String, OffsetUpdate> rows = checks();
         rows.put(suffix, planRaise(suffix, /* safe= */ OptionalLong.empty()));
@@ -129,7 +126,7 @@ final class ConfirmedRows {
 
     private Map<String, OffsetUpdate> checks() {
         Map<String, OffsetUpdate> rows = new TreeMap<>();
-        confirmedBySuffix
+        committedBySuffix
                 .keySet()
                 .forEach(suffix -> rows.put(
                         suffix, row(suffix, /* next= */ OptionalLong.empty(), /* safe= */ OptionalLong.empty())));
@@ -139,11 +136,11 @@ final class ConfirmedRows {
     /** Chooses the counter row's next value, and remembers it because a COMMIT without a response may store it. */
     private OffsetUpdate planRaise(String suffix, OptionalLong safe) {
         highestCounterValue = Math.max(highestCounterValue + 1, clock.millis());
-        unconfirmedBySuffix.computeIfAbsent(suffix, first -> new HashSet<>()).add(highestCounterValue);
+        attemptedBySuffix.computeIfAbsent(suffix, first -> new HashSet<>()).add(highestCounterValue);
         return row(suffix, OptionalLong.of(highestCounterValue), safe);
     }
 
-    /** Makes the next value of a counter row higher than a value that a transaction has found in one. */
+    /** Takes the value that a transaction has found in a counter row, so that the next planned value is higher. */
     void raiseCounterRowsAbove(long found) {
         highestCounterValue = Math.max(highestCounterValue, found);
     }
@@ -165,27 +162,30 @@ final class ConfirmedRows {
     }
 
     private boolean isFromOtherTask(String suffix, long value) {
-        return value > confirmedBySuffix.get(suffix)
-                && !unconfirmedBySuffix.getOrDefault(suffix, Set.of()).contains(value);
+        return value > committedBySuffix.get(suffix)
+                && !attemptedBySuffix.getOrDefault(suffix, Set.of()).contains(value);
     }
 
-    /** Returns the offset at which the task would continue if no commit was lost. */
+    /**
+     * Returns the offset at which the task would continue if no commit was lost: its highest safe offset, or its first
+     * offset before any commit.
+     */
     long reached() {
         return confirmed().orElse(begin);
     }
 
     /**
-     * Returns the offset below which the table proves that no record was lost. A counter row doesn't show how much was
-     * lost, so only the partition's row counts. If that row is missing, or is ahead as in a replay, the task must go
-     * back to its first offset.
+     * Returns the offset from which to read again after a loss. A counter row doesn't show how much was lost, so only
+     * the partition's row counts. If that row is missing, or is ahead as in a replay, the task must go back to its
+     * first offset.
      */
     long provenOffset(OptionalLong inPartitionRow) {
-        long proven = usesReplayRow() ? begin : inPartitionRow.orElse(begin);
+        long proven = hasStartedReplay() ? begin : inPartitionRow.orElse(begin);
         return Math.min(proven, reached());
     }
 
-    private boolean usesReplayRow() {
-        return replayRowUpTo >= 0;
+    private boolean hasStartedReplay() {
+        return replayEnd >= 0;
     }
 
     /**
@@ -194,7 +194,7 @@ final class ConfirmedRows {
      */
     private OffsetUpdate row(String suffix, OptionalLong next, OptionalLong safe) {
         return new OffsetUpdate(
-                assignment, begin, next, orEmpty(confirmedBySuffix.getOrDefault(suffix, NONE)), safe, suffix);
+                assignment, begin, next, orEmpty(committedBySuffix.getOrDefault(suffix, NONE)), safe, suffix);
     }
 
     private static OptionalLong orEmpty(long number) {
@@ -202,30 +202,34 @@ final class ConfirmedRows {
     }
 
     /**
-     * Returns whether the stored offset is ahead of the offset that this task has reached, while the replay row is not
-     * in use for that offset yet.
+     * Returns whether the partition's row has an offset above what this task has committed to it (or else above the
+     * task's first offset), and no replay covers that offset yet. New events below it may then need
+     * {@link #startReplayUpTo}.
      */
-    boolean isAheadWithoutCounterRow(OffsetUpdate update, long stored) {
-        return stored > update.confirmed().orElse(begin) && stored > replayRowUpTo;
+    boolean isAheadOfTaskAndReplay(OffsetUpdate update, long stored) {
+        return stored > update.confirmed().orElse(begin) && isOutsideReplay(stored);
     }
 
     /**
      * Makes all later transactions raise the replay row, and leave the partition's row alone until their safe offset
      * exceeds this stored offset.
      */
-    void useCounterRowUpTo(long stored) {
-        replayRowUpTo = stored;
+    void startReplayUpTo(long stored) {
+        replayEnd = stored;
     }
 
     /** Records that the transaction with this update was committed. */
     void committed(OffsetUpdate update) {
-        confirmedOffset = Math.max(confirmedOffset, update.safe().orElse(NONE));
-        unconfirmedBySuffix.remove(update.suffix());
-        confirmedBySuffix.merge(update.suffix(), update.next().orElse(NONE), Math::max);
+        highestSafeOffset = Math.max(highestSafeOffset, update.safe().orElse(NONE));
+        attemptedBySuffix.remove(update.suffix());
+        committedBySuffix.merge(update.suffix(), update.next().orElse(NONE), Math::max);
     }
 
-    /** Returns the last offset that the database has confirmed, or nothing before the first commit. */
+    /**
+     * Returns the highest safe offset that was committed, or nothing before the first one. In a replay it rises
+     * although the partition's row isn't written.
+     */
     OptionalLong confirmed() {
-        return orEmpty(confirmedOffset);
+        return orEmpty(highestSafeOffset);
     }
 }

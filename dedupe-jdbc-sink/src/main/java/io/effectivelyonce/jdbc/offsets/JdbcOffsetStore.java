@@ -25,34 +25,24 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Tracks the offsets that are to be stored in the database. The task's thread updates the offsets, and the writer
- * thread stores them with each transaction. The class is thread-safe.
+ * Tracks the offsets that are to be stored in the database, and has a partition read again (a {@link Rewind}) if the
+ * stored offsets can't be trusted. The task's thread reports its offsets, and the writer threads store them. The class
+ * is thread-safe.
  *
- * <p>Each transaction writes the offsets that are safe once it is committed, and reads the previous offsets in the same
- * round trip. If a previous offset is lower than the one that the server has confirmed to this task, commits were lost.
+ * <p>Each transaction writes the offsets that are safe once it is committed, and reads the previous ones in the same
+ * round trip. If it finds 100 where this task has committed 120, commits were lost, and the task reads again from 100.
  * The check runs even if the connection didn't break, because a pooler may have switched to another server.
  *
- * <p>A writer calls {@link #updatesFor} before a transaction, {@link #verify} and {@link #ensureLossWouldShow} inside
- * it, and {@link #committed} after it. The two checks return whether the transaction may continue, or must be rolled
- * back and repeated. These terms recur:
+ * <p>A transaction has these steps. For steps 2 and 3, the writer calls the methods of the same names on the
+ * {@link OffsetUpdates} from step 1, which hand over to this class.
  *
- * <ul>
- *   <li>An {@link OffsetUpdate} is one row that a transaction writes or only checks. {@code update.next()} is the value
- *       to write, which is empty for a check, and {@code updates.before(…)} is the value that the transaction has
- *       found.
- *   <li>An <em>assignment</em> is the time for which the task reads a partition without going back. A <em>rewind</em>
- *       ends it, and begins another one at an earlier offset. The rewind's <em>origin</em> is the offset at which the
- *       task would have continued, and its <em>scan</em> is the first records after it, which are read but not written.
- *   <li>A <em>counter row</em> has a value that rises with each transaction, and so shows a lost commit where the
- *       partition's offset doesn't rise ({@link ConfirmedRows}).
- *   <li>A <em>checkpoint</em> is the last offset that the sink has read, with the newest timestamp up to there. A
- *       record that contradicts it suggests another topic of the same name, which was recreated or is on another
- *       cluster.
- *   <li>Rows are <em>lowered</em> if their offsets belong to such another topic ({@link TopicChangeRecovery}).
- *       Otherwise a task only raises them.
- *   <li>A row is <em>established</em> once the task has seen it for a minute, so that no failover explains its loss
- *       ({@link SeenRows}).
- * </ul>
+ * <ol>
+ *   <li>{@link #updatesFor} plans the rows of the offsets table to write and check.
+ *   <li>{@link #verify} checks what the transaction has found in them. If they belong to another topic of the same
+ *       name, the writer lowers them in a separate transaction and calls {@link #lowered}.
+ *   <li>{@link #ensureLossWouldShow} checks that the transaction raises a row.
+ *   <li>{@link #committed} records the commit.
+ * </ol>
  *
  * @param <E> the type into which records are converted
  */
@@ -69,11 +59,19 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private static final long NO_ROW = -1;
 
     private final CheckpointPolicy policy;
+
+    /**
+     * Acts if the stored offsets may belong to another topic of the same name: a recreated one, or one on another
+     * cluster.
+     */
     private final TopicChangeRecovery topicChanges;
+
     private final Scheduler clock;
     private final Runnable wakeWriter;
     private final Map<PartitionAssignment, PartitionOffsetState<E>> partitions = new LinkedHashMap<>();
     private final LostCommitDetector lostCommits = new LostCommitDetector();
+
+    /** Knows which rows are <em>established</em>: seen for a minute, so that no failover explains their loss. */
     private final SeenRows seen = new SeenRows();
 
     /**
@@ -87,8 +85,10 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     /** When the rows of all partitions were last checked, in nanoseconds of the monotonic clock. */
     private long lastCheck;
 
-    /** Counts how often rows were lowered. A transaction that began before that may have read their old values. */
-    private int generation;
+    /**
+     * Counts how often rows were lowered. A transaction that was planned before that may have read their old values.
+     */
+    private int timesLowered;
 
     /**
      * Creates an empty store.
@@ -144,9 +144,14 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Checks the first record after a rewind. With the reason GAP, the task had begun above the stored offset, and has
-     * gone back to see whether a record lies between the two. After lost commits, a scan begins with the record that
-     * the checkpoint describes, which shows whether the topic is still the same.
+     * Checks the first record after a rewind, in two cases:
+     *
+     * <ul>
+     *   <li>GAP: the table had 100 ({@code stored()}), but the task began at 120 ({@code origin()}) and has gone back.
+     *       A record below 120 proves that commits were lost.
+     *   <li>LOST_COMMITS with a scan: the task has gone a little further back, to the last record that the sink had
+     *       read. That record shows whether the topic is still the same.
+     * </ul>
      */
     @Override
     public synchronized void checkFirstRecord(PartitionAssignment assignment, SinkRecord record) {
@@ -157,9 +162,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         }
         StoredCheckpoint stored = checkpointsAtRewind.get(assignment.partition());
         if (rewindDone.reason() == Reason.GAP) {
-            // The gap between the stored and the committed offset has a record, which proves a loss.
             Rewind loss = LostCommitDetector.loss(assignment.partition(), rewindDone.origin(), rewindDone.stored());
-            assignment.requestRewind(topicChanges.includeCheckpointRecord(loss, stored, offset));
+            assignment.requestRewind(
+                    topicChanges.extendToCheckpointRecord(loss, stored, /* firstWithoutOutcome= */ offset));
         } else if (rewindDone.reason() == Reason.LOST_COMMITS && rewindDone.hasScan()) {
             topicChanges.checkCheckpointRecord(assignment, stored, record);
         }
@@ -232,7 +237,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             lastWrite = clock.nanoTime();
         }
         Map<PartitionAssignment, List<PendingRecord<E>>> byPartition = byPartition(records);
-        Map<TopicPartition, ReadPosition> positions = new HashMap<>();
+        Map<TopicPartition, ReadPosition> newCheckpoints = new HashMap<>();
         List<OffsetUpdate> updates = new ArrayList<>();
         for (PartitionOffsetState<E> partition : partitions.values()) {
             List<PendingRecord<E>> ofPartition = byPartition.getOrDefault(partition.assignment(), List.of());
@@ -242,18 +247,24 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             if (!ofPartition.isEmpty() || partition.hasAdvanced()) {
                 updates.addAll(
                         partition.rows().write(ofPartition, partition.records().safeAfter(ofPartition)));
-                // The position becomes the new checkpoint. Up to keptUpTo it does not, because a record has
-                // contradicted
-                // the stored checkpoint, which has to remain as evidence.
                 ReadPosition position = partition.records().positionAfter(ofPartition);
-                if (position.offset() > partition.checkpointState().keptUpTo) {
-                    positions.put(partition.name(), position);
+                if (mayReplaceCheckpoint(partition, position)) {
+                    newCheckpoints.put(partition.name(), position);
                 }
             } else if (checkIsDue) {
                 updates.addAll(partition.rows().check());
             }
         }
-        return new OffsetUpdates(this, updates, hasCheckpoints() ? positions : Map.of(), generation);
+        return new OffsetUpdates(this, updates, hasCheckpoints() ? newCheckpoints : Map.of(), timesLowered);
+    }
+
+    /**
+     * A <em>checkpoint</em> is the last offset that the sink has read, with the newest timestamp up to there. A record
+     * that contradicts it suggests another topic of the same name. {@link TopicChangeRecovery} may then keep the stored
+     * checkpoint as evidence, until the task has read beyond it.
+     */
+    private static boolean mayReplaceCheckpoint(PartitionOffsetState<?> partition, ReadPosition position) {
+        return position.offset() > partition.checkpointState().keptUpTo;
     }
 
     boolean hasCheckpoints() {
@@ -269,7 +280,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Returns the counter rows that a transaction with these records must raise if another writer stores the offsets.
+     * Returns the counter rows that a transaction with these records must raise if another writer stores the offsets. A
+     * <em>counter row</em> rises with each transaction, and so shows a lost commit where the partition's offset
+     * doesn't.
      */
     public synchronized OffsetUpdates countersFor(List<PendingRecord<E>> records, int writer) {
         return forPartitionsOf(records, rows -> rows.raise(OffsetUpdate.counterOf(writer)));
@@ -286,7 +299,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 updates.addAll(rows.apply(partition.rows()));
             }
         }
-        return new OffsetUpdates(this, updates, Map.of(), generation);
+        return new OffsetUpdates(this, updates, Map.of(), timesLowered);
     }
 
     private static <E> Map<PartitionAssignment, List<PendingRecord<E>>> byPartition(
@@ -344,13 +357,19 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         }
         Optional<Rewind> rewind = lostCommits.checkRow(partition, update, updates);
         if (rewind.isPresent()) {
-            StoredCheckpoint stored = updates.storedCheckpoint(partition.name());
-            checkpointsAtRewind.put(partition.name(), stored);
-            update.assignment()
-                    .requestRewind(topicChanges.includeCheckpointRecord(rewind.get(), stored, partition.watermark()));
+            requestRewind(partition, rewind.get(), updates.storedCheckpoint(partition.name()));
             return Decision.REPEAT;
         }
         return update.isCounterRow() ? verifyCounterRises(partition, update, updates) : Decision.CONTINUE;
+    }
+
+    /** Requests the rewind, and keeps the checkpoint for {@link #checkFirstRecord}. */
+    private void requestRewind(PartitionOffsetState<E> partition, Rewind rewind, StoredCheckpoint stored) {
+        checkpointsAtRewind.put(partition.name(), stored);
+        long firstWithoutOutcome = partition.watermark();
+        partition
+                .assignment()
+                .requestRewind(topicChanges.extendToCheckpointRecord(rewind, stored, firstWithoutOutcome));
     }
 
     /**
@@ -364,22 +383,25 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return risesOrIsOnlyChecked ? Decision.CONTINUE : Decision.REPEAT;
     }
 
-    synchronized int generation() {
-        return generation;
+    synchronized int timesLowered() {
+        return timesLowered;
     }
 
-    /** Records that the rows of these partitions no longer have the offsets of another topic of the same name. */
+    /**
+     * Records that the rows of these partitions no longer have the offsets of another topic of the same name. So
+     * {@link #verify} repeats the transactions that were planned earlier, and doesn't ask to lower these rows again.
+     */
     synchronized void lowered(Collection<PartitionAssignment> assignments) {
-        generation++;
+        timesLowered++;
         assignments.stream()
                 .filter(partitions::containsKey)
                 .forEach(assignment -> partitions.get(assignment).checkpointState().rowsLowered = true);
     }
 
     /**
-     * Makes sure that the loss of this transaction would show. If it applies events below the stored offset, as in a
-     * replay, that offset may stay the same, and a failover could lose those events unnoticed. The transaction is then
-     * repeated with a counter row.
+     * Makes sure that the loss of this transaction would show. For example, the partition's row has 100, and a replay
+     * writes new events at 40 to 49. The row stays at 100, so a failover could lose those events unnoticed. The
+     * transaction is then repeated, and it and all later ones raise a counter row.
      */
     synchronized Decision ensureLossWouldShow(
             OffsetUpdates updates, Supplier<? extends List<? extends PendingRecord<?>>> newEvents) {
@@ -391,9 +413,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             }
             long stored = updates.before(update).orElse(NO_ROW);
             boolean lossMayNotShow =
-                    partition.rows().isAheadWithoutCounterRow(update, stored) && !updates.surelyRaises(update);
+                    partition.rows().isAheadOfTaskAndReplay(update, stored) && !updates.isCertainToRaiseRow(update);
             if (lossMayNotShow && hasEventBelow(newEvents.get(), update.assignment(), stored)) {
-                partition.rows().useCounterRowUpTo(stored);
+                partition.rows().startReplayUpTo(stored);
                 decision = Decision.REPEAT;
             }
         }

@@ -18,21 +18,9 @@ import org.slf4j.LoggerFactory;
  * compaction and retention leave gaps in a topic, and transforms drop records. So the task reads that gap, once. Only a
  * record in the gap proves a loss, and only a loss may take the task below the stored offset.
  *
- * <p>The methods share these terms:
- *
- * <ul>
- *   <li>The <em>stored</em> offset is the partition's row in the offsets table, which is written with the data. The
- *       last value whose commit this task has seen is <em>confirmed</em>.
- *   <li>A <em>rewind</em> ends the partition's assignment and begins another at its <em>new offset</em>. It remembers
- *       the offset that was stored then. {@code begin()} is where an assignment has in fact begun to read.
- *   <li>{@code reached} is the offset at which the task would continue if no commit was lost. A rewind keeps it as its
- *       <em>origin</em>.
- *   <li>{@code proven} is the offset below which the offsets table proves that no record was lost.
- *   <li>A <em>counter row</em> has a value that rises with each transaction, and so shows a lost commit where the
- *       partition's offset doesn't rise.
- *   <li>A <em>scan</em> covers the first records after a rewind, which the task skips because they have had their
- *       outcome.
- * </ul>
+ * <p>For example, a task has <em>reached</em> offset 120, but the offsets table now <em>proves</em> only the records
+ * below 100. The resulting {@link Rewind} seeks to 100 ({@code newOffset}), and remembers 120 as its {@code origin} and
+ * 100 as {@code stored}. The partition's next assignment is <em>begun by</em> that rewind.
  *
  * <p>{@link JdbcOffsetStore} calls this class under its lock.
  */
@@ -55,31 +43,33 @@ final class LostCommitDetector {
     /**
      * Returns the rewind that the value of a row calls for, as a transaction has found it.
      *
-     * @param update the transaction's write to the row, which is the partition's own row or a counter row
+     * @param update the transaction's write to the row, which has the partition's offset or is a counter row, whose
+     *     value rises with each transaction
      * @param updates all of those writes, with the values that the rows had before them
      */
     Optional<Rewind> checkRow(PartitionOffsetState<?> partition, OffsetUpdate update, OffsetUpdates updates) {
         OptionalLong found = updates.before(update);
         long reached = partition.rows().reached();
-        OptionalLong storedOffset = updates.before(partition.name());
-        long proven = partition.rows().provenOffset(storedOffset);
-        if (!update.isCounterRow() && scansBeyond(partition.assignment(), found.orElse(NO_ROW))) {
+        long proven = partition.rows().provenOffset(updates.before(partition.name()));
+        if (!update.isCounterRow() && skipsRecordsBeyond(partition.assignment(), found.orElse(NO_ROW))) {
             return Optional.of(loss(partition.name(), reached, proven));
         }
         return switch (partition.rows().compare(update, found)) {
             case AS_EXPECTED -> Optional.empty();
-            // The task has not written the row yet, so the row can only be compared with where the task has begun.
+            // The row has the partition's offset, and this task has not written it yet.
             case FIRST_READ -> checkFirstRead(partition, found);
+            // The row is missing, or has less than this task has committed to it.
             case BELOW_CONFIRMED -> Optional.of(loss(partition.name(), reached, proven));
             case RAISED_BY_OTHER_TASK -> afterOtherTask(partition.name(), reached, proven);
         };
     }
 
     /**
-     * Returns whether a scan skips records that the table no longer covers, after a further loss of commits. A rewind
-     * for ANOTHER_TOPIC is exempt: its stored offset may belong to an earlier topic of the same name.
+     * Returns whether the last rewind skips records as already written (its <em>scan</em>) that the table no longer
+     * covers, after a further loss of commits. A rewind for ANOTHER_TOPIC is exempt: its stored offset may belong to an
+     * earlier topic of the same name.
      */
-    private static boolean scansBeyond(PartitionAssignment assignment, long stored) {
+    private static boolean skipsRecordsBeyond(PartitionAssignment assignment, long stored) {
         return assignment
                 .begunBy()
                 .filter(rewind ->
@@ -89,14 +79,12 @@ final class LostCommitDetector {
 
     /** Compares the stored offset with the offset at which the task has begun to read. */
     private static Optional<Rewind> checkFirstRead(PartitionOffsetState<?> partition, OptionalLong stored) {
-        // A stored offset below the one that the rewind remembers means a further loss, so that rewind no longer
-        // counts.
         Optional<Rewind> lastRewind = partition
                 .assignment()
                 .begunBy()
                 .filter(Rewind::isFromOffsetStore)
-                .filter(rewind -> stored.orElse(rewind.stored()) >= rewind.stored());
-        if (lastRewind.isPresent() && partition.rows().confirmed().isEmpty()) {
+                .filter(rewind -> showsNoFurtherLoss(stored, rewind));
+        if (lastRewind.isPresent() && hasCommittedNoOffset(partition)) {
             // That rewind has covered the gap already, so the task must not go back for it again.
             return checkForJump(partition, lastRewind.get());
         }
@@ -110,6 +98,17 @@ final class LostCommitDetector {
                 stored.getAsLong(),
                 partition.begin());
         return Optional.of(Rewind.toStored(Reason.GAP, stored.getAsLong(), partition.begin()));
+    }
+
+    /** Returns true if the row is missing, or has at least the offset that it had at the time of the rewind. */
+    private static boolean showsNoFurtherLoss(OptionalLong storedNow, Rewind rewind) {
+        long storedAtRewind = rewind.stored();
+        return storedNow.orElse(storedAtRewind) >= storedAtRewind;
+    }
+
+    /** An unwritten partition's row doesn't imply this, because a replay commits with only a counter row. */
+    private static boolean hasCommittedNoOffset(PartitionOffsetState<?> partition) {
+        return partition.rows().confirmed().isEmpty();
     }
 
     /**

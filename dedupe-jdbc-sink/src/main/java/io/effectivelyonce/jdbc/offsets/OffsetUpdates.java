@@ -19,29 +19,31 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * The rows of the offsets table that one transaction writes and checks, together with the values that those rows had
- * before.
+ * before. This class holds the data, and {@link JdbcOffsetStore}, which outlives the transaction, judges it.
  *
- * <p>A row holds one number, and its key is a {@link TopicPartition}. The row of a partition has the next offset to
- * read. Further rows have a suffix after the topic, such as {@code orders (read until)}: those of the checkpoint, and
- * <em>counter rows</em>, whose value rises with each transaction. If a row is lower than the server has confirmed to
- * this task, commits were lost, as in a failover, and the partition is rewound. Writes only raise rows, so offsets that
- * belong to another topic of the same name have to be <em>lowered</em> in a separate transaction.
+ * <p>A row holds one number. Its name is a {@link TopicPartition} whose topic may have a suffix, so variables of that
+ * type are called {@code row} or {@code partition}. For example, a partition of {@code orders} has these rows:
  *
- * <p>The server's <em>commit loop</em> commits a batch's events one by one, and may stop before the last one.
+ * <ul>
+ *   <li>{@code orders} has the next offset to read. If it is lower than this task has committed, commits were lost.
+ *   <li>{@code orders (writer 1)} is a <em>counter row</em>. It rises with transactions that may not raise the offset.
+ *   <li>{@code orders (read until)} and {@code orders (newest)} are the <em>checkpoint</em>: how far the sink has read,
+ *       and the newest timestamp up to there. It reveals another topic of the same name, such as a recreated one.
+ * </ul>
  *
- * <p>One writer's thread uses an instance, and calls it in this order:
+ * <p>One writer's thread uses an instance, and calls it in this order. The steps in brackets are for the server's
+ * <em>commit loop</em>, which commits a batch's events one by one and may stop before the last one.
  *
  * <ol>
  *   <li>{@link #rows} tells the first statement what to write, and {@link #read} takes the values that it has found.
- *   <li>{@link #requireEstablishedRows} and {@link #verify} check those values. After {@link Decision#LOWER_ROWS}, a
- *       separate transaction calls {@link #withoutRows}, {@link #lower} and {@link #lowered}.
+ *   <li>{@link #requireEstablishedRows} and {@link #verify} check those values.
+ *   <li>[{@link #mayStopEarly()} announces the loop.]
  *   <li>{@link #ensureLossWouldShow} follows when the new events are known.
- *   <li>With the server's commit loop, {@link #mayStopEarly()} precedes {@link #ensureLossWouldShow}, {@link #bounds}
- *       tells the loop what to store, and {@link #stopBefore} follows the loop.
+ *   <li>[{@link #bounds} tells the loop what to store, and {@link #stopBefore} follows the loop.]
  * </ol>
  *
- * <p>A <em>checkpoint</em> is the last offset that the sink has read in a partition, with the newest timestamp up to
- * there. It reveals another topic of the same name, which was recreated or is on another cluster.
+ * <p>Writes only raise rows. So if step 2 finds the offsets of another topic, a separate transaction has to
+ * {@link #lower} them.
  */
 public final class OffsetUpdates {
 
@@ -55,7 +57,7 @@ public final class OffsetUpdates {
     /** The checkpoints that the transaction stores together with the offsets. */
     private final Map<TopicPartition, ReadPosition> newCheckpoints;
     /** How often the store had lowered rows when this transaction was planned. */
-    private final int generation;
+    private final int loweringsWhenPlanned;
     /** The rows that must exist, because the task has seen them for longer than a failover could undo. */
     private final List<TopicPartition> establishedRows;
     /**
@@ -102,9 +104,9 @@ public final class OffsetUpdates {
             JdbcOffsetStore<?> store,
             List<OffsetUpdate> updates,
             Map<TopicPartition, ReadPosition> newCheckpoints,
-            int generation) {
+            int loweringsWhenPlanned) {
         this.newCheckpoints = newCheckpoints;
-        this.generation = generation;
+        this.loweringsWhenPlanned = loweringsWhenPlanned;
         this.store = store;
         this.updates = updates;
         this.establishedRows = store.requiredRows(assignments());
@@ -169,6 +171,7 @@ public final class OffsetUpdates {
         return store.verify(this);
     }
 
+    /** Called during {@link #verify} for each partition that makes it return {@link Decision#LOWER_ROWS}. */
     void planLowering(PartitionAssignment assignment, long offset) {
         offsetsToLower.put(assignment, offset);
     }
@@ -181,27 +184,30 @@ public final class OffsetUpdates {
         for (Map.Entry<PartitionAssignment, Long> each : offsetsToLower.entrySet()) {
             TopicPartition partition = each.getKey().partition();
             StoredCheckpoint found = storedCheckpoint(partition);
+            long foundOffset = found.offset().next();
+            long foundReadUntil = found.until().next();
             // Each call has the row, the value that it must still have, and its new value.
-            rows.lower(partition, found.offset().next(), Math.min(found.offset().next(), each.getValue()));
-            rows.lower(
-                    StoredCheckpoint.row(partition, StoredCheckpoint.UNTIL),
-                    found.until().next(),
-                    NO_CHECKPOINT);
+            rows.lower(partition, foundOffset, Math.min(foundOffset, each.getValue()));
+            rows.lower(StoredCheckpoint.row(partition, StoredCheckpoint.UNTIL), foundReadUntil, NO_CHECKPOINT);
         }
     }
 
-    /** Returns false if another transaction has lowered rows since this one was planned. */
+    /**
+     * Returns false if another transaction has lowered rows since this one was planned. This one may then have read
+     * their old values, and must be repeated.
+     */
     public boolean isCurrent() {
-        return generation == store.generation();
+        return loweringsWhenPlanned == store.timesLowered();
     }
 
+    /** Reports that {@link #lower} was committed. No transaction that was planned before is current afterwards. */
     public void lowered() {
         store.lowered(offsetsToLower.keySet());
     }
 
     /** Returns updates without any rows, with which the transaction of {@link #lower} begins. */
     public OffsetUpdates withoutRows() {
-        return new OffsetUpdates(store, List.of(), Map.of(), generation);
+        return new OffsetUpdates(store, List.of(), Map.of(), loweringsWhenPlanned);
     }
 
     /**
@@ -228,24 +234,35 @@ public final class OffsetUpdates {
      * <p>For example, with new events at offsets 10 and 11 and the planned offset 12, the row is limited to 10 unless
      * one event is committed, to 11 unless two are, and always to 12.
      *
-     * @param commits for each record, how many events the loop must commit to reach that record
+     * @param commitsNeeded for each record, how many events the loop must commit before the stored offset may pass it;
+     *     a record with 0 needs no limit
      */
-    public List<Bound> bounds(List<? extends PendingRecord<?>> records, int[] commits) {
+    public List<Bound> bounds(List<? extends PendingRecord<?>> records, int[] commitsNeeded) {
         Map<TopicPartition, OptionalLong> rows = rows();
         List<Bound> bounds = new ArrayList<>();
         rows.forEach((row, next) -> next.ifPresent(value -> bounds.add(new Bound(row, value, ALWAYS))));
         for (int i = 0; i < records.size(); i++) {
-            TopicPartition row = records.get(i).assignment().partition();
-            if (commits[i] > 0 && rows.getOrDefault(row, OptionalLong.empty()).isPresent()) {
-                bounds.add(new Bound(row, records.get(i).offset(), commits[i]));
+            PendingRecord<?> record = records.get(i);
+            TopicPartition partition = record.assignment().partition();
+            int needed = commitsNeeded[i];
+            if (needed > 0 && writesOffsetOf(partition, rows)) {
+                bounds.add(new Bound(partition, record.offset(), needed));
             }
-            if (commits[i] > 0 && newCheckpoints.containsKey(row)) {
-                int needed = commits[i];
-                StoredCheckpoint.values(row, records.get(i).readBefore())
-                        .forEach((name, value) -> bounds.add(new Bound(name, value, needed)));
+            if (needed > 0 && newCheckpoints.containsKey(partition)) {
+                checkpointRowsBefore(record).forEach((row, value) -> bounds.add(new Bound(row, value, needed)));
             }
         }
         return bounds;
+    }
+
+    /** The row with a partition's offset has no suffix, so the partition itself is its name. */
+    private static boolean writesOffsetOf(TopicPartition partition, Map<TopicPartition, OptionalLong> rows) {
+        return rows.getOrDefault(partition, OptionalLong.empty()).isPresent();
+    }
+
+    /** Returns the values of the checkpoint's two rows for what the task had read just before this record. */
+    private static Map<TopicPartition, Long> checkpointRowsBefore(PendingRecord<?> record) {
+        return StoredCheckpoint.values(record.assignment().partition(), record.readBefore());
     }
 
     /**
@@ -257,7 +274,7 @@ public final class OffsetUpdates {
     }
 
     /** Returns whether the transaction is certain to write a higher value than the row had before. */
-    boolean surelyRaises(OffsetUpdate update) {
+    boolean isCertainToRaiseRow(OffsetUpdate update) {
         return !mayStopEarly
                 && update.next().isPresent()
                 && update.next().getAsLong() > before(update).orElse(-1);
@@ -291,9 +308,9 @@ public final class OffsetUpdates {
         return before(update.row());
     }
 
-    OptionalLong before(TopicPartition name) {
-        Row row = previous.get(name);
-        return row == null ? OptionalLong.empty() : OptionalLong.of(row.next());
+    OptionalLong before(TopicPartition row) {
+        Row found = previous.get(row);
+        return found == null ? OptionalLong.empty() : OptionalLong.of(found.next());
     }
 
     /**

@@ -39,12 +39,19 @@ import org.slf4j.LoggerFactory;
  * <p>The suspicion can also arise in the same topic: if it is compacted and the database has lost commits, or if a
  * transform that dropped records was removed and the timestamps are out of order.
  *
- * <p>{@link JdbcOffsetStore} calls this class under its lock. A partition's <em>watermark</em> is the offset below
- * which every record has its outcome.
+ * <p>{@link JdbcOffsetStore} calls this class under its lock. There are three independent ways to a suspicion:
  *
- * <p>The <em>rows</em> are the partition's rows in the offsets table. A {@link Rewind} is a request to seek: it ends
- * the partition's present <em>assignment</em>, and the next assignment is <em>begun by</em> it. The task can go back to
- * the oldest record only if {@code auto.offset.reset} is earliest ({@code policy.seeksBeginning()}).
+ * <ul>
+ *   <li>Each transaction calls {@link #compareWithCheckpoint}.
+ *   <li>After lost commits, {@link #extendToCheckpointRecord} makes the task read the checkpoint's record again, and
+ *       {@link #checkCheckpointRecord} gets the first record that arrives.
+ *   <li>While a partition {@link #awaitsRecords}, {@link #polledNothing} makes the task read its last records again, so
+ *       that the next transaction has something to compare.
+ * </ul>
+ *
+ * <p>A partition's <em>watermark</em> is the offset below which every record has its outcome. A {@link Rewind} is a
+ * request to seek, and the partition's next assignment is <em>begun by</em> it. The task can go back to the oldest
+ * record only if {@code auto.offset.reset} is earliest ({@code policy.seeksBeginning()}).
  */
 final class TopicChangeRecovery {
 
@@ -94,9 +101,10 @@ final class TopicChangeRecovery {
         PartitionAssignment assignment = partition.assignment();
         Optional<Rewind> scanning = assignment.begunBy().filter(rewind -> rewind.reason() == Reason.ANOTHER_TOPIC);
         if (scanning.isPresent() && !partition.checkpointState().rowsLowered) {
-            // This assignment began with a scan, and the rows still have the offsets of the other topic.
+            // This assignment began with a scan, and no LOWER_ROWS has been committed for it yet.
             Scan scan = scanning.get().scan();
-            boolean scanSkipsTooMuch = stored.until().next() > 0 && resumeAt(stored) < scan.resumeAt();
+            boolean hasCheckpoint = stored.until().next() > 0;
+            boolean scanSkipsTooMuch = hasCheckpoint && resumeAt(stored) < scan.resumeAt();
             if (scanSkipsTooMuch) {
                 requestScan(partition, stored, scan.until(), "the database has lost further commits");
             }
@@ -106,7 +114,9 @@ final class TopicChangeRecovery {
             updates.planLowering(assignment, partition.begin());
             return Decision.LOWER_ROWS;
         }
+        // This sets checkpointState().found, and storedOffsetChanged if the last transaction found another offset.
         partition.checkpointState().recordFound(stored);
+        // There is a second, weaker checkpoint if an operator or an earlier release has raised only the offset.
         if (stored.checkpoints().stream().anyMatch(partition::contradicts)) {
             requestScan(
                     partition,
@@ -133,7 +143,8 @@ final class TopicChangeRecovery {
 
     /** @param reached the offset at which the task would continue if no commit was lost */
     private void requestScan(PartitionOffsetState<?> partition, StoredCheckpoint stored, long reached, String reason) {
-        // The task has read from offset 0 without a rewind, and nothing suggests a restore of the database since.
+        // The task has read from offset 0 without a rewind, and each transaction has found the same stored offset,
+        // so nothing suggests a restore of the database since.
         boolean hasReadAll = partition.begin() == 0
                 && partition.assignment().begunBy().isEmpty()
                 && !partition.checkpointState().storedOffsetChanged;
@@ -145,20 +156,26 @@ final class TopicChangeRecovery {
      * Extends the rewind after a loss to the checkpoint's record, because a restored backup may be from another topic
      * of the same name that this one has since outgrown. Returns other rewinds unchanged.
      *
-     * @param watermark the scan must not skip this offset, whose record may still wait for its dead letter
+     * <p>For example, a rewind to the stored offset 100 with a checkpoint at 99 becomes a rewind to 99 that skips the
+     * records below 100.
+     *
+     * @param firstWithoutOutcome the scan must not skip this offset, whose record may still wait for its dead letter
      */
-    Rewind includeCheckpointRecord(Rewind rewind, StoredCheckpoint stored, long watermark) {
+    Rewind extendToCheckpointRecord(Rewind rewind, StoredCheckpoint stored, long firstWithoutOutcome) {
         long checkpointOffset = stored.checkpoint().to();
-        boolean isLoss =
-                rewind.reason() == Reason.LOST_COMMITS && rewind.newOffset() == rewind.stored() && !rewind.hasScan();
-        boolean canScan = policy.readsAgain() && policy.seeksBeginning() && rewind.stored() <= watermark;
-        boolean hasEarlierCheckpoint = checkpointOffset >= 0 && checkpointOffset < rewind.stored();
-        return isLoss && canScan && hasEarlierCheckpoint
-                ? rewind.withScan(checkpointOffset, Scan.upTo(rewind.stored()))
+        long storedOffset = rewind.stored();
+        boolean isPlainRewindAfterLoss =
+                rewind.reason() == Reason.LOST_COMMITS && rewind.newOffset() == storedOffset && !rewind.hasScan();
+        boolean canScan = policy.readsAgain() && policy.seeksBeginning() && storedOffset <= firstWithoutOutcome;
+        boolean hasEarlierCheckpoint = checkpointOffset >= 0 && checkpointOffset < storedOffset;
+        return isPlainRewindAfterLoss && canScan && hasEarlierCheckpoint
+                ? rewind.withScan(/* from= */ checkpointOffset, Scan.upTo(storedOffset))
                 : rewind;
     }
 
-    /** Requests a scan unless the first record after {@link #includeCheckpointRecord} can be that of the checkpoint. */
+    /**
+     * Requests a scan unless the first record after {@link #extendToCheckpointRecord} can be that of the checkpoint.
+     */
     void checkCheckpointRecord(PartitionAssignment assignment, StoredCheckpoint stored, SinkRecord record) {
         ReadPosition found = ReadPosition.NONE.after(record);
         if (found.offset() != stored.checkpoint().to()
@@ -220,24 +237,21 @@ final class TopicChangeRecovery {
     }
 
     /**
-     * Plans the scan of a partition whose stored offset is suspected. Returns nothing if the task has scanned too
-     * often.
+     * Plans the scan of a partition whose stored offset is suspected. Suspicions 1 to 3 are logged and cause a scan,
+     * the fourth is only logged, and later ones are ignored.
      *
      * @param until the offset from which all records must be written in any case
      * @param hasReadAll whether the database already has the outcomes of all records below that offset
      */
     Optional<Rewind> planScan(
             TopicPartition partition, StoredCheckpoint stored, long until, boolean hasReadAll, String reason) {
-        boolean ignored = !mayScan(partition);
-        suspicions.put(partition, new Suspicions(recentSuspicions(partition) + (ignored ? 0 : 1), clock.instant()));
-        if (ignored) {
+        boolean limitWasLoggedBefore = recordSuspicion(partition);
+        if (limitWasLoggedBefore) {
             return Optional.empty();
         }
         Instant resumeAt = Instant.ofEpochMilli(resumeAt(stored));
         boolean fromBeginning = policy.seeksBeginning() && !hasReadAll;
-        // mayScan is asked again, because the count now includes this suspicion. So the first one beyond the limit
-        // is logged but causes no scan, and later ones are ignored above.
-        String action = !mayScan(partition) ? LIMIT_REACHED : describeScan(fromBeginning, hasReadAll, resumeAt);
+        String action = hasUsedUpScans(partition) ? LIMIT_REACHED : describeScan(fromBeginning, hasReadAll, resumeAt);
         LOG.warn(
                 "{}: the stored offset {} may belong to another Kafka cluster or to an earlier topic, because {}. {}."
                         + " Check the result with effectively-once verify.",
@@ -245,13 +259,34 @@ final class TopicChangeRecovery {
                 stored.highestOffset(),
                 reason,
                 action);
-        if (!mayScan(partition)) {
+        if (hasUsedUpScans(partition)) {
             return Optional.empty();
         }
-        long from = fromBeginning ? 0 : until;
-        Rewind rewind = Rewind.toStored(
-                Reason.ANOTHER_TOPIC, Math.min(from, stored.offset().next()), /* origin= */ until);
-        return Optional.of(rewind.withScan(from, new Scan(until, resumeAt.toEpochMilli())));
+        return Optional.of(scanRewind(stored, /* from= */ fromBeginning ? 0 : until, until, resumeAt));
+    }
+
+    /**
+     * Records the time of a suspicion, and counts it unless the scans were used up before. Returns whether they were.
+     */
+    private boolean recordSuspicion(TopicPartition partition) {
+        boolean ignored = hasUsedUpScans(partition);
+        suspicions.put(partition, new Suspicions(recentSuspicions(partition) + (ignored ? 0 : 1), clock.instant()));
+        return ignored;
+    }
+
+    private boolean hasUsedUpScans(TopicPartition partition) {
+        return !mayScan(partition);
+    }
+
+    /**
+     * Returns a rewind that seeks to {@code from}, and skips records until it reaches the offset {@code until} or the
+     * time {@code resumeAt}.
+     */
+    private static Rewind scanRewind(StoredCheckpoint stored, long from, long until, Instant resumeAt) {
+        // A later transaction that finds less than this in the partition's row takes it for a further loss of commits.
+        long lowestExpectedInRow = Math.min(from, stored.offset().next());
+        return Rewind.toStored(Reason.ANOTHER_TOPIC, lowestExpectedInRow, /* origin= */ until)
+                .withScan(from, new Scan(until, resumeAt.toEpochMilli()));
     }
 
     private static String describeScan(boolean fromBeginning, boolean hasReadAll, Instant resumeAt) {

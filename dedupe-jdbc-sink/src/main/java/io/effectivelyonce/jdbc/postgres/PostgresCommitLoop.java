@@ -49,7 +49,8 @@ import org.postgresql.PGStatement;
  *
  * <p>After a failure, the sink has to find out which events were committed. Their claims, which are their stored ids,
  * show that. A sink without claims instead raises a <em>loop counter</em>, a row of the offsets table, with each event.
- * An event commits only if the counter has the even value that it expects, so an odd value stops a running loop.
+ * {@link CommitLoopClaims} supplies the claim or the counter's UPDATE as one of the event's statements. That UPDATE
+ * expects an even value, so an odd value makes it miss its row, which stops a running loop.
  *
  * <p>The block catches no errors, because that would put each event into a subtransaction, which triggers could notice.
  *
@@ -57,55 +58,6 @@ import org.postgresql.PGStatement;
  * while a backup or another long transaction holds a snapshot.
  */
 final class PostgresCommitLoop implements CommitLoop {
-    /**
-     * The DO block. Its input is an array of texts, of which {@code "loop at"} is the current position:
-     *
-     * <pre>{@code
-     * {2, consumer, topics, partitions, offsets, commits,  0, id, 1, value, commit,  0, id, 1, value, commit,  end}
-     * }</pre>
-     *
-     * <p>The six leading elements are the number of events, the consumer, and four arrays with the bounds of the
-     * offsets ({@link #head}). So the first event begins at position 7. For each statement, an event has the label of a
-     * branch and the statement's arguments. The label "commit" ends the event.
-     *
-     * <p>{@link LoopStatement#DECLARATIONS} declares {@code "loop input"}, {@code "loop at"}, and {@code "loop end"},
-     * the time at which the loop stops early. Each branch runs one statement, and moves the position past its
-     * arguments.
-     *
-     * <p>{@link #block} fills the seven slots, in this order: {@code resetTimeout}, the replica role's statement before
-     * the loop, {@code eventSettings}, {@code branches}, the replica role's statement after the loop,
-     * {@code offsetSettings} and {@code storeOffsets}.
-     */
-    private static final String BLOCK = LoopStatement.DECLARATIONS + """
-                "loop total" int := "loop input"[1];
-                "loop commits" int := 0;
-                "loop settings" text;
-            BEGIN
-                PERFORM set_config('effectively_once.loop', '', false), set_config('synchronous_commit', 'off', true)%s;
-                %s
-                COMMIT;
-                SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
-                "loop at" := 7;
-                <<"loop events">>
-                WHILE "loop commits" < "loop total" AND clock_timestamp() < "loop end" LOOP
-                    "loop settings" := %s;
-                    LOOP
-                        CASE "loop input"["loop at"]
-                        WHEN 'commit' THEN EXIT;
-                        %s
-                        END CASE;
-                    END LOOP;
-                    COMMIT AND CHAIN;
-                    "loop commits" := "loop commits" + 1;
-                    "loop at" := "loop at" + 1;
-                END LOOP;
-                ROLLBACK AND CHAIN;
-                %s
-                "loop settings" := %s;
-                %s;
-                PERFORM set_config('effectively_once.loop', "loop commits"::text, true);
-            END""";
-
     /**
      * Selects the offsets to store. Each partition gets the offset of its first record that the loop has not reached.
      * For that, each <em>bound</em> is an upper limit for a partition's offset, which applies unless the loop has
@@ -236,7 +188,10 @@ final class PostgresCommitLoop implements CommitLoop {
         return executions;
     }
 
-    /** Returns the beginning of the block's input, up to the comma after its six leading elements. */
+    /**
+     * Returns the six leading elements of the block's input and a comma: the number of events, the consumer, and four
+     * arrays with the bounds for {@link #OFFSETS}. So the first event begins at position 7.
+     */
     private StringBuilder head(int eventCount, List<OffsetUpdates.Bound> offsets) {
         StringBuilder head = new StringBuilder("{").append(eventCount).append(',');
         ValueEncoder.element(config.offsets().orElseThrow().consumer(), head);
@@ -272,27 +227,85 @@ final class PostgresCommitLoop implements CommitLoop {
                 + LoopStatement.quoted(block) + "; SELECT current_setting('effectively_once.loop')::int";
     }
 
-    /** @param usualSettings the settings of an ordinary transaction, which the block's last transaction gets */
+    /**
+     * Returns the DO block. Its variable {@code "loop input"} is an array of texts, here with two events of one
+     * statement each:
+     *
+     * <pre>{@code
+     * {2, consumer, topics, partitions, offsets, commits,  0, value, commit,  0, value, commit,  end}
+     * }</pre>
+     *
+     * <p>The six leading elements come from {@link #head}. For each statement, an event then has the label of the
+     * branch that runs it, and its arguments. The label "commit" ends the event. {@link LoopStatement#DECLARATIONS}
+     * declares the input, the position {@code "loop at"} in it, and {@code "loop end"}, the time at which the loop
+     * stops early.
+     *
+     * @param usualSettings the settings of an ordinary transaction
+     */
     private String block(
             Map<LoopStatement, Integer> labels, Map<String, String> usualSettings, boolean setsSessionTimeout) {
-        Map<String, String> settingsOfEvents = new LinkedHashMap<>(usualSettings);
-        settingsOfEvents.keySet().removeAll(List.of(TIMEOUT, "idle_in_transaction_session_timeout"));
-        settingsOfEvents.put("synchronous_commit", "off");
+        return LoopStatement.DECLARATIONS
+                + firstTransaction(setsSessionTimeout)
+                + transactionPerEvent(labels, usualSettings)
+                + lastTransaction(usualSettings);
+    }
+
+    /** Ends the declarations, clears the input's setting, and commits the settings of the session for the loop. */
+    private String firstTransaction(boolean setsSessionTimeout) {
         String resetTimeout = setsSessionTimeout ? ", " + set(TIMEOUT, "0", /* local= */ false) : "";
-        String eventSettings = setAll(settingsOfEvents);
+        return """
+                    "loop total" int := "loop input"[1];
+                    "loop commits" int := 0;
+                    "loop settings" text;
+                BEGIN
+                    PERFORM set_config('effectively_once.loop', '', false), set_config('synchronous_commit', 'off', true)%s;
+                    %s
+                    COMMIT;
+                """.formatted(resetTimeout, replicaRole.beforeLoop());
+    }
+
+    /**
+     * Commits each event with the usual settings, but without two timeouts and with {@code synchronous_commit} off.
+     *
+     * <p>Each branch is a {@code WHEN 'label' THEN} that runs one statement and moves the position past its arguments.
+     * If the statement affects an unexpected number of rows, the branch exits {@code "loop events"} in the middle of
+     * the event. The final ROLLBACK undoes that part of an event, and otherwise ends an empty transaction.
+     */
+    private static String transactionPerEvent(Map<LoopStatement, Integer> labels, Map<String, String> usualSettings) {
+        Map<String, String> settings = new LinkedHashMap<>(usualSettings);
+        settings.keySet().removeAll(List.of(TIMEOUT, "idle_in_transaction_session_timeout"));
+        settings.put("synchronous_commit", "off");
         String branches = labels.entrySet().stream()
                 .map(branch -> branch.getKey().checking(branch.getValue()))
                 .collect(Collectors.joining());
-        String offsetSettings = setAll(usualSettings);
-        String storeOffsets = offsetsTable.raise(OFFSETS);
-        return BLOCK.formatted(
-                resetTimeout,
-                replicaRole.beforeLoop(),
-                eventSettings,
-                branches,
-                replicaRole.afterLoop(),
-                offsetSettings,
-                storeOffsets);
+        return """
+                    SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+                    "loop at" := 7;
+                    <<"loop events">>
+                    WHILE "loop commits" < "loop total" AND clock_timestamp() < "loop end" LOOP
+                        "loop settings" := %s;
+                        LOOP
+                            CASE "loop input"["loop at"]
+                            WHEN 'commit' THEN EXIT;
+                            %s
+                            END CASE;
+                        END LOOP;
+                        COMMIT AND CHAIN;
+                        "loop commits" := "loop commits" + 1;
+                        "loop at" := "loop at" + 1;
+                    END LOOP;
+                    ROLLBACK AND CHAIN;
+                """.formatted(setAll(settings), branches);
+    }
+
+    /** Stores the offsets with the usual settings, and leaves the number of committed events for the last SELECT. */
+    private String lastTransaction(Map<String, String> usualSettings) {
+        return """
+                    %s
+                    "loop settings" := %s;
+                    %s;
+                    PERFORM set_config('effectively_once.loop', "loop commits"::text, true);
+                END""".formatted(replicaRole.afterLoop(), setAll(usualSettings), offsetsTable.raise(OFFSETS));
     }
 
     /** Returns one expression that applies all settings. The block assigns it to a variable only to evaluate it. */
