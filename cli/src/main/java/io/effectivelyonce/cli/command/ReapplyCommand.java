@@ -34,14 +34,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Writes chosen events from this machine. An applied event has a claim, which is the row in which the sink has stored
- * its id. Such an event is repeated by removing its claim. That takes two runs: the first prints the options
- * --applied-before and --repeat, and the second must give them.
+ * Writes chosen events from this machine. Without --execute, a run only prints its plan.
  *
- * <p>Without --execute, a run only prints its plan. A <em>decision</em> is the stored note that an operator has written
- * or dismissed a record, and a <em>dismissed</em> record is meant to have no effect. A record's state is <em>done</em>
- * if the target has its event or a newer version. The superclasses provide {@code sink}, the options {@code execute}
- * and {@code force}, and {@code steps}, which stores the decisions and runs the sink's task on this machine.
+ * <p>An applied event may have a <em>claim</em>: the row in which the sink has stored its id, and when it was applied.
+ * Such an event is repeated by removing its claim, which takes two runs. If orders:0:41 was applied at 10:00:00, the
+ * first run prints "--applied-before …10:00:00.000001Z --repeat orders:0:41", and the second must give that. A third
+ * run finds a claim that is newer than that time, and leaves the record out.
+ *
+ * <p>Fields and methods that aren't declared here come from {@link AbstractWriteCommand}. Its {@code steps} run the
+ * sink's task on this machine, and store <em>decisions</em>, which say that an operator has written or dismissed a
+ * record.
  */
 @Command(
         name = "reapply",
@@ -112,22 +114,13 @@ final class ReapplyCommand extends AbstractWriteCommand {
         report.table("found", ReplayPlan.states(found));
         List<RecordEvidence> toWrite = selectWritable(evidence, found);
         if (toWrite.isEmpty()) {
-            return ExitCodes.okIf(found.stream().allMatch(each -> each.state().isDone() || isConfirmedForRepeat(each)));
+            return ExitCodes.okIf(found.stream().allMatch(each -> isInTarget(each) || isConfirmedForRepeat(each)));
         }
-        Preview preview = new Preview(sink, values);
-        List<ReportRow> rows = toWrite.stream().map(this::row).toList();
-        report.summary("events", rows, /* urgent= */ row -> row.has("risk"));
-        report.summary(
-                "effects",
-                toWrite.stream()
-                        .flatMap(each -> preview.of(each.recordToWrite()).orElseThrow().stream())
-                        .toList(),
-                /* urgent= */ row -> false);
-        refuseRisks(rows);
+        printPlanAndRefuseRisksUnlessForced(toWrite);
         List<RecordEvidence> claimed =
                 toWrite.stream().filter(RecordEvidence::isClaimed).toList();
         if (!claimed.stream().allMatch(this::isConfirmedForRepeat)) {
-            report.message("Nothing was changed. To run ALL of this a second time, add: " + confirmation(claimed));
+            report.message("Nothing was changed. To run ALL of this a second time, add: " + optionsToRepeat(claimed));
             return execute.given ? ExitCodes.USAGE : ExitCodes.OK;
         }
         return execute.confirms("write all of this as " + sink.name() + " from this machine", report)
@@ -135,11 +128,31 @@ final class ReapplyCommand extends AbstractWriteCommand {
                 : ExitCodes.OK;
     }
 
+    private void printPlanAndRefuseRisksUnlessForced(List<RecordEvidence> toWrite) {
+        Preview preview = new Preview(sink, values);
+        List<ReportRow> rows = toWrite.stream().map(this::rowWithRisk).toList();
+        report.summary("events", rows, /* urgent= */ row -> row.has("risk"));
+        report.summary(
+                "effects",
+                toWrite.stream()
+                        .flatMap(each -> preview.of(each.recordToWrite()).orElseThrow().stream())
+                        .toList(),
+                /* urgent= */ row -> false);
+        // This throws if a row has a "risk" and --force is not given.
+        refuseRisks(rows);
+    }
+
+    /** Returns whether the target has the record's event or a newer version, with or without a claim. */
+    private static boolean isInTarget(RecordEvidence record) {
+        return record.state().isDone();
+    }
+
     private boolean canRemoveClaims() {
         return sink.inspector().table().filter(DedupeTable::canRemoveClaims).isPresent();
     }
 
-    private ReportRow row(RecordEvidence record) {
+    /** Returns the record's row of the plan. It has a "risk" only if the advice names one. */
+    private ReportRow rowWithRisk(RecordEvidence record) {
         RepairAdvice advice = new RepairAdvice(record);
         return withKey(record.row(), record, search)
                 .cell("outcome", record.state())
@@ -161,8 +174,8 @@ final class ReapplyCommand extends AbstractWriteCommand {
         return appliedBefore.isPresent() && repeated.contains(record.position());
     }
 
-    /** Returns the options with which a second run repeats exactly these records. */
-    private static String confirmation(List<RecordEvidence> claimed) {
+    /** There must be at least one record. Each has a time, because {@link #reasonIfStillDuplicate} omits the others. */
+    private static String optionsToRepeat(List<RecordEvidence> claimed) {
         Instant last = Collections.max(
                 claimed.stream().flatMap(each -> each.target().at().stream()).toList());
         return "--applied-before " + last.plus(1, ChronoUnit.MICROS) + " --repeat "
@@ -186,30 +199,48 @@ final class ReapplyCommand extends AbstractWriteCommand {
         report.summary("omitted", leftOut, /* urgent= */ row -> false);
         // This adds to each record's evidence the later record that it would undo, which the plan shows as a risk.
         evidence.prepareWriting(possible);
-        // A record has a consumer name if the sink stores its event id. Only such records are merged by id, and any
-        // other
-        // record counts as an event of its own.
+        return firstOfEachEvent(possible);
+    }
+
+    /** Records are merged by id only if the sink stores their ids, in which case they have a consumer name. */
+    private static List<RecordEvidence> firstOfEachEvent(List<RecordEvidence> possible) {
         Map<Object, RecordEvidence> toWrite = new LinkedHashMap<>();
         possible.forEach(
                 each -> toWrite.putIfAbsent(each.consumerName().isPresent() ? each.id() : each.position(), each));
         return List.copyOf(toWrite.values());
     }
 
-    /**
-     * Returns why the record must be left out. A claim must never be removed for an event that the sink would then not
-     * write.
-     */
+    /** A claim must never be removed for an event that the sink would then not write. */
     private Optional<String> reasonToLeaveOut(RecordEvidence record) {
-        boolean isStillDismissed =
-                !record.state().isDone() && record.dismissal().isPresent();
+        return reasonIfDismissed(record)
+                .or(() -> reasonIfClaimedAndSuperseded(record))
+                .or(() -> reasonIfStillDuplicate(record))
+                .or(() -> reasonIfFilteredOrInvalid(record));
+    }
+
+    /** An operator has decided that a dismissed record is to have no effect. Only naming the record revokes that. */
+    private Optional<String> reasonIfDismissed(RecordEvidence record) {
+        boolean isStillDismissed = !isInTarget(record) && record.dismissal().isPresent();
         if (isStillDismissed && !search.names(record.raw(), sink.records())) {
             return Optional.of("it was " + record.dismissal().get() + ". To revoke that, name it with --record");
         }
+        return Optional.empty();
+    }
+
+    /** Such a record had no effect, and its event was sent again under the same id with another value. */
+    private static Optional<String> reasonIfClaimedAndSuperseded(RecordEvidence record) {
         if (record.isClaimed() && record.state() == RecordState.SUPERSEDED) {
             return Optional.of(record.why());
         }
+        return Optional.empty();
+    }
+
+    /**
+     * The sink would drop every claimed record, and also one that is stale or deletes an absent document. Such a record
+     * is written only if it has a claim, with a time, that this run may remove.
+     */
+    private Optional<String> reasonIfStillDuplicate(RecordEvidence record) {
         if (record.wouldBeDropped()) {
-            // The sink would drop the record as a duplicate or as stale, so only the removal of a claim can repeat it.
             Optional<Instant> appliedAt = record.target().at();
             if (appliedAt.isEmpty() || !canRemoveClaims()) {
                 return Optional.of("this sink would take it for a duplicate ("
@@ -220,7 +251,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
                 return Optional.of("it was " + Texts.word(record.state()) + " at " + appliedAt.get());
             }
         }
-        return reasonIfFilteredOrInvalid(record);
+        return Optional.empty();
     }
 
     private Optional<String> reasonIfFilteredOrInvalid(RecordEvidence record) {
@@ -240,7 +271,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
             steps.requireDecisions();
         }
         // A record is too old if the sink can no longer recognise its duplicates. The task may apply it all the same,
-        // because the plan lets it through only with a claim or with --force.
+        // because printPlanAndRefuseRisksUnlessForced lets it through only as a repeat or with --force.
         steps.startTask(/* appliesTooOld= */ true);
         Repairs repairs = repairs(evidence);
         return writeEach(

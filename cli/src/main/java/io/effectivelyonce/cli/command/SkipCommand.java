@@ -33,13 +33,15 @@ import picocli.CommandLine.Option;
  * Moves a sink's offset past one record. The new offset also lies past the uncommitted records before that one, so the
  * CLI first writes those itself. An earlier record that can't be written is an obstacle, and must be skipped first.
  *
- * <p>A task resumes at the offset that Kafka has committed, or at the one that the sink has stored in its database if
- * that is lower. Where Kafka has no usable offset, {@code auto.offset.reset} decides. The <i>plan</i> says what the
- * other records would do when the tasks read them from there, and an unsafe plan needs --force.
+ * <p>A task <i>resumes</i> at the offset that Kafka has committed, or at the one that the sink has stored in its
+ * database if that is lower. Where Kafka has no usable offset, {@code auto.offset.reset} decides. The <i>plan</i> says
+ * what the other records would do when the tasks read them from there, and an unsafe plan needs --force.
  *
- * <p>{@link #repair} only checks and prints, until it calls {@link #carryOut}. The superclass provides the
- * {@code sink}, its name as {@code connector}, the option {@code execute}, the {@code report}, and the {@code steps}
- * that write records from this machine.
+ * <p>For example, a task has failed at 41, Kafka has committed 38, and the restored database has 35. The task would
+ * resume at 35, so the CLI stops the connector, writes what the target lacks of 35 to 40, and moves the offset to 42.
+ *
+ * <p>Only {@link #carryOut} changes anything. Fields and methods that aren't declared here come from
+ * {@link AbstractRepairCommand}, whose {@code steps} run the sink's task on this machine.
  */
 @Command(
         name = "skip",
@@ -83,28 +85,38 @@ final class SkipCommand extends AbstractRepairCommand {
         List<RecordPosition> failedRecords = FailedRecords.of(sink, kafkaOffsets, partitionRanges);
         RecordEvidence record = chooseAndPrintRecord(evidence, failedRecords);
         RecordPosition position = record.position();
-        // If an earlier run has moved the offset and the sink runs, no task restarts, so there is nothing to check.
-        boolean keepsRunning = kafkaOffsets.of(position) == ReadState.COMMITTED_PAST
-                && !sink.connector().isStandingStill();
-        SinkOffsets offsets = keepsRunning ? kafkaOffsets : withStoredOffsets(kafkaOffsets, partitionRanges);
-        boolean isCommittedPast = offsets.of(position) == ReadState.COMMITTED_PAST;
-        if (!isCommittedPast) {
-            offsets = checkSkipAndAssumeOffsets(record, failedRecords, offsets, rangeOf(position, partitionRanges));
+        // An earlier run may have moved the offset. If the sink also runs, no task restarts, and nothing is read again.
+        boolean needsNoRestart =
+                isCommittedInKafka(position) && !sink.connector().isStandingStill();
+        SinkOffsets resumeOffsets =
+                needsNoRestart ? kafkaOffsets : loweredToStoredOffsets(kafkaOffsets, partitionRanges);
+        List<OffsetRange> readAfterRestart = needsNoRestart ? List.of() : partitionRanges;
+
+        // Unlike isCommittedInKafka, this is false if a restarted task would go back to the offset in the database.
+        boolean resumesPastRecord = resumeOffsets.of(position) == ReadState.COMMITTED_PAST;
+        SinkOffsets plannedOffsets = resumeOffsets;
+        if (!resumesPastRecord) {
+            plannedOffsets = checkSkipAndApplyOffsetReset(
+                    record, failedRecords, resumeOffsets, rangeOf(position, partitionRanges));
         }
-        List<OffsetRange> readAfterRestart = keepsRunning ? List.of() : partitionRanges;
-        ReplayPlan plan = printPlanUnlessBlocked(evidence.withOffsets(offsets), position, readAfterRestart);
+        ReplayPlan plan = printPlanUnlessBlocked(evidence.withOffsets(plannedOffsets), position, readAfterRestart);
+
         if (givenRecord.isEmpty()) {
             return printCommandToSkip(position, plan);
         }
         requireSafe(plan);
-        String action = isCommittedPast
+        String action = resumesPastRecord
                 ? "only resume " + connector + ", which is past it"
                 : "stop " + connector
                         + ", write the uncommitted records before it from this machine, and resume after it";
         if (execute.confirms(action, report)) {
-            carryOut(record, partitionRanges, isCommittedPast);
+            carryOut(record, partitionRanges, resumesPastRecord);
         }
         return ExitCodes.OK;
+    }
+
+    private boolean isCommittedInKafka(RecordPosition position) {
+        return kafkaOffsets.of(position) == ReadState.COMMITTED_PAST;
     }
 
     private void refuseIfTopicsCollide() {
@@ -132,23 +144,28 @@ final class SkipCommand extends AbstractRepairCommand {
         }
     }
 
-    private void carryOut(RecordEvidence record, List<OffsetRange> partitionRanges, boolean isCommittedPast) {
+    private void carryOut(RecordEvidence record, List<OffsetRange> partitionRanges, boolean resumesPastRecord) {
         // A restarted task forgets that Kafka has removed unread records, so such losses are stored first.
         new RemovedRecords(sink).storeNewLosses().ifPresent(report::message);
-        if (isCommittedPast) {
+        if (resumesPastRecord) {
             restartFailedTasks();
         } else {
-            steps.startTaskForSkip();
-            sink.connect().requireAccessToOffsets(sink.connector());
-            BooleanSupplier mayResumeAfterFailure = () -> !hasWritten;
-            sink.connect()
-                    .stopFor(
-                            sink.connector(),
-                            () -> writeEarlierAndMoveOffset(record, partitionRanges),
-                            mayResumeAfterFailure);
+            stopConnectorAndSkip(record, partitionRanges);
         }
-        report.message((sink.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + record.position()
+        // This pauses the connector if it was paused when the command began, and otherwise resumes it.
+        boolean isRunning = sink.connect().restore(sink.connector());
+        report.message((isRunning ? "Resumed" : "Paused") + " after " + record.position()
                 + ". A replay would meet the record again.");
+    }
+
+    /** Leaves the connector stopped. After a failure, it returns to its earlier state unless the CLI has written. */
+    private void stopConnectorAndSkip(RecordEvidence record, List<OffsetRange> partitionRanges) {
+        // This task writes the earlier records here, and refuses every record that the worker's task would refuse.
+        steps.startTaskForSkip();
+        sink.connect().requireAccessToOffsets(sink.connector());
+        Runnable whileStopped = () -> writeEarlierAndMoveOffset(record, partitionRanges);
+        BooleanSupplier mayResumeAfterFailure = () -> !hasWritten;
+        sink.connect().stopFor(sink.connector(), whileStopped, mayResumeAfterFailure);
     }
 
     private RecordEvidence chooseAndPrintRecord(SinkEvidence evidence, List<RecordPosition> failedRecords) {
@@ -167,10 +184,10 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     /**
-     * Checks that a record which the sink hasn't committed past may be skipped, and returns the offsets from which its
-     * tasks are assumed to read.
+     * Checks that the record may be skipped. Returns the given offsets, unless {@code auto.offset.reset} makes the task
+     * begin elsewhere than at the start of the topic; the task is then assumed to begin at the record.
      */
-    private SinkOffsets checkSkipAndAssumeOffsets(
+    private SinkOffsets checkSkipAndApplyOffsetReset(
             RecordEvidence record,
             List<RecordPosition> failedRecords,
             SinkOffsets offsets,
@@ -201,11 +218,8 @@ final class SkipCommand extends AbstractRepairCommand {
         return one.partition().equals(other.partition()) && one.offset() < other.offset();
     }
 
-    /**
-     * Returns Kafka's offsets, lowered to those that the sink has stored in its database. The skip replaces the offset
-     * in the database, after which no task would notice that a restore has lowered it.
-     */
-    private SinkOffsets withStoredOffsets(SinkOffsets inKafka, List<OffsetRange> partitionRanges) {
+    /** The skip replaces the offset in the database, after which no task would notice that a restore has lowered it. */
+    private SinkOffsets loweredToStoredOffsets(SinkOffsets inKafka, List<OffsetRange> partitionRanges) {
         return inKafka.notAfter(
                 sink.inspector()
                         .storedOffsets(partitionRanges.stream()
@@ -223,7 +237,7 @@ final class SkipCommand extends AbstractRepairCommand {
 
     /** Prints what the records around the skipped one would do, and refuses if an earlier one is an obstacle. */
     private ReplayPlan printPlanUnlessBlocked(
-            SinkEvidence evidence, RecordPosition position, List<OffsetRange> partitionRanges) {
+            SinkEvidence planned, RecordPosition position, List<OffsetRange> readAfterRestart) {
         AtomicReference<RecordEvidence> obstacle = new AtomicReference<>();
         // An earlier record with an open dead letter is not written, so its dead letter stays open.
         Predicate<RecordEvidence> isLeftOpen = each -> isBefore(each.position(), position) && each.isOpen();
@@ -235,8 +249,8 @@ final class SkipCommand extends AbstractRepairCommand {
                 obstacle.set(each);
             }
         };
-        ReplayPlan plan = evidence.planReading(
-                around(position, evidence.offsets(), partitionRanges), isLeftOpen, keepFirstObstacle);
+        ReplayPlan plan = planned.planReading(
+                around(position, planned.offsets(), readAfterRestart), isLeftOpen, keepFirstObstacle);
         if (obstacle.get() != null) {
             throw blockedBy(obstacle.get(), stepFor(obstacle.get()).obstacle());
         }
@@ -246,17 +260,23 @@ final class SkipCommand extends AbstractRepairCommand {
 
     /**
      * Returns what the skip does with an earlier record: write it, leave it out, or refuse because it is an obstacle.
-     *
-     * <p>An unreadable record is no obstacle if Kafka's offset is past it. The worker has dropped it already, and would
-     * do so again; only the offset in the database has stayed behind. The plan still asks for --force, in case the
-     * record is unreadable only on this machine.
      */
     private EarlierRecord stepFor(RecordEvidence record) {
         EarlierRecord step = EarlierRecord.of(record, sink.settings());
+        // If the worker has dropped the record and would do so again, only the database's offset has stayed behind.
+        // The plan still asks for --force, in case the record is unreadable only on this machine.
         boolean wasDropped = step == EarlierRecord.UNREADABLE
-                && ReplayEffect.of(record) == ReplayEffect.UNREADABLE
-                && kafkaOffsets.of(record.position()) == ReadState.COMMITTED_PAST;
+                && workerWouldTolerateUnreadable(record)
+                && isCommittedInKafka(record.position());
         return wasDropped ? EarlierRecord.NOTHING_TO_WRITE : step;
+    }
+
+    /**
+     * A record that this machine can't read has this effect if it isn't waiting for its first reading, the sink
+     * tolerates errors, and the record has neither a dead letter nor a decision.
+     */
+    private static boolean workerWouldTolerateUnreadable(RecordEvidence record) {
+        return ReplayEffect.of(record) == ReplayEffect.UNREADABLE;
     }
 
     private CommandException blockedBy(RecordEvidence earlier, String obstacle) {
@@ -335,13 +355,14 @@ final class SkipCommand extends AbstractRepairCommand {
         RecordPosition position = record.position();
         // The offsets are read again, because the tasks may have committed until they stopped.
         SinkEvidence stopped = new SinkEvidence(sink);
-        SinkOffsets offsets = withStoredOffsets(stopped.offsets(), partitionRanges);
-        if (offsets.of(position) == ReadState.COMMITTED_PAST) {
+        SinkOffsets offsetsAtStop = loweredToStoredOffsets(stopped.offsets(), partitionRanges);
+        if (offsetsAtStop.of(position) == ReadState.COMMITTED_PAST) {
             return;
         }
-        SinkEvidence evidence = stopped.withOffsets(offsets);
+        SinkEvidence evidence = stopped.withOffsets(offsetsAtStop);
         OffsetRange partitionRange = rangeOf(position, partitionRanges);
-        long first = offsets.skipsRecords(partitionRange) ? position.offset() : offsets.start(partitionRange);
+        long first =
+                offsetsAtStop.skipsRecords(partitionRange) ? position.offset() : offsetsAtStop.start(partitionRange);
         for (long from = first; from < position.offset(); from += WRITTEN_AT_ONCE) {
             List<ConsumerRecord<byte[], byte[]>> earlier = new ArrayList<>();
             OffsetRange part =
@@ -350,7 +371,9 @@ final class SkipCommand extends AbstractRepairCommand {
             evidence.assess(earlier).forEach(this::write);
         }
         RecordPosition next = new RecordPosition(position.partition(), position.offset() + 1);
-        repairs(evidence).skip(record, () -> OffsetMover.to(List.of(next), sink));
+        Runnable moveOffset = () -> OffsetMover.to(List.of(next), sink);
+        // This stores the operator's decision as unfinished, moves the offset, and stores it as finished.
+        repairs(evidence).skip(record, moveOffset);
     }
 
     private void write(RecordEvidence record) {

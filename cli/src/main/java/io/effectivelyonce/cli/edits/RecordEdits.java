@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,8 +62,8 @@ record RecordEdits(Sink before, Sink after) {
      * @param given records that the operator has supplied, which are tried too
      */
     List<HarmfulEdit> ofDecoding(List<ConsumerRecord<byte[], byte[]>> given) {
-        boolean writesByKey = Targets.areNamedBy(before, after);
-        if (!before.traits().comparesIds() && !writesByKey) {
+        boolean writesRowsOrDocuments = bothWriteRowsOrDocuments();
+        if (!before.traits().comparesIds() && !writesRowsOrDocuments) {
             return List.of();
         }
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>(given);
@@ -71,7 +72,8 @@ record RecordEdits(Sink before, Sink after) {
         if (before.traits().comparesIds() && after.traits().comparesIds()) {
             found.addAll(compare(Harm.OTHER_IDS, "event id", records, RecordInspector::id));
         }
-        if (writesByKey && !Targets.differ(before, after)) {
+        // A write names its table or index too, so an edit of that name would make every key look changed.
+        if (writesRowsOrDocuments && keepsTablesOrIndexes()) {
             String part = before.writesIndex() ? "document id or index" : "key or table";
             found.addAll(compare(Harm.OTHER_KEY, part, records, ofWrites(WriteSet::touches)));
         }
@@ -79,6 +81,16 @@ record RecordEdits(Sink before, Sink after) {
             found.addAll(compare(Harm.OTHER_VERSIONS, "version", records, ofWrites(WriteSet::version)));
         }
         return found.stream().distinct().toList();
+    }
+
+    /** Only such sinks have options that name a table or an index for a topic. */
+    private boolean bothWriteRowsOrDocuments() {
+        return Targets.areNamedBy(before, after);
+    }
+
+    /** Returns whether those options are known to give each topic the same table or index as before. */
+    private boolean keepsTablesOrIndexes() {
+        return !Targets.differ(before, after);
     }
 
     /**
@@ -161,32 +173,56 @@ record RecordEdits(Sink before, Sink after) {
         List<InspectedRecord> onNew =
                 committed.isEmpty() ? List.of() : after.records().lookUp(committed);
         Set<RecordPosition> knownToNew = knownAmong(onNew);
-        if (!committed.isEmpty() && knownToNew.size() == committed.size()) {
+        boolean newServerKnowsAll = !committed.isEmpty() && knownToNew.size() == committed.size();
+        if (newServerKnowsAll) {
             return List.of();
         }
-        Optional<Set<RecordPosition>> ifNoAnswer = Optional.empty();
-        Optional<Set<RecordPosition>> knownToOld = before.check(
-                "the old server", () -> Optional.of(knownAmong(before.records().lookUp(committed))), ifNoAnswer);
-        boolean oldAnswers = knownToOld.isPresent();
+        Optional<Set<RecordPosition>> knownToOld = askOldServer(committed);
+        if (committed.isEmpty()) {
+            return uncheckedWithoutEffects();
+        }
+        if (knownToOld.isEmpty()) {
+            return withoutOldServer(onNew, knownToNew);
+        }
+        return compareServers(knownToOld.get(), knownToNew);
+    }
+
+    /** Returns the records that the old server knows, or empty if it doesn't answer, as after a failover. */
+    private Optional<Set<RecordPosition>> askOldServer(List<ConsumerRecord<byte[], byte[]>> records) {
+        return before.check(
+                "the old server",
+                () -> Optional.of(knownAmong(before.records().lookUp(records))),
+                /* fallback= */ Optional.empty());
+    }
+
+    /** The old server doesn't answer, and is assumed to have had the events. */
+    private List<HarmfulEdit> withoutOldServer(List<InspectedRecord> onNew, Set<RecordPosition> knownToNew) {
         if (knownToNew.isEmpty()) {
-            // After a failover the old server doesn't answer, and is then assumed to have had the events.
-            boolean oldKnowsNoneEither = oldAnswers && knownToOld.get().isEmpty();
-            return committed.isEmpty() || oldKnowsNoneEither
-                    ? uncheckedServer("no recent record has had an effect that the new address could show")
-                    : List.of(HarmfulEdit.of(Harm.OTHER_SERVER, optionsOfServer(), ""));
+            return otherServer();
         }
-        if (!oldAnswers) {
-            return knowsEndOfEachPartition(onNew)
-                    ? List.of()
-                    : uncheckedServer("the old server doesn't answer, and the new one doesn't show the latest event of"
-                            + " each partition");
+        return knowsEndOfEachPartition(onNew)
+                ? List.of()
+                : uncheckedServer("the old server doesn't answer, and the new one doesn't show the latest event of"
+                        + " each partition");
+    }
+
+    private List<HarmfulEdit> compareServers(Set<RecordPosition> knownToOld, Set<RecordPosition> knownToNew) {
+        if (knownToNew.isEmpty()) {
+            return knownToOld.isEmpty() ? uncheckedWithoutEffects() : otherServer();
         }
-        long lacking = knownToOld.get().stream()
-                .filter(each -> !knownToNew.contains(each))
-                .count();
+        long lacking =
+                knownToOld.stream().filter(each -> !knownToNew.contains(each)).count();
         String consequence = "the new address lacks " + lacking + " of the sink's latest events, as a backup or a"
                 + " lagging standby does, so their effects are missing there, or can happen a second time";
         return lacking == 0 ? List.of() : List.of(new HarmfulEdit(optionsOfServer(), consequence, Section.STORED));
+    }
+
+    private List<HarmfulEdit> otherServer() {
+        return List.of(HarmfulEdit.of(Harm.OTHER_SERVER, optionsOfServer(), ""));
+    }
+
+    private List<HarmfulEdit> uncheckedWithoutEffects() {
+        return uncheckedServer("no recent record has had an effect that the new address could show");
     }
 
     private List<HarmfulEdit> uncheckedServer(String reason) {
@@ -208,18 +244,24 @@ record RecordEdits(Sink before, Sink after) {
      * filtered records, applied deletes and records with a dead letter.
      */
     private boolean knowsEndOfEachPartition(List<InspectedRecord> records) {
-        DeadLetterQueue queue = DeadLetterQueue.read(before, /* wanted= */ original -> false);
+        Predicate<InspectedRecord> hasDeadLetter = readDeadLetters();
         Map<TopicPartition, Boolean> knowsEnd = new HashMap<>();
         for (InspectedRecord record : records) {
             TopicPartition partition = record.position().partition();
-            boolean leftNoTrace = record.isDropped()
-                    || record.isAppliedDelete()
-                    || queue.rejection(DeadLetter.fingerprint(record.raw())).isPresent();
+            boolean leftNoTrace = record.isDropped() || record.isAppliedDelete() || hasDeadLetter.test(record);
             // The records are in offset order, so the last one decides. One without a trace keeps the answer so far.
             boolean knewEndSoFar = knowsEnd.getOrDefault(partition, false);
             knowsEnd.put(partition, record.isKnownToTarget() || (leftNoTrace && knewEndSoFar));
         }
         return !knowsEnd.containsValue(false);
+    }
+
+    /** Reads the sink's dead letter queue, and returns the test of whether a record has a dead letter there. */
+    private Predicate<InspectedRecord> readDeadLetters() {
+        // The queue keeps a short rejection even for a record whose contents aren't wanted.
+        Predicate<ConsumerRecord<byte[], byte[]>> keepsContents = original -> false;
+        DeadLetterQueue queue = DeadLetterQueue.read(before, keepsContents);
+        return record -> queue.rejection(DeadLetter.fingerprint(record.raw())).isPresent();
     }
 
     /** Returns the first records of each partition, provided that Kafka has removed none. */

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * The conclusion about what became of a record, with its reason. The first rule that applies decides: what the target
- * shows counts most, then dead letters and decisions, then offsets. Each method {@code by…} is a group of rules, and
- * returns empty if none of them applies.
+ * shows counts most, then dead letters and decisions, then offsets. Each method {@code by…} returns empty if its rules
+ * don't apply.
  *
  * <p>A claim is the row in which the sink has stored an event's id. A decision is an operator's write, dismissal, skip
  * or replay of a record, which the CLI has stored.
@@ -49,7 +49,11 @@ public record Judgement(RecordState state, String why, Gap gap) {
         return record.context()
                 .bySharedVersion
                 .or(() -> byTarget(record))
-                .or(() -> byDecisions(record))
+                .or(() -> byDeadLetterWithDoubt(record))
+                .or(() -> byInterruptedWrite(record))
+                .or(() -> byDeadLetter(record))
+                .or(() -> byReplayWithoutTrace(record))
+                .or(() -> byDismissalOrWrite(record))
                 .or(() -> byOffsets(record))
                 .orElseGet(() -> ofCommittedPast(record));
     }
@@ -86,13 +90,15 @@ public record Judgement(RecordState state, String why, Gap gap) {
      * this record.
      */
     private static Optional<Judgement> byClaimOrVersion(RecordEvidence record) {
-        Optional<Decision> dismissal = record.dismissalOfClaim();
-        if (dismissal.isPresent()) {
-            return is(RecordState.DISMISSED, dismissal.get().toString());
+        // Both look for a dismissal at the time of the claim. The second also allows for clocks that differ.
+        Optional<Decision> certainDismissal = record.dismissalOfClaim();
+        if (certainDismissal.isPresent()) {
+            return is(RecordState.DISMISSED, certainDismissal.get().toString());
         }
-        Optional<Decision> nearDismissal = record.dismissalWithin(RecordEvidence.CLOCK_SKEW);
-        if (nearDismissal.isPresent()) {
-            return is(RecordState.CANNOT_KNOW, "its claim may stand for the record that was " + nearDismissal.get());
+        Optional<Decision> possibleDismissal = record.dismissalWithin(RecordEvidence.CLOCK_SKEW);
+        if (possibleDismissal.isPresent()) {
+            return is(
+                    RecordState.CANNOT_KNOW, "its claim may stand for the record that was " + possibleDismissal.get());
         }
         if (record.context().bySharedId.isPresent()) {
             return record.context().bySharedId;
@@ -106,36 +112,54 @@ public record Judgement(RecordState state, String why, Gap gap) {
         return is(RecordState.UNKNOWN, record.sink().source().deliveryKind().noClearAnswer() + ": " + evidence);
     }
 
-    private static Optional<Judgement> byDecisions(RecordEvidence record) {
-        Optional<String> rejected = record.isRejected() ? record.rejection().map(Rejection::reason) : Optional.empty();
-        if (rejected.isPresent() && record.mayBeDelivered()) {
-            return inDoubt(record, rejected.get());
-        }
-        Optional<Decision> interrupted = record.unresolvedWrite();
-        if (interrupted.isPresent()) {
-            return is(RecordState.CANNOT_KNOW, interrupted.get() + "; run that command again");
-        }
-        if (rejected.isPresent()) {
-            return is(RecordState.REJECTED, rejected.get());
-        }
+    /** The dead letter says that the service may have carried out the request, and the target doesn't deny it. */
+    private static Optional<Judgement> byDeadLetterWithDoubt(RecordEvidence record) {
+        Optional<String> reason = reasonOfCurrentDeadLetter(record);
+        return reason.isPresent() && record.mayBeDelivered() ? inDoubt(record, reason.get()) : Optional.empty();
+    }
+
+    /** The CLI began to write the record and didn't finish, and the target can't show how far it got. */
+    private static Optional<Judgement> byInterruptedWrite(RecordEvidence record) {
+        return record.unresolvedWrite()
+                .flatMap(write -> is(RecordState.CANNOT_KNOW, write + "; run that command again"));
+    }
+
+    private static Optional<Judgement> byDeadLetter(RecordEvidence record) {
+        return reasonOfCurrentDeadLetter(record).flatMap(reason -> is(RecordState.REJECTED, reason));
+    }
+
+    /** A dead letter stops counting once a write, a dismissal or a replay with an unknown result has followed it. */
+    private static Optional<String> reasonOfCurrentDeadLetter(RecordEvidence record) {
+        return record.isRejected() ? record.rejection().map(Rejection::reason) : Optional.empty();
+    }
+
+    /**
+     * The last finished decision is a replay, whose effect the target can't show: it records nothing, or the event id
+     * or the consumer name has changed since.
+     */
+    private static Optional<Judgement> byReplayWithoutTrace(RecordEvidence record) {
         Optional<Decision> replay = record.last(Decision::finished).filter(last -> last.kind() == Kind.REPLAYED);
-        // The target can't show the replay's effect if it records nothing, or if the id or the consumer name has
-        // changed.
         if (replay.isPresent() && !record.targetCovers(replay.get())) {
             return is(
                     RecordState.CANNOT_KNOW,
                     "it was " + replay.get() + ", and " + record.target().reason());
         }
-        Optional<Decision> dismissal = record.dismissal();
-        if (dismissal.isPresent()) {
-            return is(RecordState.DISMISSED, dismissal.get().toString());
-        }
-        // A dismissal has returned above, so this decision is a write.
-        Optional<Decision> write = record.lastWriteOrDismissal();
-        if (write.isPresent() && record.targetIsSilent()) {
-            return is(RecordState.APPLIED, write.get().toString());
-        }
         return Optional.empty();
+    }
+
+    /**
+     * Of the finished dismissals and writes, the last one counts. A write is believed only if the target would show
+     * nothing even after an effect.
+     */
+    private static Optional<Judgement> byDismissalOrWrite(RecordEvidence record) {
+        Optional<Decision> last = record.lastWriteOrDismissal();
+        if (last.isEmpty()) {
+            return Optional.empty();
+        }
+        if (last.get().kind() == Kind.DISMISSED) {
+            return is(RecordState.DISMISSED, last.get().toString());
+        }
+        return record.targetIsSilent() ? is(RecordState.APPLIED, last.get().toString()) : Optional.empty();
     }
 
     /** Judges a record that the sink has not committed past yet. */
@@ -148,16 +172,19 @@ public record Judgement(RecordState state, String why, Gap gap) {
         if (failure.isPresent()) {
             return is(RecordState.FAILED, "it stops its task: " + failure.get());
         }
-        // The target has this record's version from a later record, which writing only this one would replace.
+        // The target has this record's version from a later record, which writing only this one would replace. If the
+        // sink has yet to read the later record too, this one is simply waiting for its turn.
         Optional<LaterRecord> later = record.context().later.filter(LaterRecord::isRead);
         if (record.shows(Finding.REPLACEABLE) && later.isPresent()) {
             return is(RecordState.SUPERSEDED, shown + ", and " + later.get());
         }
-        return record.isUnread()
-                ? is(RecordState.NOT_READ_YET, "its offset is not committed; " + shown)
-                : Optional.of(cannotKnow(
-                        "the connector's group has no offset: it is new, or its offsets have expired; " + shown,
-                        Gap.UNRECORDED));
+        if (record.isUnread()) {
+            return is(RecordState.NOT_READ_YET, "its offset is not committed; " + shown);
+        }
+        // The record is neither before nor after a committed offset, because there is none.
+        return Optional.of(cannotKnow(
+                "the connector's group has no offset: it is new, or its offsets have expired; " + shown,
+                Gap.UNRECORDED));
     }
 
     /**
@@ -172,13 +199,9 @@ public record Judgement(RecordState state, String why, Gap gap) {
         if (record.context().byConfigHistory.isPresent()) {
             return record.context().byConfigHistory.get();
         }
-        Optional<LaterRecord> later = record.context().later;
         return switch (record.target().finding()) {
             case ABSENT -> new Judgement(RecordState.NOT_APPLIED, shown, Gap.MISSING);
-            case ABSENT_OR_DELETED, REPLACEABLE ->
-                later.flatMap(LaterRecord::position).isPresent()
-                        ? new Judgement(RecordState.SUPERSEDED, shown + ", and " + later.get(), Gap.NONE)
-                        : new Judgement(RecordState.NOT_APPLIED, shown, Gap.MISSING);
+            case ABSENT_OR_DELETED, REPLACEABLE -> supersededOrMissing(record);
             case DELETED -> new Judgement(RecordState.APPLIED, shown, Gap.NONE);
             case FILTERED -> new Judgement(RecordState.FILTERED, "", Gap.NONE);
             case NOT_APPLIED ->
@@ -187,8 +210,22 @@ public record Judgement(RecordState state, String why, Gap gap) {
                                 + "; it was read without an effect, or applied under another id, or the record of its effect was deleted",
                         Gap.MISSING);
             case INVALID -> cannotKnow("it has no dead letter, and can't be read here: " + shown, Gap.MISSING);
-            default -> withoutTrace(record);
+            case UNCOVERED, REPEATABLE, OVERWRITES, UNPROTECTED, TOO_OLD, STOPS_TASK -> withoutTrace(record);
+            case APPLIED, SUPERSEDED, OTHER_CONTENT, IN_DOUBT ->
+                throw new IllegalStateException("byTarget judges every record with this finding");
         };
+    }
+
+    /**
+     * A later record explains why the document is gone or has other contents, even if the sink hasn't committed past
+     * that one. A later record without a position explains nothing: it stands for records that Kafka has removed.
+     */
+    private static Judgement supersededOrMissing(RecordEvidence record) {
+        String shown = record.target().reason();
+        Optional<LaterRecord> later = record.context().later;
+        return later.flatMap(LaterRecord::position).isPresent()
+                ? new Judgement(RecordState.SUPERSEDED, shown + ", and " + later.get(), Gap.NONE)
+                : new Judgement(RecordState.NOT_APPLIED, shown, Gap.MISSING);
     }
 
     /** Judges a record of which the target shows neither an effect nor that the effect is absent. */

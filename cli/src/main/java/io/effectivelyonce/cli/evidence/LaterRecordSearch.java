@@ -4,7 +4,6 @@ import io.effectivelyonce.cli.evidence.Candidate.Among;
 import io.effectivelyonce.cli.evidence.LaterRecord.Order;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -38,11 +37,15 @@ import org.apache.kafka.common.TopicPartition;
  * any record may have a higher version. A claim is the row in which the sink has stored an event's id.
  *
  * <p>For example, a repair is about to write offset 5, which sets row 7. If offset 9 has set row 7 too, it is the later
- * record, whose effect the repair would undo. If the other record is in another partition and no versions decide, the
- * {@link Order} is {@code UNKNOWN}, and the record counts because it may be later.
+ * record, whose effect the repair would undo. This class finds such pairs, and {@link LaterRecordRule} judges them.
  *
- * <p>A {@link Candidate} keeps the most certain of the findings that {@code recordAsLater} gives it. It
- * {@code isFinishedIn} a partition once no record there could tell more.
+ * <p>A record's {@link WriteSet} {@code touches} all the names that it writes. Its {@code overwrites} are the names
+ * where it would undo another record's effect. So a pair is a candidate that overwrites a name, and a record that
+ * touches it.
+ *
+ * <p>If {@code recordAsLater} gives a {@link Candidate} several records, it keeps one that the sink has read, and of
+ * those preferably one whose order is known. It {@code isFinishedIn} a partition once no record there could replace the
+ * one that it has.
  */
 final class LaterRecordSearch {
     /**
@@ -60,7 +63,7 @@ final class LaterRecordSearch {
     }
 
     private final SinkEvidence sink;
-    private final Predicate<RecordEvidence> isWritten;
+    private final LaterRecordRule rule;
     private final List<Candidate> candidates = new ArrayList<>();
 
     /** A record with a correction may write other rows than its value in the topic does. */
@@ -72,7 +75,7 @@ final class LaterRecordSearch {
     /** @param isWritten accepts the records that the repair is going to write, in offset order within each partition */
     LaterRecordSearch(SinkEvidence sink, Predicate<RecordEvidence> isWritten) {
         this.sink = sink;
-        this.isWritten = isWritten;
+        this.rule = new LaterRecordRule(sink, isWritten, this::writeSetOf);
         this.corrected = sink.decisions().all().stream()
                 .filter(decision -> decision.value().isPresent())
                 .flatMap(decision -> decision.position().stream())
@@ -95,17 +98,15 @@ final class LaterRecordSearch {
             return false;
         }
         Optional<WriteSet> writes = sink.source().writeSet(record.recordToWrite());
-        // A version keeps a record from overwriting, unless the target would take the record in spite of it.
-        boolean overwrites = writes.isPresent()
-                && !writes.get().overwrites().isEmpty()
-                && (writes.get().version().isEmpty() || record.mayPassVersionCheck());
-        // The sink has versions, but the target has none for this row, and so can't refuse an old record.
+        boolean overwrites = writes.isPresent() && wouldOverwrite(record, writes.get());
+        // Before a repair, the caller has looked up whether the target lacks a version for the record's row, and so
+        // can't refuse an old record. Everything that such a record touches is then at risk.
         boolean rowLacksVersion = record.context().unversionedRow.isPresent();
         if (!overwrites && !rowLacksVersion) {
             return false;
         }
-        // This stays false for a record whose row merely lacks a version: the record gives it one, so that earlier
-        // records can't undo it.
+        // RepairAdvice warns of writing such a record before the sink has committed past it. That doesn't apply if the
+        // row merely lacks a version: the record gives it one, so that earlier records can't undo it.
         record.context().overwrites = overwrites;
         Set<Object> overwritten =
                 overwrites ? writes.get().overwrites() : writes.orElseThrow().touches();
@@ -118,6 +119,14 @@ final class LaterRecordSearch {
                 writes.get().version(),
                 among));
         return true;
+    }
+
+    /**
+     * A version normally keeps a record from overwriting. The record passes the version check all the same if its
+     * document is absent, or has the same version with contents that the record would replace.
+     */
+    private static boolean wouldOverwrite(RecordEvidence record, WriteSet writes) {
+        return !writes.overwrites().isEmpty() && (writes.version().isEmpty() || record.mayPassVersionCheck());
     }
 
     boolean isFull() {
@@ -240,7 +249,7 @@ final class LaterRecordSearch {
      * @param byName has the candidates of each name in the order in which their searches begin in this partition
      */
     private void offerAsLater(RecordEvidence other, Map<Object, Queue<Candidate>> byName) {
-        if (byName.isEmpty() || staysWithoutEffect(other)) {
+        if (byName.isEmpty() || rule.staysWithoutEffect(other)) {
             return;
         }
         RecordPosition position = other.position();
@@ -254,9 +263,9 @@ final class LaterRecordSearch {
                 if (candidate.firstOffsetIn(position.partition()) > position.offset()) {
                     break;
                 }
-                Order order = order(candidate, other, writes);
-                if (countsAsLater(candidate, other, order)) {
-                    candidate.recordAsLater(new LaterRecord(Optional.of(position), order, unread));
+                Optional<Order> order = rule.orderIfUndone(candidate, other, writes);
+                if (order.isPresent()) {
+                    candidate.recordAsLater(new LaterRecord(Optional.of(position), order.get(), unread));
                 }
                 if (candidate.isFinishedIn(position.partition())) {
                     waiting.remove();
@@ -264,50 +273,6 @@ final class LaterRecordSearch {
             }
             byName.computeIfPresent(name, (same, left) -> left.isEmpty() ? null : left);
         }
-    }
-
-    /** Returns whether the other record, which has these writes, is later than the candidate. */
-    private Order order(Candidate candidate, RecordEvidence other, WriteSet writes) {
-        if (candidate.leavesAlone(other, writes)) {
-            return Order.NOT_LATER;
-        }
-        Order byOffset = candidate.orderByOffset(other);
-        // Offsets of different partitions, used as versions, explain which record the target has kept. They don't show
-        // which event came later, and a repair needs to know that.
-        boolean versionsMislead =
-                byOffset == Order.UNKNOWN && sink.source().hasOffsetsAsVersions() && isWritten.test(candidate.record());
-        return candidate.version().isEmpty() || versionsMislead ? byOffset : candidate.orderByVersion(other, writes);
-    }
-
-    /**
-     * A record that the repair writes after the candidate mends whatever the candidate has undone. One of unknown order
-     * counts even if it has had no effect yet, because the repair may write the two in the wrong order.
-     */
-    private boolean countsAsLater(Candidate candidate, RecordEvidence other, Order order) {
-        if (order == Order.LATER && isWritten.test(other)) {
-            boolean isWrittenAfterCandidate = candidate.orderByOffset(other) == Order.LATER;
-            return !isWrittenAfterCandidate && !hadNoEffect(other);
-        }
-        return order != Order.NOT_LATER;
-    }
-
-    private boolean staysWithoutEffect(RecordEvidence record) {
-        return hadNoEffect(record) && !isWritten.test(record);
-    }
-
-    /** Returns whether the record is known to have left the target unchanged so far. */
-    private boolean hadNoEffect(RecordEvidence record) {
-        return record.certainlyHadNoEffect() && !isDeleteOfAbsentDocument(record);
-    }
-
-    /**
-     * Such a delete looks unapplied if the sink keeps deleted documents today. It may have had its effect all the same,
-     * under earlier settings with which the sink removed them.
-     */
-    private boolean isDeleteOfAbsentDocument(RecordEvidence record) {
-        return record.shows(Finding.ABSENT_OR_DELETED)
-                && record.state() == RecordState.NOT_APPLIED
-                && writeSetOf(record.recordToWrite()).deletes();
     }
 
     /**
