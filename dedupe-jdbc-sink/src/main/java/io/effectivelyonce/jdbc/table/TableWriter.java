@@ -32,24 +32,22 @@ import java.util.stream.Collectors;
  * in one of these ways:
  *
  * <ul>
- *   <li>Optimistic: the store writes a large batch without reading its rows, and requests a repeat if it was wrong
- *       about them.
- *   <li>Locked: the rows are locked and read, and {@link WritePlanner} chooses each write from the state of its row.
- *       Both steps are left out if no write depends on that state.
- *   <li>In the server's commit loop, which gets its plans from {@link #planEach}.
+ *   <li>{@link RowStore#writeBacklog} writes a large batch without reading its rows, and requests a repeat if it was
+ *       wrong about them.
+ *   <li>{@link #lockAndWrite} locks and reads the rows, and {@link WritePlanner} chooses each write from the state of
+ *       its row.
+ *   <li>{@link #writeWithoutLocks} suffices if no write depends on that state.
+ *   <li>The server's commit loop writes what {@link #planEach} has planned.
  * </ul>
+ *
+ * <p>The <em>table of deleted rows</em> keeps the version of each deletion, so that an older event can't restore the
+ * row. It has a lock for each target table, and the shared lock usually suffices. Deleting a missing row needs the
+ * exclusive one: without a row to lock, nothing else keeps another session from inserting an older version meanwhile.
  */
 public final class TableWriter {
-    /**
-     * After a missing row had to be deleted, this many transactions take the exclusive lock of the deleted rows from
-     * their start.
-     */
+    /** How many transactions take the exclusive lock of the deleted rows, once the shared lock was not enough. */
     private static final int EXCLUSIVE_TRANSACTIONS = 20;
 
-    /**
-     * Stands in {@link #exclusiveTransactionsLeft} for a table of which the current transaction has only the shared
-     * lock.
-     */
     private static final int ONLY_SHARED_LOCK = -1;
 
     /** After this many consecutive conflicts, the writer reads its tables again. */
@@ -66,8 +64,9 @@ public final class TableWriter {
     private final SharedTableWarning sharedTables;
 
     /**
-     * For each table's name in SQL, how many transactions after the current one take the exclusive lock of its deleted
-     * rows. With 0, the current transaction is the last one that has it.
+     * A countdown for each table's name in SQL, which starts when a transaction lacks the exclusive lock of the deleted
+     * rows. The next 20 transactions take that lock, and store 19, 18, ..., 0. All others store
+     * {@link #ONLY_SHARED_LOCK}.
      */
     private final Map<String, Integer> exclusiveTransactionsLeft = new HashMap<>();
 
@@ -319,7 +318,8 @@ public final class TableWriter {
     }
 
     /**
-     * Plans one change of {@link #planEach}.
+     * Plans one change of {@link #planEach}. The planner remembers the state in which the change leaves its row, and
+     * the row's next change expects that state.
      *
      * @param initial the row's state before the batch; empty if no row was read
      * @param steps the list to which the planner adds its writes, which is emptied for each change
@@ -330,10 +330,7 @@ public final class TableWriter {
         steps.clear();
         Outcome outcome = initial.map(state -> plan.add(row, state)).orElse(Outcome.APPLIED);
         if (!mustLock(config, List.of(row))) {
-            // This change is written without checking its row's state, even if other changes of the batch need that
-            // check.
-            steps.clear();
-            plan.addWithoutState(row);
+            replaceWithUncheckedWrite(row, plan, steps);
             expected = Optional.empty();
         }
         Optional<RowWrite> write = steps.stream()
@@ -342,6 +339,12 @@ public final class TableWriter {
                 .findFirst();
         write.ifPresent(store::rememberColumns);
         return new PlannedRow(row, expected, write, outcome);
+    }
+
+    /** Replaces the steps with a write that fits any state of the row. The planner keeps the states that it knows. */
+    private static void replaceWithUncheckedWrite(EncodedChange row, WritePlanner plan, List<WritePlanner.Step> steps) {
+        steps.clear();
+        plan.addWithoutState(row);
     }
 
     private List<Outcome> lockAndWrite(List<EncodedChange> rows) throws SQLException, DatabaseException {
@@ -358,29 +361,14 @@ public final class TableWriter {
             WritePlanner plan = plans.computeIfAbsent(Group.of(row), group -> new WritePlanner(config, steps));
             outcomes.add(plan.add(row, states.get(row.index())));
         }
-        requireExclusiveLock(plans);
+        repeatIfExclusiveLockIsMissing(plans);
         store.write(steps, /* locked= */ true);
         if (deletedRows.isPresent()) {
             for (WritePlanner plan : plans.values()) {
-                updateDeletedRows(deletedRows.get(), plan);
+                checkInsertsAndSaveDeletions(deletedRows.get(), plan);
             }
         }
         return outcomes;
-    }
-
-    private void lockDeletedRows(Map<Group, List<EncodedChange>> groups) throws SQLException {
-        if (deletedRows.isPresent()) {
-            Map<String, TableDefinition> tables = new TreeMap<>();
-            groups.forEach(
-                    (group, rows) -> tables.put(group.table(), rows.get(0).definition()));
-            for (TableDefinition table : tables.values()) {
-                // The previous transaction has stored this count, so it includes the one that begins here.
-                int leftWithThisOne = exclusiveTransactionsLeft.getOrDefault(table.sql(), 0);
-                boolean exclusive = leftWithThisOne > 0;
-                deletedRows.get().lock(table, exclusive);
-                exclusiveTransactionsLeft.put(table.sql(), exclusive ? leftWithThisOne - 1 : ONLY_SHARED_LOCK);
-            }
-        }
     }
 
     private List<RowState> readStates(Map<Group, List<EncodedChange>> groups, int size, boolean lock)
@@ -395,11 +383,31 @@ public final class TableWriter {
         return states;
     }
 
-    /**
-     * Requests a repeat with the exclusive lock if a missing row is deleted. Without a row to lock, only that lock
-     * keeps another session from inserting an older version meanwhile.
-     */
-    private void requireExclusiveLock(Map<Group, WritePlanner> plans) throws DatabaseException {
+    private void lockDeletedRows(Map<Group, List<EncodedChange>> groups) throws SQLException {
+        if (deletedRows.isPresent()) {
+            Map<String, TableDefinition> tables = new TreeMap<>();
+            groups.forEach(
+                    (group, rows) -> tables.put(group.table(), rows.get(0).definition()));
+            for (TableDefinition table : tables.values()) {
+                lockAndCountDown(deletedRows.get(), table);
+            }
+        }
+    }
+
+    private void lockAndCountDown(DeletedRowsTable deletedRows, TableDefinition table) throws SQLException {
+        int left = exclusiveTransactionsLeft.getOrDefault(table.sql(), 0);
+        boolean exclusive = left > 0;
+        deletedRows.lock(table, exclusive);
+        exclusiveTransactionsLeft.put(table.sql(), exclusive ? left - 1 : ONLY_SHARED_LOCK);
+    }
+
+    /** The only negative count is {@link #ONLY_SHARED_LOCK}. */
+    private boolean hasOnlySharedLock(String table) {
+        return exclusiveTransactionsLeft.get(table) < 0;
+    }
+
+    /** Starts the countdown and requests a repeat if a missing row is to be deleted under the shared lock. */
+    private void repeatIfExclusiveLockIsMissing(Map<Group, WritePlanner> plans) throws DatabaseException {
         for (Map.Entry<Group, WritePlanner> plan : plans.entrySet()) {
             String table = plan.getKey().table();
             if (deletedRows.isPresent() && plan.getValue().deletesMissingRow() && hasOnlySharedLock(table)) {
@@ -409,12 +417,7 @@ public final class TableWriter {
         }
     }
 
-    /** The only negative count is {@link #ONLY_SHARED_LOCK}. */
-    private boolean hasOnlySharedLock(String table) {
-        return exclusiveTransactionsLeft.get(table) < 0;
-    }
-
-    private void updateDeletedRows(DeletedRowsTable deletedRows, WritePlanner plan)
+    private void checkInsertsAndSaveDeletions(DeletedRowsTable deletedRows, WritePlanner plan)
             throws SQLException, DatabaseException {
         if (!plan.inserted().isEmpty() && deletedRows.hasNewerDelete(plan.inserted())) {
             throw new RepeatException(RepeatReason.ROW_DELETED);

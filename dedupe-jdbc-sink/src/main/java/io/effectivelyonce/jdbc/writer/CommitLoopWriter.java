@@ -28,9 +28,14 @@ import java.util.Optional;
  * with many events. The loop may stop early, such as after a tenth of a second. So each message confirms as many of the
  * leading records as the loop has reached, and the remaining records go into the next message.
  *
- * <p>A failure of the loop never rejects a record. After a failed message, the next message has no events: it only
- * finds out which records were committed, and makes those commits durable. The first uncommitted record is then written
- * alone by the {@link TransactionWriter}, which shows whether the record is invalid.
+ * <p>A failure of the loop never rejects a record. For example, a message with the records A, B and C fails at B:
+ *
+ * <ol>
+ *   <li>The failed message leaves A, B and C in {@link #resultsOfFailedMessage}.
+ *   <li>The next message has no events. It finds that A was committed, makes that commit durable and confirms A. It
+ *       then forgets the failed message, and makes B the {@link #recordToWriteAlone}.
+ *   <li>The caller writes B with the {@link TransactionWriter}, which shows whether B is invalid.
+ * </ol>
  *
  * <p>The claims, which are the stored ids of applied events, show which events a failed message has committed. A sink
  * without claims learns that from its {@link LoopCounters}, which each event's transaction raises. A record is
@@ -46,13 +51,13 @@ final class CommitLoopWriter {
 
     /**
      * Holds the records of a failed message, each with the result that applies if the server committed the record
-     * before the failure. The map is empty unless the last message has failed.
+     * before the failure, or with null if no event was sent for it. The map is empty unless a message has failed.
      */
-    private final IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> unconfirmed =
+    private final IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> resultsOfFailedMessage =
             new IdentityHashMap<>();
 
     /** The record that the loop couldn't write, and that is next written in an ordinary transaction; null if none. */
-    private PendingRecord<JdbcEvent> alone;
+    private PendingRecord<JdbcEvent> recordToWriteAlone;
 
     /**
      * A message has a few more records than the loop reached in the previous message, so that few records have to be
@@ -73,25 +78,25 @@ final class CommitLoopWriter {
     }
 
     private boolean lastMessageFailed() {
-        return !unconfirmed.isEmpty();
+        return !resultsOfFailedMessage.isEmpty();
     }
 
     /** Frees the memory of the remembered records, because Connect keeps a failed task after it has stopped it. */
     void forgetRecords() {
-        unconfirmed.clear();
-        alone = null;
+        resultsOfFailedMessage.clear();
+        recordToWriteAlone = null;
     }
 
     /** Returns whether the record has to be written alone in an ordinary transaction. */
     boolean needsOrdinaryTransaction(PendingRecord<JdbcEvent> record) {
-        return record == alone;
+        return record == recordToWriteAlone;
     }
 
     /** Returns the loop's state for an attempt with these records. A failed message with other records is forgotten. */
     AttemptPolicy.Loop continueWith(List<PendingRecord<JdbcEvent>> records) {
         boolean mayUseLoop = !records.isEmpty() && !needsOrdinaryTransaction(records.get(0));
-        if (mayUseLoop && !unconfirmed.containsKey(records.get(0))) {
-            unconfirmed.clear();
+        if (mayUseLoop && !resultsOfFailedMessage.containsKey(records.get(0))) {
+            resultsOfFailedMessage.clear();
         }
         boolean followsFailedMessage = mayUseLoop && lastMessageFailed();
         // Without claims, even a single record is sent to the loop, because that stops a loop that the partition's
@@ -117,25 +122,35 @@ final class CommitLoopWriter {
         } catch (DatabaseException e) {
             return isConflictOrOutage(e) || records.size() > 1
                     ? FailurePolicy.withRecords(e)
-                    : useOrdinaryTransaction(records.get(0));
+                    : repeatWithoutLoop(records.get(0));
         } catch (RecordException e) {
-            return records.size() > 1 ? new RecordFailed(e) : useOrdinaryTransaction(records.get(0));
+            return records.size() > 1 ? new RecordFailed(e) : repeatWithoutLoop(records.get(0));
         } finally {
-            // A loop whose connection has failed is cancelled, or the next message would wait for an event that hangs.
-            // Cancelling is safe, because the next message flushes the loop's commits.
-            transactions.end(session, /* committing= */ false, succeeded);
+            endTransaction(session, succeeded);
         }
+    }
+
+    /**
+     * Rolls back unless the message has succeeded. If the rollback fails, the loop is cancelled, or the next message
+     * would wait for an event that hangs. Unlike a COMMIT, the loop may be cancelled, because the next message makes
+     * its commits durable.
+     */
+    private void endTransaction(WriteSession session, boolean succeeded) {
+        transactions.end(session, /* committing= */ false, succeeded);
     }
 
     private static boolean isConflictOrOutage(DatabaseException error) {
         return error.kind() == Kind.CONFLICT || error.kind() == Kind.ENVIRONMENT;
     }
 
-    /** Forgets any failed message, and makes {@link #needsOrdinaryTransaction} true for the record. */
-    private Repeat useOrdinaryTransaction(PendingRecord<JdbcEvent> record) {
-        unconfirmed.clear();
-        alone = record;
+    private Repeat repeatWithoutLoop(PendingRecord<JdbcEvent> record) {
+        endRecoveryAndWriteAloneNext(record);
         return new Repeat(RepeatReason.WITHOUT_LOOP, "");
+    }
+
+    private void endRecoveryAndWriteAloneNext(PendingRecord<JdbcEvent> record) {
+        resultsOfFailedMessage.clear();
+        recordToWriteAlone = record;
     }
 
     /**
@@ -160,6 +175,7 @@ final class CommitLoopWriter {
         claimed.skipped().forEach(result -> message.results().put(result.entry(), result));
         if (!lastMessageFailed()) {
             addEvents(session, message);
+            // The loop may stop before it has raised an offset, so checkResults must not count on that change.
             offsets.mayStopEarly();
             transactions.checkResults(message.results().values(), offsets);
         } else {
@@ -180,6 +196,7 @@ final class CommitLoopWriter {
                 session.changes().planEach(TransactionWriter.preparedChanges(session, message.fresh()));
         List<PendingRecord<JdbcEvent>> planned = message.fresh().subList(0, plans.size());
         if (loopCounters.isPresent()) {
+            // This stores the counters' first value, and assigns each record the value that its commit will store.
             loopCounters.get().start(session.loop().orElseThrow(), planned);
         }
         for (int i = 0; i < planned.size(); i++) {
@@ -199,16 +216,18 @@ final class CommitLoopWriter {
      */
     private void findCommitted(CommitLoop loop, Message message) throws DatabaseException {
         if (loopCounters.isPresent()) {
-            for (PendingRecord<JdbcEvent> record : loopCounters.get().stop(loop, message.fresh())) {
+            // The failed loop may still be running, so it is stopped as its counters are read.
+            List<PendingRecord<JdbcEvent>> committed = loopCounters.get().stop(loop, message.fresh());
+            for (PendingRecord<JdbcEvent> record : committed) {
                 message.results().put(record, new WriteResult.Done<>(record, Outcome.DUPLICATE));
             }
             message.fresh().removeIf(message.results()::containsKey);
         }
         message.results()
-                .replaceAll((record, result) ->
-                        hasOutcome(result, Outcome.DUPLICATE) && unconfirmed.get(record) instanceof WriteResult.Done
-                                ? unconfirmed.get(record)
-                                : result);
+                .replaceAll((record, result) -> hasOutcome(result, Outcome.DUPLICATE)
+                                && resultsOfFailedMessage.get(record) instanceof WriteResult.Done
+                        ? resultsOfFailedMessage.get(record)
+                        : result);
     }
 
     private static boolean hasOutcome(WriteResult<JdbcEvent> result, Outcome outcome) {
@@ -221,44 +240,63 @@ final class CommitLoopWriter {
             OffsetUpdates offsets,
             Message message,
             Attempt attempt) {
-        // This is read first, because the steps below change what lastMessageFailed() returns.
-        boolean afterFailure = lastMessageFailed();
+        boolean isRecovery = lastMessageFailed();
         int[] needed = commitsNeeded(records, message.fresh());
         int commits;
         try {
-            // fenced() sends nothing if a partition was revoked, and makes a rebalance wait for the commits.
-            commits = transactions.fenced(
-                    session,
-                    records,
-                    () -> session.loop()
-                            .orElseThrow()
-                            .commitEach(message.events(), offsets.bounds(records, needed), attempt.takesTurn()));
+            commits = runLoop(session, records, offsets, message, needed, attempt);
         } catch (DatabaseException e) {
-            if (!afterFailure) {
-                records.forEach(
-                        record -> unconfirmed.put(record, message.results().get(record)));
+            if (!isRecovery) {
+                rememberFailedMessage(records, message);
             }
             if (isConflictOrOutage(e)) {
                 return FailurePolicy.withRecords(e);
             }
-            return afterFailure
-                    ? useOrdinaryTransaction(records.get(0))
+            return isRecovery
+                    ? repeatWithoutLoop(records.get(0))
                     : new Repeat(RepeatReason.LOOP_FAILED, e.getMessage());
         }
         int confirmed =
                 (int) Arrays.stream(needed).filter(each -> each <= commits).count();
-        records.subList(0, confirmed).forEach(unconfirmed::remove);
-        boolean loopIsStuck = confirmed < records.size() && (afterFailure || commits == 0);
+        records.subList(0, confirmed).forEach(resultsOfFailedMessage::remove);
+        boolean loopIsStuck = confirmed < records.size() && (isRecovery || commits == 0);
         if (loopIsStuck) {
-            useOrdinaryTransaction(records.get(confirmed));
+            endRecoveryAndWriteAloneNext(records.get(confirmed));
         }
         messageSize = nextMessageSize(confirmed, records.size());
+        // The planned offsets are reduced to those that the loop has stored.
         offsets.stopBefore(records.subList(confirmed, records.size()));
         List<WriteResult<JdbcEvent>> results = records.subList(0, confirmed).stream()
                 .map(message.results()::get)
                 .toList();
         transactions.afterCommit(results, Optional.of(offsets));
         return new Committed(results, countTies(message, commits));
+    }
+
+    /**
+     * Runs the loop, and returns how many events it has committed. Nothing is sent if a partition was revoked, and a
+     * rebalance waits for the commits. The bounds keep the stored offsets from passing a record that the loop doesn't
+     * reach. A loop that takes a turn first waits for the other writers that take turns.
+     */
+    private int runLoop(
+            WriteSession session,
+            List<PendingRecord<JdbcEvent>> records,
+            OffsetUpdates offsets,
+            Message message,
+            int[] needed,
+            Attempt attempt)
+            throws DatabaseException {
+        return transactions.fenced(
+                session,
+                records,
+                () -> session.loop()
+                        .orElseThrow()
+                        .commitEach(message.events(), offsets.bounds(records, needed), attempt.takesTurn()));
+    }
+
+    private void rememberFailedMessage(List<PendingRecord<JdbcEvent>> records, Message message) {
+        records.forEach(
+                record -> resultsOfFailedMessage.put(record, message.results().get(record)));
     }
 
     /**

@@ -21,18 +21,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The steps of a transaction that read or write the offsets table. {@link TransactionWriter} decides their order. Each
- * writer has one instance.
+ * The steps of a transaction that read or write the offsets table. Each writer has one instance, and
+ * {@link TransactionWriter} calls the methods in the order in which they stand here. {@link OffsetUpdates} holds the
+ * rows that the transaction plans to write or check.
  *
- * <p>A transaction calls {@link #readStartsIfDetached} and {@link #beforeClaims} before it claims its events, which
- * means that it stores their ids. If it stores offsets, it then calls {@link #refreshStarts} and
- * {@link #checkForAnotherTopic} before it writes, {@link #checkDropped} before the commit, and {@link #committed} after
- * it. {@link OffsetUpdates} holds the rows of the offsets table that the transaction plans to write or check.
+ * <p>To <em>claim</em> an event is to store its id. The <em>starts</em> are the rows that say where the consumer began
+ * in each partition, and so where its claims begin. An earlier record may have been applied without leaving a claim.
  *
- * <p>The <em>starts</em> are the rows that say where the consumer began in each partition, and so where its claims
- * begin. An earlier record may have been applied without leaving a claim. A <em>checkpoint</em> is a stored offset with
- * a timestamp. A record that contradicts it may be from another topic of the same name, which was recreated or is on
- * another cluster.
+ * <p>A worker's task reads the starts only after it has claimed, so its first transaction may have to be repeated. For
+ * example, the claims begin at offset 100, and a new task reads offset 40:
+ *
+ * <ol>
+ *   <li>{@link #beforeClaims} knows no starts yet and finds nothing, so the record is claimed.
+ *   <li>{@link #refreshStarts} reads the starts and returns true, so the caller asks {@link #beforeClaims} again.
+ *   <li>The answer now has the record. The caller rolls back, and repeats the transaction with that answer.
+ * </ol>
+ *
+ * <p>A <em>checkpoint</em> is a stored offset with a timestamp. A record that contradicts it may be from another topic
+ * of the same name, which was recreated or is on another cluster.
  */
 final class OffsetSteps {
     private final DatabaseKind kind;
@@ -66,10 +72,7 @@ final class OffsetSteps {
         this.recreatedTopics = recreatedTopics;
     }
 
-    /**
-     * Reads where the claims begin if this is the CLI's task. A worker's task learns that from {@link #refreshStarts},
-     * in the transaction that stores its offsets.
-     */
+    /** Reads the starts once if this is the CLI's task, which stores no offsets and so never refreshes them. */
     void readStartsIfDetached(WriteSession session) throws DatabaseException {
         if (onlyReadsStarts && !hasReadStarts) {
             try {
@@ -82,8 +85,8 @@ final class OffsetSteps {
     }
 
     /**
-     * Returns the ids of the records that lie before the offset at which this consumer began to claim events in their
-     * partition, each with that offset.
+     * Returns the ids of the records that lie before the beginning of their partition's claims, each with the offset of
+     * that beginning. This query changes nothing, and uses only the starts that have been read so far.
      */
     Map<EventId, Long> beforeClaims(List<PendingRecord<JdbcEvent>> records) {
         // Claims are late if records can precede them, as when the sink has replaced another one.
@@ -102,25 +105,36 @@ final class OffsetSteps {
     /**
      * Rolls the current transaction back, and lowers the stored offsets in a transaction without events. That is needed
      * when they are from another topic of the same name, because ordinary transactions only raise them. The caller then
-     * repeats its own transaction.
+     * repeats its own transaction, and rolls back whatever this method has left uncommitted.
      */
     void lowerInSeparateTransaction(WriteSession session, OffsetUpdates offsets) throws DatabaseException {
         try {
             session.transactionStarter().rollback();
-            session.transactionStarter().begin(Optional.of(offsets.withoutRows()), Attempt.ALONE);
+            beginWithoutEventsOrOffsets(session, offsets);
             offsets.lower(session.partitionStartRows());
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(kind, "lowering the stored offsets", e);
         }
-        // The plan is outdated if another writer has lowered the rows meanwhile. They may then hold valid offsets of
-        // the new topic, so this transaction must not commit.
-        if (offsets.isCurrent()) {
+        // If another writer has lowered rows meanwhile, they may already hold valid offsets of the new topic.
+        boolean noOtherWriterHasLowered = offsets.isCurrent();
+        if (noOtherWriterHasLowered) {
             session.commit();
+            // This tells the task's offset store, so that the other writers' offsets are no longer current.
             offsets.lowered();
         }
     }
 
-    /** Stores and reads the offsets at which this consumer began in each partition. Returns whether it has read any. */
+    private static void beginWithoutEventsOrOffsets(WriteSession session, OffsetUpdates offsets)
+            throws DatabaseException {
+        session.transactionStarter().begin(Optional.of(offsets.withoutRows()), Attempt.ALONE);
+    }
+
+    /**
+     * Stores the starts of new partitions, and reads all starts if one of the records is the first since its partition
+     * was assigned.
+     *
+     * @return whether the starts were read, so that {@link #beforeClaims} may now give another answer
+     */
     boolean refreshStarts(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets)
             throws DatabaseException {
         PartitionStarts.Rows rows = session.partitionStartRows();

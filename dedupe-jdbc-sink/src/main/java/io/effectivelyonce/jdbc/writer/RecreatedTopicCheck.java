@@ -29,17 +29,24 @@ import java.util.concurrent.ConcurrentHashMap;
  * The {@link ReusedOffsetDetector} judges each record by <em>checkpoints</em>, which are stored offsets with the
  * timestamps that their records had: that of the partition's first record, and those from before this transaction.
  *
- * <p>Each transaction calls {@link #beforeWriting}, {@link #beforeCommit} and {@link #afterCommit}. All writers of a
- * task share one instance, which is thread-safe.
+ * <p>Each transaction calls three methods, which judge anew and react to the verdicts as follows. {@code SameTopic}
+ * passes all three. A rewind makes the task read Kafka, to see whether the topic still matches the checkpoint.
  *
- * <p>A verdict has one of four degrees. With {@code SameTopic}, nothing speaks against the topic. {@code Suspected}
- * means another topic, unless the sink has never seen the record and its producer's clock was ahead. {@code NeedsCheck}
- * means that the record was made after the sink had read past its offset, unless its timestamp is wrong, which reading
- * Kafka will tell. {@code AnotherTopic} is the proof.
+ * <pre>
+ * method         judges           Suspected  NeedsCheck  AnotherTopic
+ * beforeWriting  all records      -          rewind (*)  stop (*)
+ * beforeCommit   dropped records  -          rewind      stop
+ * afterCommit    dropped records  warn       -           -
+ * </pre>
+ *
+ * <p>A record is <em>dropped</em> if it is a duplicate or stale. A suspicion is reported only after the commit, because
+ * the transaction may be repeated. (*) A record that is only slightly too new gets a warning instead; see
+ * {@link #stopRewindOrWarn}.
+ *
+ * <p>All writers of a task share one instance, which is thread-safe.
  */
 final class RecreatedTopicCheck {
-    /** How far the clock of a record that the sink has never seen may have been ahead, without stopping its replay. */
-    private static final long UNSEEN_CLOCK_SKEW_MILLIS = 60_000;
+    private static final long TOLERATED_CLOCK_SKEW_MILLIS = 60_000;
 
     private final boolean idsOrVersionsAreOffsets;
     private final boolean offsetsAreVersions;
@@ -66,9 +73,9 @@ final class RecreatedTopicCheck {
             throws RepeatException {
         if (idsOrVersionsAreOffsets) {
             for (PendingRecord<JdbcEvent> record : records) {
-                stopAtAnotherTopic(record, starts.firstRecordCheckpoint(record));
+                stopOrRewind(record, starts.firstRecordCheckpoint(record));
                 for (OffsetCheckpoint checkpoint : offsets.checkpointsBeforeTransaction(record)) {
-                    stopOrWarn(record, checkpoint);
+                    stopRewindOrWarn(record, checkpoint);
                 }
                 if (offsetsAreVersions
                         && topicsCheckedForSharedTable.add(record.record().originalTopic())) {
@@ -79,28 +86,25 @@ final class RecreatedTopicCheck {
     }
 
     /**
-     * Acts on the verdicts {@code NeedsCheck} and {@code AnotherTopic}. A replay may apply records that the sink has
-     * never seen, and whose producer's clock was ahead. So if the timestamp is only a little later than {@code readAt},
-     * by when the sink had read past the checkpoint, the record just gets a warning.
+     * Works like {@link #stopOrRewind}, but only warns of a record that is at most a minute too new. A replay may apply
+     * a record that the sink once skipped, and whose producer's clock was ahead. If the sink had read past the
+     * checkpoint by 12:00:00, a record of 12:00:40 gets the warning, and one of 12:05:00 the stop or the rewind.
      */
-    private void stopOrWarn(PendingRecord<JdbcEvent> record, OffsetCheckpoint checkpoint) throws RepeatException {
+    private void stopRewindOrWarn(PendingRecord<JdbcEvent> record, OffsetCheckpoint checkpoint) throws RepeatException {
         TopicVerdict verdict = reused.judge(record, List.of(checkpoint));
         if (verdict instanceof TopicVerdict.SameTopic || verdict instanceof TopicVerdict.Suspected) {
             return;
         }
         long timestamp = record.record().timestamp();
-        if (timestamp - checkpoint.readAt() > UNSEEN_CLOCK_SKEW_MILLIS) {
-            stopAtAnotherTopic(record, List.of(checkpoint));
+        long millisTooNew = timestamp - checkpoint.readAt();
+        if (millisTooNew > TOLERATED_CLOCK_SKEW_MILLIS) {
+            stopOrRewind(record, List.of(checkpoint));
         } else {
             reused.warnOfApplied(record.record(), checkpoint.describe(timestamp));
         }
     }
 
-    /**
-     * Stops the task if the record is proved to be from another topic, and requests a rewind if Kafka has to be read to
-     * decide that. A mere suspicion is reported only {@link #afterCommit}, because the transaction may be repeated.
-     */
-    private void stopAtAnotherTopic(PendingRecord<JdbcEvent> record, List<OffsetCheckpoint> checkpoints)
+    private void stopOrRewind(PendingRecord<JdbcEvent> record, List<OffsetCheckpoint> checkpoints)
             throws RepeatException {
         TopicVerdict verdict = reused.judge(record, checkpoints);
         if (verdict instanceof TopicVerdict.AnotherTopic another) {
@@ -138,7 +142,7 @@ final class RecreatedTopicCheck {
         if (idsOrVersionsAreOffsets) {
             for (WriteResult<JdbcEvent> result : results) {
                 if (isDropped(result)) {
-                    stopAtAnotherTopic(result.entry(), offsets.checkpointsBeforeTransaction(result.entry()));
+                    stopOrRewind(result.entry(), offsets.checkpointsBeforeTransaction(result.entry()));
                 }
             }
         }
@@ -156,21 +160,37 @@ final class RecreatedTopicCheck {
         }
         for (WriteResult<JdbcEvent> result : results) {
             if (result instanceof WriteResult.Done<JdbcEvent> done && isDropped(done)) {
-                List<OffsetCheckpoint> checkpoints = offsets.checkpointsBeforeTransaction(done.entry());
-                boolean isAboveCheckpoints =
-                        checkpoints.stream().allMatch(checkpoint -> done.entry().offset() > checkpoint.to());
-                if (reused.judge(done.entry(), checkpoints) instanceof TopicVerdict.Suspected suspicion) {
-                    reused.warnOfDropped(done.entry().record(), suspicion.evidence());
-                } else if (isAboveCheckpoints && offsetsAreVersions && done.outcome() == Outcome.STALE) {
-                    // The sink reads this offset for the first time, and yet the row has a higher offset as its
-                    // version.
-                    reused.checkStale(
-                            done.entry().record(),
-                            /* newPartition= */ starts.isAdded(done.entry()),
-                            () -> done.entry().event().change().versionedRow().flatMap(RecreatedTopicCheck::textKey));
-                }
+                warnIfSuspicious(done, offsets.checkpointsBeforeTransaction(done.entry()), starts);
             }
         }
+    }
+
+    private void warnIfSuspicious(
+            WriteResult.Done<JdbcEvent> dropped, List<OffsetCheckpoint> checkpoints, PartitionStarts starts) {
+        PendingRecord<JdbcEvent> record = dropped.entry();
+        boolean isFirstReading = checkpoints.stream().allMatch(checkpoint -> isBeyond(record, checkpoint));
+        if (reused.judge(record, checkpoints) instanceof TopicVerdict.Suspected suspicion) {
+            reused.warnOfDropped(record.record(), suspicion.evidence());
+        } else if (isFirstReading && offsetsAreVersions && dropped.outcome() == Outcome.STALE) {
+            warnOfVersionFromElsewhere(record, starts);
+        }
+    }
+
+    private static boolean isBeyond(PendingRecord<JdbcEvent> record, OffsetCheckpoint checkpoint) {
+        long lastCoveredOffset = checkpoint.to();
+        return record.offset() > lastCoveredOffset;
+    }
+
+    /**
+     * The sink reads this offset for the first time, so the row's higher version is an offset of another topic or
+     * partition. The detector warns of that if the record was made after the task started, or if its partition is new
+     * to a consumer that has read other topics.
+     */
+    private void warnOfVersionFromElsewhere(PendingRecord<JdbcEvent> record, PartitionStarts starts) {
+        reused.checkStale(
+                record.record(),
+                /* newPartition= */ starts.isAdded(record),
+                () -> record.event().change().versionedRow().flatMap(RecreatedTopicCheck::textKey));
     }
 
     /**

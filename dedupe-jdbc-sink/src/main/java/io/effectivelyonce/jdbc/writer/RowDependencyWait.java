@@ -31,16 +31,26 @@ import org.slf4j.LoggerFactory;
  * missing parent, a child that still refers to the record's row, or a row that still has the record's unique value.
  * Kafka keeps no order between different keys, so the record that changes the other row may still arrive.
  *
- * <p>A wait has two timeouts. The <em>total timeout</em> ends it in any case. The <em>idle timeout</em>, which is the
- * configured one, starts again with each write. If later records may overtake the waiting record, which then <em>waits
- * alone</em>, any write by a task of the connector counts. If the waiting record blocks its partition, only writes from
- * this task's backlog count, so that steady traffic doesn't prolong the block.
+ * <p>A record that has a version, and that has its whole row or deletes it, <em>waits alone</em>: later records may
+ * overtake it. Any other waiting record blocks its partition.
  *
- * <p>If the tables are a copy of another database, a long wait must not block the change that it waits for. So the
- * outdated row is removed, which frees its unique values, and the partition is {@linkplain ReadAhead read ahead}.
+ * <p>A wait has two timeouts. The configured <em>idle timeout</em> starts again with each write, as {@link #lastWrite}
+ * and {@link #lastBacklogWrite} say, and the <em>total timeout</em> doesn't. With an idle timeout of 60 seconds:
  *
- * <p>A record's <em>outdated row</em> is the stored row that the record would replace. A <em>part</em> is the records
- * of one transaction. Only the writer's thread may call a method, unless its comment says otherwise. The order is:
+ * <ul>
+ *   <li>After 60 seconds without a write, or 60 minutes in all, the wait ends ({@link #hasTimeLeft}).
+ *   <li>After a tenth of either, so 6 seconds without a write or 6 minutes in all, the writer asks for later records
+ *       ({@link #needsLaterRecords}).
+ *   <li>After 6 seconds in all, a copy of another database may be unblocked ({@link #tryToUnblockCopy}).
+ * </ul>
+ *
+ * <p>A copy is unblocked in two ways. The record's <em>outdated row</em>, the stored row that it would replace, is
+ * removed, which frees its unique values. Or a partition that is paused because too many of its records wait is
+ * <em>read ahead</em>: those records are dropped from memory to make room for later ones, and are read again
+ * afterwards. Only the first is held, so that no offset beyond it is committed.
+ *
+ * <p>A <em>part</em> is the records of one transaction. Only the writer's thread may call a method, unless its comment
+ * says otherwise. The order is:
  *
  * <ol>
  *   <li>{@link #beginBatch} for new records, or {@link #beginRetry} once {@link #untilRetry} has passed.
@@ -58,23 +68,20 @@ final class RowDependencyWait {
      */
     private static final int TOTAL_TIMEOUT_FACTOR = 60;
 
-    /**
-     * A wait counts as long after the idle timeout divided by this number. Most waits end sooner, when the other row's
-     * partition catches up.
-     */
-    private static final int LONG_WAIT_DIVISOR = 10;
-
     private static final long NO_WAIT = 0;
 
     private final JdbcSinkConfig config;
     private final InstantSource clock;
     private final SessionProvider sessions;
     private final Backoff backoff;
+    /** The waiting records. A retry takes them all out, and one that is set aside again keeps the start of its wait. */
     private final WaitingRecords records;
-    private final Duration longWait;
+    /** Most waits end within this time, when the other row's partition catches up. */
+    private final Duration tenthOfIdleTimeout;
+
     private final ReadAhead readAhead;
 
-    /** Maps each row to its last record that, in the current retry, has waited long for a unique value. */
+    /** The rows that the end of this retry may remove, each with its last record that waits for a unique value. */
     private final Map<List<Object>, PendingRecord<JdbcEvent>> outdatedRows = new HashMap<>();
 
     private final RepeatedWarning warning;
@@ -91,7 +98,8 @@ final class RowDependencyWait {
     private Instant lastWrite = Instant.EPOCH;
     /**
      * When this writer last wrote a record that was produced before the oldest wait began, and that has not waited
-     * itself. It restarts the idle timeout of the records that block their partition.
+     * itself. It restarts the idle timeout of the records that block their partition, so that steady traffic doesn't
+     * prolong the block.
      */
     private Instant lastBacklogWrite = Instant.EPOCH;
     /** The session's change token at the last retry. Another token shows that some task has written since. */
@@ -104,8 +112,8 @@ final class RowDependencyWait {
         this.backoff = new Backoff(
                 config.retry().first(), LONGEST_PAUSE, task.scheduler().random());
         this.records = new WaitingRecords(clock);
-        this.longWait = config.referenceWait().dividedBy(LONG_WAIT_DIVISOR);
-        this.readAhead = new ReadAhead(longWait, records, task);
+        this.tenthOfIdleTimeout = config.referenceWait().dividedBy(10);
+        this.readAhead = new ReadAhead(tenthOfIdleTimeout, records, task);
         this.warning = new RepeatedWarning(clock);
     }
 
@@ -123,8 +131,8 @@ final class RowDependencyWait {
     }
 
     /**
-     * Begins a batch, and returns the records to write now. Records of a partition that is being read ahead may be left
-     * out.
+     * Begins a batch, whose changes may take omitted columns from the waiting changes of their rows. Returns the
+     * records to write now: of a partition that is being read ahead, only those that replace their whole row.
      */
     List<PendingRecord<JdbcEvent>> beginBatch(List<PendingRecord<JdbcEvent>> batch) {
         records.beginBatch(batch);
@@ -148,20 +156,13 @@ final class RowDependencyWait {
                 .min()
                 .orElse(NO_WAIT);
         // Once set, this stays set while any record waits alone, even if a write restarts the idle timeout.
-        needsLaterRecords = heldUp.stream().anyMatch(WaitingRecords::waitsAlone) && (needsLaterRecords || isWaitLong());
-    }
-
-    /** Returns whether the oldest waiting record has used up a tenth of either of its two timeouts. */
-    private boolean isWaitLong() {
-        Instant begin = later(Instant.ofEpochMilli(oldestWaitMillis), lastOutage);
-        Instant now = clock.instant();
-        return now.isAfter(later(lastWrite, begin).plus(longWait))
-                || now.isAfter(begin.plus(longWait.multipliedBy(TOTAL_TIMEOUT_FACTOR)));
+        needsLaterRecords = heldUp.stream().anyMatch(WaitingRecords::waitsAlone)
+                && (needsLaterRecords || oldestHasUsedTenthOfEitherTimeout());
     }
 
     /**
-     * Returns whether records have waited long for a change that may follow in the same partition. Any thread may call
-     * this method.
+     * Returns whether the task should read on, because the awaited change may follow in the same partition. Any thread
+     * may call this method.
      */
     boolean needsLaterRecords() {
         return needsLaterRecords;
@@ -230,15 +231,31 @@ final class RowDependencyWait {
     }
 
     private boolean hasTimeLeft(PendingRecord<JdbcEvent> record) {
-        Instant begin = later(records.since(record), lastOutage);
+        Instant begin = restartedByOutage(records.since(record));
         Instant idleSince = later(WaitingRecords.waitsAlone(record) ? lastWrite : lastBacklogWrite, begin);
         Duration idleTimeout = config.referenceWait();
         Instant now = clock.instant();
         return now.isBefore(idleSince.plus(idleTimeout)) && now.isBefore(begin.plus(totalTimeout()));
     }
 
-    private boolean hasWaitedLong(PendingRecord<JdbcEvent> record) {
-        return later(records.since(record), lastOutage).plus(longWait).isBefore(clock.instant());
+    private boolean oldestHasUsedTenthOfEitherTimeout() {
+        Instant begin = restartedByOutage(Instant.ofEpochMilli(oldestWaitMillis));
+        Instant idleSince = later(lastWrite, begin);
+        Instant now = clock.instant();
+        return now.isAfter(idleSince.plus(tenthOfIdleTimeout)) || now.isAfter(begin.plus(tenthOfTotalTimeout()));
+    }
+
+    private boolean hasWaitedEnoughToUnblock(PendingRecord<JdbcEvent> record) {
+        Instant begin = restartedByOutage(records.since(record));
+        return begin.plus(tenthOfIdleTimeout).isBefore(clock.instant());
+    }
+
+    private Instant restartedByOutage(Instant waitingSince) {
+        return later(waitingSince, lastOutage);
+    }
+
+    private Duration tenthOfTotalTimeout() {
+        return tenthOfIdleTimeout.multipliedBy(TOTAL_TIMEOUT_FACTOR);
     }
 
     private Duration totalTimeout() {
@@ -249,14 +266,11 @@ final class RowDependencyWait {
         return one.isAfter(other) ? one : other;
     }
 
-    /**
-     * Sets the record aside to wait. After a long wait for a unique value, also lists its outdated row for removal,
-     * provided that the record replaces all of that row's earlier changes.
-     */
+    /** Sets the record aside to wait, and lists its outdated row for removal if that may free a unique value. */
     private void setAside(PendingRecord<JdbcEvent> record, WaitReason reason) {
         records.add(record);
         if (reason.uniqueValue()
-                && hasWaitedLong(record)
+                && hasWaitedEnoughToUnblock(record)
                 && record.event().change().replacesEarlierChanges()) {
             outdatedRows.put(WaitingRecords.row(record).rowId(), record);
         }
