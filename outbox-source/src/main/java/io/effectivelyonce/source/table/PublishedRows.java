@@ -12,13 +12,20 @@ import java.util.function.Predicate;
  * Which rows count as published, in SQL: those that look as the source would leave them. A row that isn't pending may
  * also have failed. To delete a row, {@link Retention} asks for more.
  *
- * <p>A <i>published value</i> is one that {@code published.assignments} gives a column to tell the row's state, as in
- * {@code status = 'sent'}. An <i>unset value</i> is what {@code pending.condition} expects in a column that the source
- * fills later: null, 0 or an empty text, as in {@code sent_by IS NULL}.
+ * <p>A row is <i>pending</i> if its <i>published column</i>, such as {@code published_at}, is not yet set, and it meets
+ * the <i>user's condition</i>, which is {@code pending.condition}. Either may be absent. Any other row is published if
+ * it shows the {@link #evidence}, which depends on what {@code published.assignments} sets:
  *
- * <p>The <i>published column</i> is the one that the source fills when it publishes a row, such as
- * {@code published_at}. The <i>user's condition</i> is {@code pending.condition}, and its <i>conjuncts</i> are the
- * parts that AND joins.
+ * <pre>
+ *    user's condition               assignments         evidence
+ * 1. status = 'new'                 status = 'sent'     status = 'sent'
+ * 2. sent_by IS NULL AND tries &lt; 5  sent_by = host()    sent_by IS NOT NULL AND tries &lt; 5
+ * 3. none                           none                published_at is a plausible time
+ * </pre>
+ *
+ * <p>In the first case, {@code 'sent'} is a <i>published value</i>: one that tells the row's state. In the second, null
+ * is an <i>unset value</i>: what the user's condition expects in a column that the source fills later. That may also be
+ * 0 or an empty text.
  */
 public final class PublishedRows {
     /** Mappers and MySQL write the year 0, 1 or 1970 for a time that isn't set. */
@@ -39,10 +46,10 @@ public final class PublishedRows {
     PublishedRows(PendingRows<?> rows, List<? extends Column> columns) {
         this.rows = rows;
         this.columns = columns;
-        // The columns that decide whether a row is pending come first. Otherwise those count that look like a row's
-        // state.
-        this.hasPublishedValues = hasPublishedValuesIn(rows::tests)
-                .or(() -> hasPublishedValuesIn(UnconfiguredColumns::looksLikeRowState));
+        Predicate<Column> decidesWhetherPending = rows::tests;
+        Predicate<Column> isNamedLikeStatusOrSentFlag = UnconfiguredColumns::looksLikeRowState;
+        this.hasPublishedValues =
+                hasPublishedValuesIn(decidesWhetherPending).or(() -> hasPublishedValuesIn(isNamedLikeStatusOrSentFlag));
     }
 
     /**
@@ -69,18 +76,22 @@ public final class PublishedRows {
                 .flatMap(all -> all.valueOf(column.name()))
                 .filter(value -> !column.isTimestamp() && !value.text().matches("(?i)null|default"))
                 .filter(value -> !value.mentions(column.name()))
-                .filter(value -> isConstant(value) || isNoLongerUnset(column).isEmpty());
+                .filter(value -> isConstant(value) || hasNoUnsetValue(column));
     }
 
     private static boolean isConstant(SqlFragment value) {
         return value.dependsOnlyOn(List.of());
     }
 
+    private boolean hasNoUnsetValue(Column column) {
+        return filledCondition(column).isEmpty();
+    }
+
     /**
      * The condition that the source has replaced the column's unset value, such as {@code "sent_by" IS NOT NULL}. Empty
      * if the column has no unset value.
      */
-    private Optional<String> isNoLongerUnset(Column column) {
+    private Optional<String> filledCondition(Column column) {
         Optional<SqlFragment> value = rows.assignments().flatMap(all -> all.valueOf(column.name()));
         if (value.isEmpty() || value.get().text().equalsIgnoreCase("null")) {
             return Optional.empty();
@@ -99,25 +110,29 @@ public final class PublishedRows {
         return Optional.empty();
     }
 
-    /**
-     * The condition that a row which isn't pending is published. It has the published values. If the source sets none,
-     * its published column is set, and it still meets those parts of the user's condition that neither the source nor
-     * the passing of time changes.
-     */
+    /** The condition that a row which isn't pending is published. */
     private String evidence() {
-        return hasPublishedValues.orElseGet(() -> {
-            List<String> parts = new ArrayList<>();
-            rows.publishedColumn()
-                    .map(published -> published.isTimestamp()
-                            ? published.sql() + AFTER_UNSET_TIMES + " AND " + published.sql() + BEFORE_TOMORROW
-                            : "NOT (" + published.isUnpublished() + ")")
-                    .ifPresent(parts::add);
-            columns.forEach(column -> isNoLongerUnset(column).ifPresent(parts::add));
-            rows.conjuncts().stream()
-                    .filter(this::stillHoldsAfterPublishing)
-                    .forEach(part -> parts.add("(" + part.text() + ")"));
-            return parts.isEmpty() ? "true" : String.join(" AND ", parts);
-        });
+        return hasPublishedValues.orElseGet(this::evidenceWithoutPublishedValues);
+    }
+
+    /**
+     * The published column is set, the unset values are replaced, and the row still meets the lasting parts of the
+     * user's condition, which AND joins.
+     */
+    private String evidenceWithoutPublishedValues() {
+        List<String> parts = new ArrayList<>();
+        rows.publishedColumn().map(PublishedRows::isSetCondition).ifPresent(parts::add);
+        columns.forEach(column -> filledCondition(column).ifPresent(parts::add));
+        rows.conjuncts().stream()
+                .filter(this::stillHoldsAfterPublishing)
+                .forEach(part -> parts.add("(" + part.text() + ")"));
+        return parts.isEmpty() ? "true" : String.join(" AND ", parts);
+    }
+
+    private static String isSetCondition(Column published) {
+        return published.isTimestamp()
+                ? published.sql() + AFTER_UNSET_TIMES + " AND " + published.sql() + BEFORE_TOMORROW
+                : "NOT (" + published.isUnpublished() + ")";
     }
 
     /**
@@ -129,9 +144,12 @@ public final class PublishedRows {
                 part.dependsOnlyOn(columns.stream().map(Column::name).toList());
         return columns.stream()
                 .filter(column -> part.mentions(column.name()))
-                .noneMatch(column -> rows.sets(column)
-                        || rows.publishedColumn().filter(column::equals).isPresent()
-                        || (column.isTimestamp() && !readsOnlyTheRow));
+                .noneMatch(column -> isChangedByPublishing(column) || (column.isTimestamp() && !readsOnlyTheRow));
+    }
+
+    private boolean isChangedByPublishing(Column column) {
+        return rows.sets(column)
+                || rows.publishedColumn().filter(column::equals).isPresent();
     }
 
     /** The condition for published rows. It is never null. */
@@ -145,8 +163,9 @@ public final class PublishedRows {
     }
 
     /**
-     * The condition for those rows of {@link #leftAlone} that meet the user's condition, so that only their published
-     * column keeps them from being published.
+     * The user's condition, which the caller joins to {@link #leftAlone} with AND. That finds the rows that only their
+     * published column keeps from being sent, such as one with {@code status = 'new'} and a {@code published_at}.
+     * Without published values or a user's condition, no such rows are looked for, and the result is "false".
      */
     String heldByPublishedColumn() {
         return rows.condition()
