@@ -37,6 +37,13 @@ import org.slf4j.LoggerFactory;
  *   <li>The record has its outcome, or goes back into the queue to be sent again.
  * </ol>
  *
+ * <p>While requests pause, {@link DuplicateFinder} takes records that were already sent out of the queue. Those go from
+ * the first step straight to their outcome in {@link #onDuplicate}, without a claim or an entry in {@link #unfinished}.
+ *
+ * <p>Attempts are counted in two places. The store numbers an event's claims for all tasks, and
+ * {@link #uncountClaimThatOnlyFoundDoubt} corrects that number. The record's {@link Failures} count this task's failed
+ * attempts, for {@link RetryPolicy}.
+ *
  * <p>If the process dies between two steps, the partition's next task reads the record again. If that happens after the
  * second step, the store shows that the request may have been sent; after the fourth step, it shows the result. With a
  * {@link LateClaimStore} the second step only reads, and the sender has the attempt recorded during the third.
@@ -140,6 +147,7 @@ final class Deliveries<R extends Request> {
     long proceed() {
         long now = nanos.getAsLong();
         sendClaimed();
+        // Claims come in batches: they begin when few are left (needsClaims), and go on up to the limit (canClaim).
         if (limits.needsClaims(claimed.size())) {
             beginNext(now);
         }
@@ -147,7 +155,7 @@ final class Deliveries<R extends Request> {
             store.flush();
             flushDue = now + RESULT_WAIT;
         }
-        long pause = limits.pauseLeft(now);
+        long pause = limits.pauseLeft(now); // for the receiver's health or for the limit on requests per second
         if (pause > 0 && hasFailing() && !isStopped()) {
             // A duplicate needs no request, so it can get its outcome while the requests pause.
             duplicates.proceed();
@@ -195,11 +203,18 @@ final class Deliveries<R extends Request> {
         health.failed(delivery, failure, began, nanos.getAsLong());
         delivery.failures().countAttempt(failure);
         if (policy.noAttemptLeft(delivery, began).isPresent()) {
-            // Only the table can say whether the record is a duplicate, and it records the rejection.
-            claim(delivery);
+            claimOnlyToReject(delivery);
         } else {
-            retry(delivery, afterFailure(delivery, failure, nanos.getAsLong()), failure.message());
+            retry(delivery, reportFailureAndGetDueTime(delivery, failure, nanos.getAsLong()), failure.message());
         }
+    }
+
+    /**
+     * Claims the event of a record that has no attempt left, because only the store can say whether it is a duplicate.
+     * If it isn't one, {@link #onGiven} stores the rejection instead of sending the request.
+     */
+    private void claimOnlyToReject(Delivery<R> delivery) {
+        claim(delivery);
     }
 
     private void claim(Delivery<R> delivery) {
@@ -245,7 +260,7 @@ final class Deliveries<R extends Request> {
     }
 
     private void onGiven(Delivery<R> delivery, ClaimResponse.Given given, long asked) {
-        delivery.claimed(unfinished.get(delivery), given, asked, nanos.getAsLong());
+        delivery.beginAttempt(unfinished.get(delivery), given, asked, nanos.getAsLong());
         Optional<RecordException> exhausted = policy.noAttemptLeft(delivery, asked);
         if (exhausted.isPresent()) {
             storeRejection(delivery, exhausted.get());
@@ -285,7 +300,7 @@ final class Deliveries<R extends Request> {
         return !isStopped()
                 && request.delivery().isActive()
                 && sender.isReady()
-                && health.pauseLeft(now) <= 0
+                && health.pauseLeft(now) <= 0 // the requests per second were limited before the claim
                 && request.sendBefore() - now > 0;
     }
 
@@ -308,7 +323,7 @@ final class Deliveries<R extends Request> {
                 sendRequest(delivery, now);
             }
             // The sender asks the receiver whether it has processed the request.
-            case RECONCILE -> sender.reconcile(delivery, beginAttempt(delivery, now));
+            case RECONCILE -> sender.reconcile(delivery, beginRequest(delivery, now));
             case SKIP -> storeFailure(delivery, RequestStatus.UNKNOWN, () -> finish(delivery, Outcome.FILTERED));
             case FAIL ->
                 storeFailure(
@@ -322,12 +337,12 @@ final class Deliveries<R extends Request> {
      * an event would restart that time for each other with every question.
      */
     private void sendRequest(Delivery<R> delivery, long now) {
-        delivery.attempted();
-        sender.send(delivery, beginAttempt(delivery, now));
+        delivery.rememberRequestSent();
+        sender.send(delivery, beginRequest(delivery, now));
     }
 
     /** Counts a request in flight, and returns what handles its result. */
-    private Consumer<AttemptResult> beginAttempt(Delivery<R> delivery, long sent) {
+    private Consumer<AttemptResult> beginRequest(Delivery<R> delivery, long sent) {
         InFlightLimit.Work work = limits.requestBegan(sent);
         return result -> {
             long now = nanos.getAsLong();
@@ -361,10 +376,7 @@ final class Deliveries<R extends Request> {
             return;
         }
         health.failed(delivery, result, sent, now);
-        delivery.failures().add(result, health, sent, now);
-        if (delivery.wasAttempted()) {
-            delivery.failures().countAttempt(result);
-        }
+        countFailureOfRecord(delivery, result, sent, now);
         Optional<RecordException> rejection = policy.rejectionAfter(delivery, result, failing.oldestAtTimeout(now))
                 .or(() -> policy.noAttemptLeft(delivery, now));
         if (rejection.isPresent()) {
@@ -373,12 +385,19 @@ final class Deliveries<R extends Request> {
             // behavior.on.unknown says to skip or to fail, which needs no pause and no further claim.
             decideUnknown(delivery, now);
         } else {
-            release(delivery, afterFailure(delivery, result, now), result.message());
+            release(delivery, reportFailureAndGetDueTime(delivery, result, now), result.message());
         }
     }
 
-    /** Reports a failure, and returns when the next attempt is due. */
-    private long afterFailure(Delivery<R> delivery, AttemptResult result, long now) {
+    /** A failed question to {@code sender.reconcile} is a failure too, but uses up none of the record's attempts. */
+    private void countFailureOfRecord(Delivery<R> delivery, AttemptResult result, long sent, long now) {
+        delivery.failures().add(result, health, sent, now);
+        if (delivery.hasSentRequest()) {
+            delivery.failures().countAttempt(result);
+        }
+    }
+
+    private long reportFailureAndGetDueTime(Delivery<R> delivery, AttemptResult result, long now) {
         try {
             failing.add(delivery, result, policy.advice(result), now);
         } catch (ConnectException timeout) {
@@ -401,11 +420,18 @@ final class Deliveries<R extends Request> {
      * Stores a result other than {@code sent}. A request in doubt is stored as unknown, whatever {@code status} says.
      */
     private void storeFailure(Delivery<R> delivery, RequestStatus status, Runnable then) {
-        // An attempt that has sent nothing is not counted, or other tasks would see a new request in doubt.
-        if (delivery.takeBackAttempt()) {
+        uncountClaimThatOnlyFoundDoubt(delivery);
+        storeResult(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), then);
+    }
+
+    /**
+     * Has the store lower the event's attempt number again, if this attempt has found an earlier one in doubt and has
+     * sent nothing. Otherwise other tasks would see a new request in doubt.
+     */
+    private void uncountClaimThatOnlyFoundDoubt(Delivery<R> delivery) {
+        if (delivery.takeBackNumberIfOnlyFoundDoubt()) {
             unfinished.put(delivery, unfinished.get(delivery).notSent());
         }
-        storeResult(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), then);
     }
 
     /**

@@ -20,8 +20,16 @@ import java.util.Set;
  * the table only just before the request takes effect. An attempt either sends the request, or only asks the receiver's
  * {@code reconcile.url} what became of an earlier one.
  *
- * <p>Each attempt begins with {@link #claimed}. Then {@link #attempted} follows if the request is sent,
- * {@link #addDoubt} if its result is unknown, and {@link #takeBackAttempt} before a failure is stored.
+ * <p>An attempt calls these methods, in this order:
+ *
+ * <ol>
+ *   <li>{@link #beginAttempt}, which takes over the table's doubt about earlier attempts.
+ *   <li>{@link #reportDoubtIfNew}, if that doubt makes it unsafe to send the request.
+ *   <li>{@link #clearDoubt}, if the configuration or {@code reconcile.url} decides about the doubt.
+ *   <li>{@link #rememberRequestSent}, if the request is sent.
+ *   <li>{@link #addDoubt}, if its result is unknown. The second step may follow again.
+ *   <li>{@link #takeBackNumberIfOnlyFoundDoubt}, before any result but a success is stored.
+ * </ol>
  *
  * <p>Used only by the delivery thread; all times are on the clock of {@link System#nanoTime()}.
  */
@@ -32,11 +40,8 @@ public final class Delivery<R extends Request> {
         /** The receiver was busy or has requested a pause, which the first time is taken to concern all records. */
         THROTTLING,
         TOO_OLD,
-        /**
-         * The outcome of the request was unknown. This is counted once, although the sink may have to query
-         * {@code reconcile.url} several times.
-         */
-        UNKNOWN,
+        /** The doubt was reported. Unlike the other constants, this one is forgotten when the doubt is cleared. */
+        DOUBT_REPORTED,
         /** If the request also fails with new credentials, expired ones weren't the cause. */
         NEW_CREDENTIALS,
         /** If the server had closed an idle connection, the next attempt succeeds. */
@@ -59,7 +64,10 @@ public final class Delivery<R extends Request> {
     private final Set<Once> happened = EnumSet.noneOf(Once.class);
     private final Backoff backoff;
     private final Failures failures = new Failures();
-    private Optional<byte[]> earlierBody = Optional.empty();
+    private long due;
+    private boolean waitsAlone;
+
+    // The current attempt.
     private Attempt attempt;
 
     /**
@@ -68,22 +76,18 @@ public final class Delivery<R extends Request> {
      */
     private int attemptNumber;
 
-    /** The {@link #attemptNumber} at the last call of {@link #reportDoubtIfNew}; -1 before the first call. */
-    private int reportedAttemptNumber = -1;
-
     private boolean hasSentInThisAttempt;
 
-    private boolean waitsAlone;
-
-    /** Whether an attempt of this task has ended in doubt since the last report. */
-    private boolean hasNewDoubtOfThisTask;
-
-    private long due;
+    // The attempts that are in doubt.
     private Optional<Doubt> doubt = Optional.empty();
+    private Optional<byte[]> earlierBody = Optional.empty();
+
+    // What has changed since the last call of reportDoubtIfNew. The number is -1 before the first call.
+    private int attemptNumberAtLastReport = -1;
+    private boolean hasAddedDoubtSinceLastReport;
 
     Delivery(PendingRecord<R> pending, Backoff backoff) {
         this.pending = pending;
-
         this.backoff = backoff;
     }
 
@@ -114,15 +118,14 @@ public final class Delivery<R extends Request> {
      *
      * @param asked when the table was asked
      */
-    void claimed(Attempt granted, ClaimResponse.Given given, long asked, long now) {
+    void beginAttempt(Attempt granted, ClaimResponse.Given given, long asked, long now) {
         attempt = granted;
         if (given.doubt().isPresent()) {
             adoptStoredDoubt(given.doubt().get(), given.attemptNumber(), asked, now);
         } else if (given.attemptNumber() > attemptNumber) {
             // Only a row whose number has risen can refute a doubt. Otherwise there is no table, or it has lost
             // commits.
-            clearDoubt();
-            earlierBody = Optional.empty();
+            clearDoubtAndEarlierBody();
         }
         if (given.wasRejected()) {
             // The request was rejected before, so its next failure is not its first. A replay of dead letters sends
@@ -149,39 +152,65 @@ public final class Delivery<R extends Request> {
         earlierBody = stored.body().or(() -> earlierBody);
     }
 
-    /** The attempt that the table has granted last; null before the first one. */
-    public Attempt attempt() {
-        return attempt;
+    private void clearDoubtAndEarlierBody() {
+        clearDoubt();
+        earlierBody = Optional.empty();
     }
 
     /**
-     * Returns whether the doubt has yet to be reported, and remembers that it is reported now. If a sink claims late,
-     * an attempt can end before it reaches the table. The table then shows the old doubt under the same number again,
-     * which must not be reported twice.
+     * Returns whether the doubt has yet to be reported, and remembers that it is reported now. A doubt is reported once
+     * until it is cleared, however often {@code reconcile.url} is asked.
+     *
+     * <p>A cleared doubt can come back without being new. For example, attempt 2 reports the doubt about attempt 1 and
+     * clears it, but claims late and ends before it reaches the table. The table then grants number 2 again, with the
+     * same doubt.
      */
     boolean reportDoubtIfNew() {
-        boolean isFirstSinceClearDoubt = rememberIfFirst(Once.UNKNOWN);
-        boolean concernsAnotherAttempt = hasNewDoubtOfThisTask || attemptNumber != reportedAttemptNumber;
+        boolean isFirstSinceClearDoubt = rememberIfFirst(Once.DOUBT_REPORTED);
+        boolean concernsAnotherAttempt = hasAddedDoubtSinceLastReport || attemptNumber != attemptNumberAtLastReport;
         boolean isNew = isFirstSinceClearDoubt && concernsAnotherAttempt;
-        reportedAttemptNumber = attemptNumber;
-        hasNewDoubtOfThisTask = false;
+        attemptNumberAtLastReport = attemptNumber;
+        hasAddedDoubtSinceLastReport = false;
         return isNew;
     }
 
-    /** Remembers that the current attempt sends the request. */
-    void attempted() {
+    /**
+     * Forgets the doubt, after the receiver, the operator or the configuration has decided about it.
+     * {@link #earlierBody} stays until the table, too, grants an attempt without a doubt.
+     */
+    public void clearDoubt() {
+        doubt = Optional.empty();
+        happened.remove(Once.DOUBT_REPORTED);
+    }
+
+    void rememberRequestSent() {
         hasSentInThisAttempt = true;
+    }
+
+    /** Whether the current attempt has sent the request, as opposed to nothing or a question about it. */
+    boolean hasSentRequest() {
+        return hasSentInThisAttempt;
+    }
+
+    void addDoubt(long sent, long now, String reason) {
+        hasAddedDoubtSinceLastReport = true;
+        doubt = Optional.of(new Doubt(doubt.map(Doubt::first).orElse(sent), now, reason, Optional.empty()));
     }
 
     /**
      * If the latest attempt has sent nothing, and has only found an earlier one in doubt, lowers the number again and
      * returns true. The row's number must then be lowered too, or other tasks would see a new request in doubt.
      */
-    boolean takeBackAttempt() {
+    boolean takeBackNumberIfOnlyFoundDoubt() {
         // Attempt 1 has no earlier attempt to go back to.
-        boolean sentNothing = !hasSentInThisAttempt && doubt.isPresent() && attemptNumber > 1;
-        attemptNumber -= sentNothing ? 1 : 0;
-        return sentNothing;
+        boolean onlyFoundDoubt = !hasSentInThisAttempt && doubt.isPresent() && attemptNumber > 1;
+        attemptNumber -= onlyFoundDoubt ? 1 : 0;
+        return onlyFoundDoubt;
+    }
+
+    /** The attempt that the table has granted last; null before the first one. */
+    public Attempt attempt() {
+        return attempt;
     }
 
     /** When the next attempt is due. */
@@ -207,27 +236,8 @@ public final class Delivery<R extends Request> {
         return withJitter ? backoff.next() : backoff.nextCeiling();
     }
 
-    /** Whether the latest attempt has sent the request, as opposed to a question about it. */
-    boolean wasAttempted() {
-        return hasSentInThisAttempt;
-    }
-
     public Optional<Doubt> doubt() {
         return doubt;
-    }
-
-    void addDoubt(long sent, long now, String reason) {
-        hasNewDoubtOfThisTask = true;
-        doubt = Optional.of(new Doubt(doubt.map(Doubt::first).orElse(sent), now, reason, Optional.empty()));
-    }
-
-    /**
-     * Forgets the attempts with an unknown outcome, after the receiver, the operator or the configuration has decided
-     * about them.
-     */
-    public void clearDoubt() {
-        doubt = Optional.empty();
-        happened.remove(Once.UNKNOWN);
     }
 
     /** Remembers that this has happened to the record. Returns whether it is the first time. */

@@ -7,26 +7,27 @@ import java.util.OptionalLong;
  * The failed attempts of one record, and which of them count against the record instead of the receiver.
  *
  * <ul>
- *   <li>A failure is any attempt without success. It counts towards {@code record.max.attempts}, unless it was
- *       throttled.
- *   <li>An error is a failure for which the record is suspected, and after which the receiver requests no pause. The
- *       time between consecutive errors counts towards {@code record.retry.timeout.ms}.
- *   <li>A refusal is a response that says that this request is wrong, as status 400 does, while the record is
- *       suspected. {@link RetryPolicy} rejects the record after a fixed number of refusals.
+ *   <li>A <em>failure</em> is any attempt without success. {@link #countAttempt} counts it towards
+ *       {@code record.max.attempts}. That is separate from {@link #add}, because an attempt can also fail before there
+ *       is a request.
+ *   <li>A <em>refusal</em> is a failure that blames this request ({@link #isRefusal}). {@link RetryPolicy} rejects the
+ *       record after a fixed number of refusals.
+ *   <li>An <em>error</em> is a failure that the record may have caused ({@link #mayBeCausedByRecord}), and after which
+ *       the receiver requests no pause. The time between consecutive errors counts towards
+ *       {@code record.retry.timeout.ms}.
  * </ul>
  *
- * <p>All times are on the clock of {@link System#nanoTime()}.
+ * <p>Refusals and errors count only while no outage explains them ({@link #suspectsRecord}). For example, a record that
+ * gets the outcome FAILED at 0 s, 2 s and 6 s, while other requests succeed, has no refusal and an error time of 6 s.
  *
- * <p>The record is <em>suspected</em> unless an outage explains its failure ({@link #suspectsRecord}). The caller
- * passes the result of a request to {@link #add}, which classifies it. {@link #countAttempt} is independent of that,
- * because an attempt can also fail before there is a request.
+ * <p>All times are on the clock of {@link System#nanoTime()}.
  */
 final class Failures {
 
     /** When the previous failure ended. */
     private OptionalLong lastEnded = OptionalLong.empty();
 
-    /** When the first attempt was sent that got a negative response from the receiver itself. */
+    /** When the first attempt was sent that got a negative response ({@link #isNegativeResponse}). */
     private OptionalLong firstNegativeSent = OptionalLong.empty();
 
     private boolean lastWasRefusal;
@@ -40,42 +41,58 @@ final class Failures {
 
     /** Adds an attempt that was sent at {@code sent} and has failed now. */
     void add(AttemptResult result, ReceiverHealth health, long sent, long now) {
-        AttemptOutcome outcome = result.outcome();
-        // A negative response comes from the receiver itself. Unlike an error, it need not count against the record.
-        boolean isNegativeResponse = outcome.isError();
-        if (isNegativeResponse && firstNegativeSent.isEmpty()) {
-            firstNegativeSent = OptionalLong.of(sent);
-        }
-        // The record fails alone if another request has succeeded since its previous failure. Then there is no outage.
-        boolean failsAlone = lastEnded.stream().anyMatch(health::succeededAfter);
-        othersSucceeded = firstNegativeSent.stream().anyMatch(health::succeededAfter);
-        boolean suspectsRecord = suspectsRecord(outcome, health);
-        boolean isRefusal = switch (outcome) {
-            case REFUSED -> true;
-            // A refused account, address or credential concerns all records, unless this one fails alone.
-            case MISCONFIGURED, FORBIDDEN -> failsAlone && !result.isThrottling();
-            default -> false;
-        };
-        boolean isUnavailableForItAlone = failsAlone && outcome == AttemptOutcome.UNAVAILABLE;
-        boolean mayBeCausedByRecord = isRefusal || isNegativeResponse || isUnavailableForItAlone;
-        boolean isError =
-                suspectsRecord && mayBeCausedByRecord && result.pause().isEmpty();
-
+        checkWhetherOthersSucceeded(result.outcome(), health, sent);
+        boolean suspectsRecord = suspectsRecord(result.outcome(), health);
+        boolean isError = suspectsRecord
+                && mayBeCausedByRecord(result, health)
+                && result.pause().isEmpty();
         if (isError && lastWasError) {
             errorNanos += now - lastEnded.getAsLong();
         }
         lastWasError = isError;
-        lastWasRefusal = suspectsRecord && isRefusal;
+        lastWasRefusal = suspectsRecord && isRefusal(result, health);
         refusals += lastWasRefusal ? 1 : 0;
         lastEnded = OptionalLong.of(now);
     }
 
-    /** Whether the record may be the cause of this failure, rather than an outage of the receiver. */
+    /** Updates {@link #othersSucceeded()}, which looks back to the record's first negative response. */
+    private void checkWhetherOthersSucceeded(AttemptOutcome outcome, ReceiverHealth health, long sent) {
+        if (isNegativeResponse(outcome) && firstNegativeSent.isEmpty()) {
+            firstNegativeSent = OptionalLong.of(sent);
+        }
+        othersSucceeded = firstNegativeSent.stream().anyMatch(health::succeededAfter);
+    }
+
+    /** Whether the receiver itself has responded with REFUSED, FAILED, UNRESOLVED, DEFERRED or MISCONFIGURED. */
+    private static boolean isNegativeResponse(AttemptOutcome outcome) {
+        return outcome.isError();
+    }
+
+    private boolean isRefusal(AttemptResult result, ReceiverHealth health) {
+        return switch (result.outcome()) {
+            case REFUSED -> true;
+            // A refused account, address or credential concerns all records, unless others succeed meanwhile.
+            case MISCONFIGURED, FORBIDDEN -> hasSuccessSincePreviousFailure(health) && !result.isThrottling();
+            default -> false;
+        };
+    }
+
+    private boolean mayBeCausedByRecord(AttemptResult result, ReceiverHealth health) {
+        boolean isUnavailableForItAlone =
+                hasSuccessSincePreviousFailure(health) && result.outcome() == AttemptOutcome.UNAVAILABLE;
+        return isRefusal(result, health) || isNegativeResponse(result.outcome()) || isUnavailableForItAlone;
+    }
+
+    /** Whether the receiver has worked for another request between this record's previous failure and this one. */
+    private boolean hasSuccessSincePreviousFailure(ReceiverHealth health) {
+        return lastEnded.stream().anyMatch(health::succeededAfter);
+    }
+
+    /** Whether no outage of the receiver explains this failure. */
     private boolean suspectsRecord(AttemptOutcome outcome, ReceiverHealth health) {
         if (outcome == AttemptOutcome.DEFERRED) {
             // DEFERRED usually concerns all records, as when a mail server is full. Such a server can accept a few
-            // mails
-            // and be full again, so a success counts only until another record fails for its first time.
+            // mails and be full again, so a success counts only until another record fails for its first time.
             return othersSucceeded && !health.hasNewFailures();
         }
         // It is an outage if several different records have all failed in a row. Even then, a record that has failed

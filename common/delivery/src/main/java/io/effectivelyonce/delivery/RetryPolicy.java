@@ -14,25 +14,30 @@ import java.util.random.RandomGenerator;
 /**
  * Decides whether and when a record is sent again, or gets a rejection, which is the exception for its dead letter.
  *
- * <p>{@link Failures} sorts a record's attempts. A failure is any attempt without success, and
- * {@code record.max.attempts} limits those. An error is a failure for which the record is suspected, and
- * {@code record.retry.timeout.ms} limits how long those last. A refusal is a response that says that this request is
- * wrong, and the constants here limit those. An attempt is in doubt if it is unknown whether the receiver has processed
- * it.
+ * <p>A record is rejected at once for the outcome INVALID, and otherwise when one of three counts in its
+ * {@link Failures} reaches a limit:
  *
- * <p>None of the methods changes anything. All times are on the clock of {@link System#nanoTime()}.
+ * <ul>
+ *   <li>Its failed attempts, which {@code record.max.attempts} limits.
+ *   <li>Its <em>refusals</em>, which the constants here limit. A refusal has the outcome REFUSED (status 400, a "not
+ *       found", or a server error that the receiver declares permanent), or else MISCONFIGURED or FORBIDDEN while other
+ *       requests succeed.
+ *   <li>The duration of its <em>errors</em>, which {@code record.retry.timeout.ms} limits. An error is any failure that
+ *       the record may have caused, unless the receiver requests a pause.
+ * </ul>
  *
- * <p>Of the outcomes of an attempt, INVALID rejects the record at once. REFUSED means that the receiver refuses this
- * request, FAILED that it responds with an error that may be temporary, and MISCONFIGURED that it refuses the account,
- * the address or the method. A "not found" has two readings: while other requests succeed, this record's
- * <em>address</em> is unknown to the receiver; while none does, a gateway may have lost its <em>route</em>.
+ * <p>Refusals and errors don't count while an outage explains them. An attempt is in doubt if it is unknown whether the
+ * receiver has processed it. No method changes anything. All times are on the clock of {@link System#nanoTime()}.
  */
 final class RetryPolicy {
 
     /** How many refusals reject a record, unless a constant below applies. */
     private static final int REFUSALS = 3;
 
-    /** For a "not found" at the record's address, which a server may not know yet while a new release is rolled out. */
+    /**
+     * For a "not found" while other requests succeed, because a server may not know the record's address yet while a
+     * new release is rolled out.
+     */
     private static final int REFUSALS_OF_ADDRESS = 8;
 
     /**
@@ -60,7 +65,10 @@ final class RetryPolicy {
     private final OptionalInt maxAttempts;
     private final boolean resendsUnknown;
 
-    /** A re-drive and the CLI's other writes don't wait for a route, because a person waits and can try again. */
+    /**
+     * {@link #REFUSALS_OF_ROUTE} only if the records come from their topics. A re-drive and the CLI's other writes
+     * don't wait for a route, because a person waits and can try again.
+     */
     private final int refusalsOfRoute;
 
     /**
@@ -80,7 +88,8 @@ final class RetryPolicy {
         this.maxAttempts = config.maxAttempts();
         this.resendsUnknown = config.onUnknown() == OnUnknown.RESEND;
         this.hasTable = config.deliveryTable().isPresent();
-        this.refusalsOfRoute = config.expectsOrder() ? REFUSALS_OF_ROUTE : REFUSALS_OF_ADDRESS;
+        boolean recordsComeFromTheirTopics = config.expectsOrder();
+        this.refusalsOfRoute = recordsComeFromTheirTopics ? REFUSALS_OF_ROUTE : REFUSALS_OF_ADDRESS;
     }
 
     Backoff newBackoff() {
@@ -118,12 +127,13 @@ final class RetryPolicy {
      * The error with which the record is rejected after this result, which its {@link Failures} include already; empty
      * if it is sent again.
      *
-     * @param oldestAtTimeout the failures of the task's record that has failed longest, which may be another one;
-     *     present only if the time for retries is over, so that the task is about to fail
+     * @param aboutToFailTask empty until the task's time for retries is over; then the failures of the record that has
+     *     failed longest, which may be another one
      */
     Optional<RecordException> rejectionAfter(
-            Delivery<?> delivery, AttemptResult result, Optional<Failures> oldestAtTimeout) {
-        return whyInvalid(delivery.failures(), result, oldestAtTimeout).map(why -> rejection(why, delivery, result));
+            Delivery<?> delivery, AttemptResult result, Optional<Failures> aboutToFailTask) {
+        return reasonToReject(delivery.failures(), result, aboutToFailTask)
+                .map(why -> rejection(why, delivery, result));
     }
 
     /** Whether attempts are limited, so that each record pauses separately, as in a listener with retry topics. */
@@ -177,17 +187,22 @@ final class RetryPolicy {
     }
 
     /** Returns the reason to reject the record, or empty if it is sent again. */
-    private Optional<String> whyInvalid(Failures failures, AttemptResult result, Optional<Failures> oldestAtTimeout) {
+    private Optional<String> reasonToReject(
+            Failures failures, AttemptResult result, Optional<Failures> aboutToFailTask) {
         if (result.outcome() == AttemptOutcome.INVALID) {
             return Optional.of(result.message());
         }
-        if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(failures, result, oldestAtTimeout)) {
-            // If the receiver may have processed the request, as with status 500, the reason doesn't blame the record.
+        if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(failures, result, aboutToFailTask)) {
+            // After a permanent server error the request may have been processed, so the reason blames no record.
             return Optional.of(result.mayBeDone() ? result.message() : statuses.repeatedRefusal(result.message()));
         }
         if (!failures.lastWasError()) {
             return Optional.empty();
         }
+        return reasonIfErrorsLastTooLong(failures, result);
+    }
+
+    private Optional<String> reasonIfErrorsLastTooLong(Failures failures, AttemptResult result) {
         Duration failing = failures.errorTime();
         if (recordTimeout.isPresent() && failing.compareTo(recordTimeout.get()) > 0) {
             return Optional.of("the request has failed for " + failing.toMillis() + " ms, which is more than "
@@ -201,14 +216,18 @@ final class RetryPolicy {
     }
 
     /** Returns how many refusals reject the record, which depends on the kind of its last refusal. */
-    private int maxRefusals(Failures failures, AttemptResult refusal, Optional<Failures> oldestAtTimeout) {
+    private int maxRefusals(Failures failures, AttemptResult refusal, Optional<Failures> aboutToFailTask) {
         if (refusal.outcome() != AttemptOutcome.REFUSED) {
-            return REFUSALS_OF_CONFIGURATION;
+            return REFUSALS_OF_CONFIGURATION; // the only other refusals are MISCONFIGURED and FORBIDDEN
         }
         if (!statuses.mayBeNewAddress(refusal.cause())) {
             return REFUSALS;
         }
-        if (oldestAtTimeout.filter(RetryPolicy::wereRefusals).isPresent()) {
+        return maxRefusalsOfNotFound(failures, aboutToFailTask);
+    }
+
+    private int maxRefusalsOfNotFound(Failures failures, Optional<Failures> aboutToFailTask) {
+        if (aboutToFailTask.filter(RetryPolicy::areRefusalsRatherThanOutage).isPresent()) {
             return 1; // a longer wait for the route would fail the task instead of rejecting the record
         }
         return failures.othersSucceeded() ? REFUSALS_OF_ADDRESS : refusalsOfRoute;
@@ -218,7 +237,7 @@ final class RetryPolicy {
      * Whether refusals have used up the time for retries, rather than an outage, which rejects no record. That needs as
      * many refusals as would reject an address, or a refusal in every attempt.
      */
-    private static boolean wereRefusals(Failures failures) {
+    private static boolean areRefusalsRatherThanOutage(Failures failures) {
         return failures.refusals() >= Math.min(REFUSALS_OF_ADDRESS, Math.max(1, failures.attempts()));
     }
 }
