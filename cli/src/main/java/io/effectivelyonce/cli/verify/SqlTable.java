@@ -7,8 +7,6 @@ import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.mysql.MySqlCatalog;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -16,12 +14,10 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,6 +47,7 @@ import java.util.stream.Stream;
  *
  * <p>A key is a list of texts, one for each of its columns. It is <em>canonical</em> if each text has the one spelling
  * that {@link ValueKind#canonical} gives all texts of a value, so that keys from different servers can be compared.
+ * {@link ColumnSql} turns values into texts and back.
  */
 final class SqlTable {
     static final int PAGE = 1_000;
@@ -63,15 +60,13 @@ final class SqlTable {
      */
     private static final int MISSING_ROW_BYTES = 100_000;
 
-    /** The types of MySQL that its drivers report as {@code CHAR}. */
+    /** The name of a type of MySQL that its drivers report as {@code CHAR}. */
     static final String SET = "SET";
 
-    private static final String ENUM = "ENUM";
-
-    /** The type of a computed column, whose name is its SQL. */
-    private static final String COMPUTED = "(computed)";
-
-    /** @param type the server's name for the type, or {@link #COMPUTED} */
+    /**
+     * @param name the column's name, or the SQL of a value that {@link ColumnSql} has the server compute
+     * @param type the server's name for the type
+     */
     record Column(String name, ValueKind kind, String type) {}
 
     /** A row with its key and its values by column name. A null value stands for SQL's NULL. */
@@ -120,6 +115,7 @@ final class SqlTable {
     private final OnDemandConnection database;
     private final TableName name;
     private final boolean postgres;
+    private final ColumnSql columnSql;
     private final List<Column> columns;
 
     /** A printed statement has this name, because the operator's session may look in another schema than the sink's. */
@@ -129,6 +125,7 @@ final class SqlTable {
         this.database = database;
         this.name = name;
         this.postgres = name.syntax() == IdentifierSyntax.POSTGRES;
+        this.columnSql = new ColumnSql(name.syntax());
         this.columns = run(connection -> {
             if (postgres && Sql.text(connection, ROW_SECURITY, name.sql()).isPresent()) {
                 throw new CommandException(
@@ -171,7 +168,7 @@ final class SqlTable {
         // The drivers report an enum or a set as CHAR, so these two types are taken from the definition.
         found.replaceAll(column -> {
             Column declared = new Column(column.name(), column.kind(), types.getOrDefault(column.name(), ""));
-            return isSortedByNumber(declared) ? declared : column;
+            return columnSql.isSortedByNumber(declared) ? declared : column;
         });
         return found;
     }
@@ -242,14 +239,15 @@ final class SqlTable {
 
     /** Returns whether the table has a row for which {@code column operator value} is true. */
     boolean hasRow(Column column, String operator, String value) {
-        Clause where =
-                new Clause(" WHERE " + sql(column) + " " + operator + " ? LIMIT 1", List.of(argument(column, value)));
+        Clause where = new Clause(
+                " WHERE " + columnSql.sql(column) + " " + operator + " ? LIMIT 1",
+                List.of(columnSql.argument(column, value)));
         return !select(List.of(column), List.of(), where).isEmpty();
     }
 
     /** Passes all rows to the action in pages, ordered by a unique key. A page of large rows is made shorter. */
     void forEachPage(List<Column> key, List<Column> wanted, Consumer<List<TableRow>> action) {
-        forEachPage(key, wanted, Optional.empty(), PAGE, sizeOf(wanted), action);
+        forEachPage(key, wanted, Optional.empty(), PAGE, columnSql.sizeOf(wanted), action);
     }
 
     /**
@@ -269,12 +267,14 @@ final class SqlTable {
             int size,
             Optional<Column> bytes,
             Consumer<List<TableRow>> action) {
-        String order = " ORDER BY " + joined(key, this::sql) + " LIMIT ";
+        String order = " ORDER BY " + joined(key, columnSql::sql) + " LIMIT ";
         Clause where = from.isPresent()
-                ? new Clause(" WHERE " + sql(key.get(0)) + " >= ?", List.of(argument(key.get(0), from.get())))
+                ? new Clause(
+                        " WHERE " + columnSql.sql(key.get(0)) + " >= ?",
+                        List.of(columnSql.argument(key.get(0), from.get())))
                 : new Clause("", List.of());
         while (true) {
-            // The next rows are read with one statement, or with several smaller ones if their sizes require that.
+            // The limits add up to size even if fewer rows are left: [1000] for small rows, or perhaps [400, 400, 200].
             List<Integer> limits = bytes.isPresent()
                     ? partSizes(select(key, List.of(bytes.get()), where.append(order + size)), bytes.get(), size)
                     : List.of(size);
@@ -284,9 +284,9 @@ final class SqlTable {
                     action.accept(page);
                 }
                 if (page.size() < limit) {
-                    return;
+                    return; // Fewer rows than the LIMIT allows show the end of the table.
                 }
-                Clause next = after(key, page.get(limit - 1).values());
+                Clause next = after(key, page.get(limit - 1));
                 where = new Clause(" WHERE " + next.sql(), next.arguments());
             }
         }
@@ -294,7 +294,7 @@ final class SqlTable {
 
     /** Splits a page of keys into parts whose rows fit into memory with these columns. */
     List<List<List<String>>> inParts(List<Column> key, List<Column> wanted, List<List<String>> keys) {
-        Optional<Column> bytes = sizeOf(wanted);
+        Optional<Column> bytes = columnSql.sizeOf(wanted);
         if (bytes.isEmpty()) {
             return List.of(keys);
         }
@@ -306,15 +306,6 @@ final class SqlTable {
             from += size;
         }
         return parts;
-    }
-
-    /** Returns a column with the bytes of a row's values, or empty if all their types are small. */
-    private Optional<Column> sizeOf(List<Column> wanted) {
-        String sum = wanted.stream()
-                .filter(column -> column.kind().mayBeLarge() && !column.type().equals("xid"))
-                .map(column -> "coalesce(octet_length(" + asText(column) + "), 0)")
-                .collect(Collectors.joining(" + "));
-        return sum.isEmpty() ? Optional.empty() : Optional.of(new Column(sum, ValueKind.NUMBER, COMPUTED));
     }
 
     /**
@@ -343,39 +334,37 @@ final class SqlTable {
         return sizes;
     }
 
-    /**
-     * Returns the condition for the rows after the given one. For MySQL it compares column by column, because MySQL
-     * uses no index for a row comparison.
-     */
-    private Clause after(List<Column> key, Map<String, String> last) {
-        List<Object> arguments = new ArrayList<>();
-        if (postgres) {
-            key.forEach(column -> arguments.add(argument(column, last.get(column.name()))));
-            return new Clause("(" + joined(key, this::sql) + ") > (" + joined(key, column -> "?") + ")", arguments);
-        }
-        Column first = key.get(0);
-        Column sorted = sortedValue(first);
-        Object value = argument(sorted, last.get(sorted.name()));
-        arguments.add(value);
+    /** Returns the condition for the rows after the given one, in the two forms that the class comment shows. */
+    private Clause after(List<Column> key, TableRow last) {
+        return postgres ? afterInPostgres(key, last) : afterInMySql(key, last);
+    }
+
+    private Clause afterInPostgres(List<Column> key, TableRow last) {
+        List<Object> arguments =
+                key.stream().map(column -> sortedArgument(column, last)).toList();
+        return new Clause("(" + joined(key, columnSql::sql) + ") > (" + joined(key, column -> "?") + ")", arguments);
+    }
+
+    /** Compares column by column, because MySQL uses no index for a row comparison. */
+    private Clause afterInMySql(List<Column> key, TableRow last) {
+        String first = columnSql.sql(key.get(0));
+        Object value = sortedArgument(key.get(0), last);
         if (key.size() == 1) {
-            return new Clause(sql(first) + " > ?", arguments);
+            return new Clause(first + " > ?", Collections.singletonList(value));
         }
-        Clause rest = after(key.subList(1, key.size()), last);
-        arguments.add(value);
+        Clause rest = afterInMySql(key.subList(1, key.size()), last);
+        List<Object> arguments = new ArrayList<>(Collections.nCopies(2, value));
         arguments.addAll(rest.arguments());
-        return new Clause("(" + sql(first) + " > ? OR " + sql(first) + " = ? AND " + rest.sql() + ")", arguments);
+        return new Clause("(" + first + " > ? OR " + first + " = ? AND " + rest.sql() + ")", arguments);
     }
 
-    /** MySQL sorts an enum or a set by its number, but compares it with a text by its label. */
-    private boolean isSortedByNumber(Column column) {
-        return !postgres && (column.type().equals(ENUM) || column.type().equals(SET));
-    }
-
-    /** Returns the value by which {@code ORDER BY} sorts a column. */
-    private Column sortedValue(Column column) {
-        return isSortedByNumber(column)
-                ? new Column("CAST(" + sql(column) + " AS UNSIGNED)", ValueKind.NUMBER, COMPUTED)
-                : column;
+    /**
+     * Returns the value by which a key column sorts this row, such as the number of a MySQL enum. {@link #select} reads
+     * it into each row as a further column.
+     */
+    private Object sortedArgument(Column keyColumn, TableRow row) {
+        Column sorted = columnSql.sortedValue(keyColumn);
+        return columnSql.argument(sorted, row.values().get(sorted.name()));
     }
 
     /**
@@ -389,10 +378,10 @@ final class SqlTable {
             return Map.of();
         }
         List<Object> arguments = new ArrayList<>();
-        possible.forEach(each ->
-                IntStream.range(0, key.size()).forEach(i -> arguments.add(argument(key.get(i), each.get(i)))));
+        possible.forEach(each -> IntStream.range(0, key.size())
+                .forEach(i -> arguments.add(columnSql.argument(key.get(i), each.get(i)))));
         String tuples = Sql.repeated(possible.size(), "(" + Sql.repeated(key.size(), "?") + ")");
-        String where = " WHERE (" + joined(key, this::sql) + ") IN (" + tuples + ")";
+        String where = " WHERE (" + joined(key, columnSql::sql) + ") IN (" + tuples + ")";
         Map<List<String>, TableRow> stored = new HashMap<>();
         select(key, wanted, new Clause(where, arguments)).forEach(row -> stored.put(unpadded(key, row.key()), row));
         return possible.stream()
@@ -405,27 +394,9 @@ final class SqlTable {
     String deletion(Map<Column, String> values) {
         return "DELETE FROM " + nameWithSchema.sql() + " WHERE "
                 + values.entrySet().stream()
-                        .map(each -> condition(each.getKey(), each.getValue()))
+                        .map(each -> columnSql.condition(each.getKey(), each.getValue()))
                         .collect(Collectors.joining(" AND "))
                 + ";";
-    }
-
-    /** The table has no alias here, because MariaDB allows none in a {@code DELETE}. */
-    private String condition(Column column, String value) {
-        String sql = sql("", column);
-        if (value == null) {
-            return sql + " IS NULL";
-        }
-        String literal = SqlLiterals.of(argument(column, value), name.syntax());
-        Optional<Instant> time = ValueKind.instant(value);
-        if (postgres || !column.type().equals("TIMESTAMP") || time.isEmpty()) {
-            return sql + " = " + literal;
-        }
-        // MySQL reads a literal in the session's time zone, so UNIX_TIMESTAMP makes the exact comparison. The range
-        // only lets MySQL use the key's index.
-        BigDecimal seconds = BigDecimal.valueOf(ChronoUnit.MICROS.between(Instant.EPOCH, time.get()), /* scale= */ 6);
-        return "%1$s BETWEEN %2$s - INTERVAL 1 DAY AND %2$s + INTERVAL 1 DAY AND UNIX_TIMESTAMP(%1$s) = %3$s"
-                .formatted(sql, literal, seconds.toPlainString());
     }
 
     /** Removes the trailing spaces from those texts of a key whose columns have a fixed length. */
@@ -442,33 +413,15 @@ final class SqlTable {
                         .allMatch(i -> key.get(i).kind().canonical(texts.get(i)).equals(Optional.of(texts.get(i))));
     }
 
-    /** Converts a text that {@link #asText} has read into the argument with which the server finds that value. */
-    private Object argument(Column column, String text) {
-        if (column.kind() == ValueKind.BYTES) {
-            return HexFormat.of().parseHex(text);
-        }
-        if (postgres) {
-            return text;
-        }
-        if (column.type().equals("BIT")) {
-            return new BigDecimal(new BigInteger(text, 16));
-        }
-        return switch (column.kind()) {
-            case NUMBER -> new BigDecimal(text);
-            case TIMESTAMP -> text.replace('T', ' ').replace("Z", "");
-            default -> column.kind().unpadded(text);
-        };
-    }
-
     /** @param rest all that follows the table's name and its alias {@code t} */
     private List<TableRow> select(List<Column> key, List<Column> wanted, Clause rest) {
         List<Object> arguments = rest.arguments();
-        // The sorted values are read too, because the condition for the next page needs them.
-        List<Column> all = Stream.of(key.stream(), key.stream().map(this::sortedValue), wanted.stream())
+        // The sorted values are read too, for sortedArgument.
+        List<Column> all = Stream.of(key.stream(), key.stream().map(columnSql::sortedValue), wanted.stream())
                 .flatMap(Function.identity())
                 .distinct()
                 .toList();
-        String sql = "SELECT " + joined(all, this::asText) + " FROM " + name.sql() + " t" + rest.sql();
+        String sql = "SELECT " + joined(all, columnSql::asText) + " FROM " + name.sql() + " t" + rest.sql();
         return run(connection -> {
             if (!postgres) {
                 return Sql.query(connection, sql, row -> read(row, key, all), arguments.toArray());
@@ -499,39 +452,6 @@ final class SqlTable {
             texts.add(column.kind().canonical(text).orElse(text));
         }
         return new TableRow(texts, values);
-    }
-
-    /**
-     * Returns the SQL that reads a column as text. A plain cast would lose the padding of PostgreSQL's {@code char} and
-     * digits of MySQL's {@code float}.
-     */
-    private String asText(Column column) {
-        if (column.type().equals(COMPUTED)) {
-            return column.name();
-        }
-        String value = sql(column);
-        return switch (column.kind()) {
-            case BYTES -> postgres ? "encode(" + value + ", 'hex')" : "HEX(" + value + ")";
-            case OTHER -> postgres ? value + "::text" : "HEX(" + value + ")";
-            case PADDED -> postgres ? "bpcharout(" + value + ")::text" : value;
-            case FLOAT -> postgres ? value + "::text" : "CAST(" + value + " + 0e0 AS CHAR)";
-            default -> postgres ? value + "::text" : "CAST(" + value + " AS CHAR)";
-        };
-    }
-
-    private String sql(Column column) {
-        return sql("t.", column);
-    }
-
-    /**
-     * Returns the SQL for a column. A {@code timetz} is converted to UTC as Debezium does, because PostgreSQL treats
-     * the same time in two zones as unequal. The CASE leaves 24:00 alone, which the conversion would turn into 00:00.
-     */
-    private String sql(String qualifier, Column column) {
-        String quoted = qualifier + name.syntax().quoted(column.name());
-        return column.type().equals("timetz")
-                ? "(CASE %1$s WHEN '24:00+00' THEN %1$s ELSE %1$s AT TIME ZONE 'UTC' END)::time".formatted(quoted)
-                : quoted;
     }
 
     private static String joined(List<Column> columns, Function<Column, String> text) {
