@@ -24,6 +24,14 @@ import java.util.Set;
  *
  * <p>{@link #read} stores the digests between transactions. A transaction then calls {@link #beforeWrite} and
  * {@link #afterWrite} around its writes, and is repeated if a digest differs.
+ *
+ * <p>A batch compares after its write. A single event does so too, but it may have altered the table itself, as through
+ * a trigger. So a difference leads to a second attempt, which compares only before its write:
+ *
+ * <ul>
+ *   <li>If the difference has outlasted the rollback, it is a migration, and the table is read again.
+ *   <li>Otherwise it was the event's own work, and the event commits.
+ * </ul>
  */
 final class SchemaChangeDetector {
 
@@ -41,12 +49,8 @@ final class SchemaChangeDetector {
 
     private final TableRestrictions restrictions;
 
-    /**
-     * Compares after the write of a single event, and requests a repeat if a digest differs. The event itself may have
-     * altered the table, so the repeat compares before its write: only a difference that has outlasted the rollback is
-     * a migration.
-     */
-    private final SingleEventMigrationCheck singleEvents = new SingleEventMigrationCheck();
+    /** Remembers whether a single event is in its second attempt. */
+    private final SingleEventMigrationCheck singleEventAttempts = new SingleEventMigrationCheck();
 
     SchemaChangeDetector(TableModeContext context, TableDefinitions definitions, TableRestrictions restrictions) {
         this.context = context;
@@ -54,6 +58,7 @@ final class SchemaChangeDetector {
         this.restrictions = restrictions;
     }
 
+    /** Returns false if {@link #read} must run before these changes are written. */
     boolean areKnown(List<RowChange> changes) {
         return batchDigests.keySet().containsAll(tables(changes));
     }
@@ -65,14 +70,12 @@ final class SchemaChangeDetector {
     void read(List<RowChange> changes) throws SQLException, DatabaseException {
         // The digests for single events are read first. After a migration between the two queries they are then
         // outdated, and so cause a repeat.
-        Map<TableName, String> currentForSingleEvents =
-                context.readAndRollBack(() -> context.catalog().definitionDigests(tables(changes)));
-        Map<TableName, String> current =
-                context.readAndRollBack(() -> context.catalog().digests(tables(changes)));
-        if (context.config().replica() && !batchDigests.entrySet().containsAll(current.entrySet())) {
-            refuseCascadesOfReplica();
+        Map<TableName, String> currentForSingleEvents = context.readAndRollBack(() -> querySingleEventDigests(changes));
+        Map<TableName, String> currentForBatches = context.readAndRollBack(() -> queryBatchDigests(changes));
+        if (context.config().replica() && !batchDigests.entrySet().containsAll(currentForBatches.entrySet())) {
+            refuseCascadingForeignKeys();
         }
-        for (Map.Entry<TableName, String> table : current.entrySet()) {
+        for (Map.Entry<TableName, String> table : currentForBatches.entrySet()) {
             if (!table.getValue().equals(batchDigests.get(table.getKey()))) {
                 definitions.reread(table.getKey());
                 reconnectIfTypeChanged(table.getKey());
@@ -100,8 +103,11 @@ final class SchemaChangeDetector {
         }
     }
 
-    /** A new session refuses such cascades too, but a migration can add one at any time. */
-    private void refuseCascadesOfReplica() throws SQLException, DatabaseException {
+    /**
+     * Tables that are configured as a replica, which is a copy of a source database's tables, could silently lose rows
+     * by a cascading foreign key. A new session refuses such a key too, but a migration can add one at any time.
+     */
+    private void refuseCascadingForeignKeys() throws SQLException, DatabaseException {
         Optional<String> problem =
                 context.readAndRollBack(() -> context.catalog().replicaProblem(context.config()));
         if (problem.isPresent()) {
@@ -109,19 +115,24 @@ final class SchemaChangeDetector {
         }
     }
 
-    /**
-     * Requests a repeat if a single event has found a different digest before, and the difference has outlasted its
-     * rollback.
-     */
+    /** Requests a repeat if the second attempt of a single event finds a migration. It checks nothing otherwise. */
     void beforeWrite(List<RowChange> changes) throws DatabaseException {
-        if (changes.size() == 1 && singleEvents.confirmsMigration(() -> areSingleEventDigestsCurrent(changes))) {
-            throw forgetAndRepeat(changes);
+        if (changes.size() != 1) {
+            return;
+        }
+        boolean differsInSecondAttempt =
+                singleEventAttempts.confirmsMigration(() -> areSingleEventDigestsCurrent(changes));
+        if (differsInSecondAttempt) {
+            requireNewRead(changes);
+            throw new RepeatException(RepeatReason.TABLE_ALTERED);
         }
     }
 
+    /** @throws RepeatException if a digest differs after a batch, or after the first attempt of a single event */
     void afterWrite(List<RowChange> changes) throws DatabaseException {
         if (changes.size() == 1) {
-            singleEvents.afterWrite(() -> areSingleEventDigestsCurrent(changes));
+            // If this throws, the stored digests stay, so that the second attempt can compare with them.
+            singleEventAttempts.afterWrite(() -> areSingleEventDigestsCurrent(changes));
         } else {
             check(changes);
         }
@@ -130,7 +141,8 @@ final class SchemaChangeDetector {
     /** Requests a repeat if one of the changes' tables has been altered. */
     void check(List<RowChange> changes) throws DatabaseException {
         if (!areBatchDigestsCurrent(changes)) {
-            throw forgetAndRepeat(changes);
+            requireNewRead(changes);
+            throw new RepeatException(RepeatReason.TABLE_ALTERED);
         }
     }
 
@@ -138,7 +150,7 @@ final class SchemaChangeDetector {
         try {
             return batchDigests
                     .entrySet()
-                    .containsAll(context.catalog().digests(tables(changes)).entrySet());
+                    .containsAll(queryBatchDigests(changes).entrySet());
         } catch (SQLException e) {
             throw SqlStateClassifier.ofPluginSql(context.kind(), "looking for altered tables", e);
         }
@@ -148,16 +160,23 @@ final class SchemaChangeDetector {
         try {
             return singleEventDigests
                     .entrySet()
-                    .containsAll(
-                            context.catalog().definitionDigests(tables(changes)).entrySet());
+                    .containsAll(querySingleEventDigests(changes).entrySet());
         } catch (SQLException e) {
             throw SqlStateClassifier.ofPluginSql(context.kind(), "looking for altered tables", e);
         }
     }
 
-    private RepeatException forgetAndRepeat(List<RowChange> changes) {
+    private Map<TableName, String> queryBatchDigests(List<RowChange> changes) throws SQLException {
+        return context.catalog().digests(tables(changes));
+    }
+
+    private Map<TableName, String> querySingleEventDigests(List<RowChange> changes) throws SQLException {
+        return context.catalog().definitionDigests(tables(changes));
+    }
+
+    /** Makes {@link #areKnown} false, so that the repeat begins with {@link #read}, which replaces both digests. */
+    private void requireNewRead(List<RowChange> changes) {
         batchDigests.keySet().removeAll(tables(changes));
-        return new RepeatException(RepeatReason.TABLE_ALTERED);
     }
 
     private static Set<TableName> tables(List<RowChange> changes) {

@@ -22,17 +22,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Proves that triggers only append rows to plain tables, and read no table. The server runs AFTER ROW triggers at the
+ * Proves that triggers only append rows to other tables, and read no table. The server runs AFTER ROW triggers at the
  * end of a statement, in the order of its rows. So within one transaction, a statement for many rows appends the same
  * rows as a statement for each, provided that it has the rows in the order of their events.
  *
- * <p>A typical case is a trigger that inserts each changed row into a history table. The <i>reached tables</i> are
- * those that the sink's write changes, also through partitions and cascades. A table's <i>order sources</i> are the
- * sequences and the clock from which its defaults take values. If two tables share one, its values show that all rows
- * were written before the first trigger ran. A {@link CatalogDigest} is a hash of catalog rows, which changes with a
- * migration.
+ * <p>A table to which a trigger appends is called a <i>history table</i> here, after the typical case. The <i>reached
+ * tables</i> are those that the sink's own write changes, also through partitions and cascades.
  *
- * @param digests for each trigger, the digest of the tables that get its rows; empty if there are no such triggers
+ * @param digests for each trigger, a hash of the catalog rows of its history tables, by which a migration is detected;
+ *     empty if there are no such triggers
  */
 public record AppendingTriggers(Set<CatalogDigest> digests) {
     public static final AppendingTriggers NONE = new AppendingTriggers(Set.of());
@@ -54,21 +52,26 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
                 LATERAL (SELECT tgtype & 3 = 1 AND tgconstraint = 0) AS kind (after_row)
             WHERE t.oid = ANY (?::text[]::oid[]) ORDER BY tgfoid, after_row, tgqual::text, tgrelid""";
 
+    /** Selects whether logical decoding may read the table that the parameter names. */
+    private static final String IS_TABLE_CAPTURED =
+            "SELECT " + RowOrder.CAPTURED + " " + RowOrder.FROM_TABLE + " WHERE c.oid = to_regclass(?)";
+
     /**
-     * All rows of a statement are written before its first trigger runs. Selects how the table to which a trigger
-     * appends could reveal that, or null if it can't. The parameters are the name of the trigger's table, the OIDs of
-     * all tables that the event writes, and the name of the table that gets the rows. {@link RowOrder#FROM_TABLE}
-     * provides a table as {@code c}, and its OID with those of its partitions as {@code family}. In the subquery that
-     * is the trigger's table, and elsewhere the table that gets the rows.
+     * Selects how the history table could reveal that all rows were written before the first trigger ran, or null if it
+     * can't. {@link RowOrder#FROM_TABLE} provides that table as {@code c}, and its OID with those of its partitions as
+     * {@code family}. The comments name the parameters.
      */
-    private static final String REVEALS_ORDER =
-            """
-            SELECT CASE WHEN family OPERATOR(pg_catalog.&&) written THEN 'the event itself may write'
-                WHEN EXISTS (SELECT FROM pg_constraint WHERE conrelid = ANY (family) AND confrelid = ANY (written))
-                    THEN 'has a foreign key to the rows of the events'
-                WHEN relrowsecurity THEN 'has row security'
-                WHEN {is_captured} AND (SELECT {is_captured} {from_table} WHERE c.oid = to_regclass(?)) THEN 'logical decoding may read too' END
-            {from_table}, (SELECT ?::text[]::oid[]) AS given (written) WHERE c.oid = to_regclass(?)""".replace("{is_captured}", RowOrder.CAPTURED).replace("{from_table}", RowOrder.FROM_TABLE);
+    private static final String REVEALS_ORDER = "SELECT CASE"
+            + " WHEN family OPERATOR(pg_catalog.&&) written THEN 'the event itself may write'"
+            + " WHEN EXISTS (SELECT FROM pg_constraint WHERE conrelid = ANY (family) AND confrelid = ANY (written))"
+            + " THEN 'has a foreign key to the rows of the events'"
+            + " WHEN relrowsecurity THEN 'has row security'"
+            + " WHEN " + RowOrder.CAPTURED
+            + " AND (" + IS_TABLE_CAPTURED + ")" // 1: the name of the trigger's table
+            + " THEN 'logical decoding may read too' END "
+            + RowOrder.FROM_TABLE
+            + ", (SELECT ?::text[]::oid[]) AS given (written)" // 2: the OIDs of the reached tables
+            + " WHERE c.oid = to_regclass(?)"; // 3: the name of the history table
 
     private static final String HAS_SCHEMA_USAGE =
             "SELECT has_schema_privilege(oid, 'USAGE') FROM pg_namespace WHERE nspname = ?";
@@ -113,16 +116,19 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
         refuseIf(trigger.obstacle() != null, trigger.obstacle());
         AppendingBody body = AppendingBody.of(trigger.definition(), trigger.source());
         Set<String> calls = checkedCalls(body);
-        Set<String> tables = checkedTableNames(connection, trigger, body);
+        Set<String> historyTables = checkedTableNames(connection, trigger, body);
         // The digest is read first, so that any migration during the following steps makes it outdated.
-        CatalogDigest digest = CatalogDigest.read(connection, tables, List.copyOf(calls));
+        CatalogDigest digest = CatalogDigest.read(connection, historyTables, List.copyOf(calls));
         Set<String> sources = orderSources(connection, reached.table());
         refuseIf(calls.contains("nextval") && !sources.isEmpty(), "it may use the sequence of its own table");
-        List<String> types = new ArrayList<>(reached.types());
-        for (String table : tables) {
-            types.addAll(requirePlainTable(connection, reached, sources, table).types());
+        // The body may use a domain only if its checks were examined, as those of all these tables' columns were.
+        List<String> examinedTypes = new ArrayList<>(reached.types());
+        for (String historyTable : historyTables) {
+            ReachedTables reachedByInsert = examineInsertInto(connection, historyTable);
+            refuseIfRevealsOrder(connection, reached, sources, historyTable);
+            examinedTypes.addAll(reachedByInsert.types());
         }
-        CalledFunctions.refuseUnlisted(connection, body.expressions(), types, calls, ALLOWED_FUNCTIONS);
+        CalledFunctions.refuseUnlisted(connection, body.expressions(), examinedTypes, calls, ALLOWED_FUNCTIONS);
         return digest;
     }
 
@@ -157,25 +163,33 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
     }
 
     /**
-     * Checks a table to which a trigger appends, and throws if it could notice that executions are combined.
+     * Returns what an insert into the history table reaches. Throws if that includes code which could notice whether
+     * rows share a statement, such as a further trigger.
+     */
+    private static ReachedTables examineInsertInto(Connection connection, String historyTable)
+            throws SQLException, NotCombinableException {
+        ReachedTables reachedByInsert =
+                new ReachedTables(connection, TableWrite.insertInto(historyTable), /* sharesTransaction= */ false);
+        Optional<String> obstacle = reachedByInsert.obstacleToCombining();
+        refuseIf(obstacle.isPresent(), obstacle.orElse(""));
+        return reachedByInsert;
+    }
+
+    /**
+     * Throws if the history table could show that all rows were written before the first trigger ran. With a shared
+     * sequence, for example, two rows would get 1 and 2 instead of 1 and 3.
      *
      * @param sources the {@link #orderSources} of the trigger's table
-     * @return what an insert into the table reaches
      */
-    private static ReachedTables requirePlainTable(
-            Connection connection, ReachedTables reached, Set<String> sources, String table)
+    private static void refuseIfRevealsOrder(
+            Connection connection, ReachedTables reached, Set<String> sources, String historyTable)
             throws SQLException, NotCombinableException {
-        ReachedTables appended =
-                new ReachedTables(connection, TableWrite.insertInto(table), /* sharesTransaction= */ false);
-        Optional<String> obstacle = appended.obstacleToCombining();
-        refuseIf(obstacle.isPresent(), obstacle.orElse(""));
-        Optional<String> reveals =
-                Sql.text(connection, REVEALS_ORDER, reached.table(), Catalog.array(connection, reached.oids()), table);
-        refuseIf(reveals.isPresent(), "it writes " + table + ", which " + reveals.orElse(""));
+        Optional<String> reveals = Sql.text(
+                connection, REVEALS_ORDER, reached.table(), Catalog.array(connection, reached.oids()), historyTable);
+        refuseIf(reveals.isPresent(), "it writes " + historyTable + ", which " + reveals.orElse(""));
         refuseIf(
-                !Collections.disjoint(sources, orderSources(connection, table)),
-                "its own table and " + table + " use the same sequence or clock");
-        return appended;
+                !Collections.disjoint(sources, orderSources(connection, historyTable)),
+                "its own table and " + historyTable + " use the same sequence or clock");
     }
 
     /** Returns the sequences and the clock from which the table's defaults take values. */
@@ -191,9 +205,9 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
     }
 
     /**
-     * Closes the connection and requests a repeat of the transaction if a table that gets the rows has been altered.
-     * Must be called after the writes of a batch. The triggers themselves are part of the {@link CatalogDigest} of the
-     * table that has them.
+     * Closes the connection and requests a repeat of the transaction if a history table has been altered. Must be
+     * called after the writes of a batch. The triggers themselves are part of the {@link CatalogDigest} of the table
+     * that has them.
      */
     public void checkCurrent(Connection connection) throws SQLException, RepeatException {
         for (CatalogDigest digest : digests) {

@@ -33,45 +33,87 @@ public final class PostgresTriggersAndCascades {
             "DO $$ BEGIN " + REPLICA + "; EXCEPTION WHEN insufficient_privilege THEN NULL; END $$";
 
     /**
-     * Finds triggers, cascading foreign keys, and constraints that can make changes wait for each other in a cycle.
-     * Every cycle of tables has a foreign key to a table whose name sorts later, so dropping those keys breaks all
-     * cycles. A parent with a second unique key also forms a cycle when its primary key changes: the new row waits for
-     * the old row, the old row for its children, and the children for the new row.
-     *
-     * <p>The first parameter has the tables' names; if it is empty, all tables count that the role may write. The
-     * second and the third both say whether the session has the replica role. No key acts then, and the triggers
-     * enabled for replicas ('R') fire instead of the ordinary ones ('O'). Those with 'A' always fire.
-     *
-     * <p>Each row is one constraint or trigger: whether it cascades ('c', 'n' and 'd' are CASCADE, SET NULL and SET
-     * DEFAULT), the statement that removes it, and its name for messages.
+     * Selects the {@code targets}: the {@code id} of each table and partition to examine, and as {@code root} that of
+     * its partitioned table, or else its own. If no table is {@code named}, all tables count that the role may write.
+     */
+    private static final String TARGETS = """
+            SELECT oid AS id, coalesce(pg_partition_root(oid), oid) AS root FROM pg_class
+            WHERE relkind IN ('r', 'p') AND CASE WHEN EXISTS (TABLE named)
+                THEN oid IN (TABLE named) OR pg_partition_root(oid) IN (TABLE named)
+                ELSE has_table_privilege(oid, 'INSERT') END""";
+
+    /**
+     * Selects the {@code keys}: the targets' rows of pg_constraint, each with the {@code root} of its table. There are
+     * none under the replica role. A foreign key leads from the child {@code root} to the parent {@code confrelid}.
+     */
+    private static final String KEYS =
+            "SELECT c.*, root FROM pg_constraint c JOIN targets ON id = conrelid WHERE conparentid = 0 AND NOT ?";
+
+    /** Selects the {@code paths}: each pair of a child and a parent that a chain of foreign keys connects. */
+    private static final String PATHS = """
+            SELECT root, confrelid FROM keys WHERE contype = 'f'
+            UNION SELECT child, confrelid FROM paths JOIN keys ON root = parent AND contype = 'f'\
+            """;
+
+    // The following conditions test one row of keys. 'c', 'n' and 'd' are CASCADE, SET NULL and SET DEFAULT.
+
+    private static final String CASCADES_ON_DELETE = "confdeltype IN ('c', 'n', 'd')";
+
+    /** A reference to a primary key is exempt, because a change of that key arrives as a delete and an insert. */
+    private static final String CASCADES_ON_UPDATE =
+            "confupdtype IN ('c', 'n', 'd') AND conindid NOT IN (SELECT indexrelid FROM pg_index WHERE indisprimary)";
+
+    /** Such a constraint lets two rows swap their values in the source, and each change then waits for the other. */
+    private static final String IS_DEFERRABLE_UNIQUE_OR_EXCLUSION = "contype IN ('u', 'x') AND condeferrable";
+
+    /**
+     * A path leads from the parent back to the child. Every cycle of several tables has a foreign key to a table whose
+     * name sorts later, so dropping only those keys is enough.
+     */
+    private static final String CLOSES_CYCLE_OF_TABLES =
+            "root::regclass::text < confrelid::regclass::text AND (confrelid, root) IN (TABLE paths)";
+
+    /**
+     * When the primary key of such a parent changes, the new row waits for the old row, the old row for its children,
+     * and the children for the new row.
+     */
+    private static final String PARENT_HAS_SECOND_UNIQUE_KEY =
+            "confrelid IN (SELECT id FROM targets JOIN pg_index ON indrelid = id AND indisunique GROUP BY id HAVING count(*) > 1)";
+
+    /** Selects whether the key changes other rows, and whether it can make changes wait for each other in a cycle. */
+    private static final String KINDS_OF_KEY = "SELECT "
+            + anyOf(CASCADES_ON_DELETE, CASCADES_ON_UPDATE) + " AS cascades, "
+            + anyOf(IS_DEFERRABLE_UNIQUE_OR_EXCLUSION, CLOSES_CYCLE_OF_TABLES, PARENT_HAS_SECOND_UNIQUE_KEY)
+            + " AS may_form_cycle";
+
+    /** The remedy drops the key. A key that only cascades is added again without its actions. */
+    private static final String ACTIVE_KEYS = """
+            SELECT cascades,
+                format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname)
+                    || CASE WHEN may_form_cycle THEN '' ELSE format(', ADD CONSTRAINT %I %s', conname,
+                        regexp_replace(pg_get_constraintdef(oid), ' ON (UPDATE|DELETE) .*', '')) END,
+                format('CONSTRAINT %I ON %s', conname, conrelid::regclass)
+            FROM keys, LATERAL (""" + KINDS_OF_KEY + ") AS kinds WHERE cascades OR may_form_cycle";
+
+    /** A trigger with 'A' always fires, one with 'R' only under the replica role, and one with 'O' only without it. */
+    private static final String ACTIVE_TRIGGERS = """
+            SELECT false,
+                format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname),
+                format('TRIGGER %I ON %s', tgname, tgrelid::regclass)
+            FROM pg_trigger JOIN targets ON id = tgrelid
+            WHERE NOT tgisinternal AND tgenabled::text IN ('A', CASE WHEN ? THEN 'R' ELSE 'O' END)""";
+
+    /**
+     * Selects for each key or trigger that acts whether it cascades, the statement that is its remedy, and its name.
+     * The first parameter has the tables' names. The other two, in {@link #KEYS} and {@link #ACTIVE_TRIGGERS}, both say
+     * whether the session has the replica role.
      */
     private static final String ACTIVE = """
             WITH RECURSIVE named AS (SELECT to_regclass(name) AS id FROM unnest(?::text[]) AS name),
-            targets AS (SELECT oid AS id, coalesce(pg_partition_root(oid), oid) AS root FROM pg_class
-                    WHERE relkind IN ('r', 'p') AND CASE WHEN EXISTS (TABLE named)
-                        THEN oid IN (TABLE named) OR pg_partition_root(oid) IN (TABLE named)
-                        ELSE has_table_privilege(oid, 'INSERT') END),
-            keys AS (SELECT c.*, root FROM pg_constraint c JOIN targets ON id = conrelid WHERE conparentid = 0 AND NOT ?),
-            paths (child, parent) AS (SELECT root, confrelid FROM keys WHERE contype = 'f'
-                                      UNION SELECT child, confrelid FROM paths JOIN keys ON root = parent AND contype = 'f')
-            SELECT cascades, format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname)
-                || CASE WHEN may_form_cycle THEN '' ELSE format(', ADD CONSTRAINT %I %s', conname,
-                    regexp_replace(pg_get_constraintdef(oid), ' ON (UPDATE|DELETE) .*', '')) END,
-                format('CONSTRAINT %I ON %s', conname, conrelid::regclass)
-            FROM keys, LATERAL (SELECT
-                confdeltype IN ('c', 'n', 'd') OR confupdtype IN ('c', 'n', 'd')
-                    AND conindid NOT IN (SELECT indexrelid FROM pg_index WHERE indisprimary) AS cascades,
-                contype IN ('u', 'x') AND condeferrable OR root::regclass::text < confrelid::regclass::text
-                    AND (confrelid, root) IN (TABLE paths)
-                    OR confrelid IN (SELECT id FROM targets JOIN pg_index ON indrelid = id AND indisunique
-                                     GROUP BY id HAVING count(*) > 1) AS may_form_cycle) AS kinds
-            WHERE cascades OR may_form_cycle
-            UNION ALL
-            SELECT false, format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname),
-                format('TRIGGER %I ON %s', tgname, tgrelid::regclass)
-            FROM pg_trigger JOIN targets ON id = tgrelid
-            WHERE NOT tgisinternal AND tgenabled::text IN ('A', CASE WHEN ? THEN 'R' ELSE 'O' END)
-            ORDER BY 2""";
+                targets AS (%s),
+                keys AS (%s),
+                paths (child, parent) AS (%s)
+            %s UNION ALL %s ORDER BY 2""".formatted(TARGETS, KEYS, PATHS, ACTIVE_KEYS, ACTIVE_TRIGGERS);
 
     private final TableConfig config;
 
@@ -100,6 +142,10 @@ public final class PostgresTriggersAndCascades {
 
     private PostgresTriggersAndCascades(TableConfig config) {
         this.config = config;
+    }
+
+    private static String anyOf(String... conditions) {
+        return String.join(" OR ", conditions);
     }
 
     /**

@@ -30,8 +30,14 @@ import java.util.stream.Collectors;
  * of the events.
  *
  * <p>Writes have the same <em>form</em> if they have the same kind, table and columns, and only those can share a
- * statement. The order of different rows is kept wherever foreign keys, change data capture, a sequence or
- * {@link RowBatching} would show it.
+ * statement. The writes of one row always keep their order. For different rows, three questions are decided in turn:
+ *
+ * <ol>
+ *   <li>{@link #write} decides the order between tables. Only here do foreign keys matter, because a table that refers
+ *       to itself is written row by row anyway.
+ *   <li>{@link #writeTable} decides the order within one table, and which rows share a statement.
+ *   <li>{@link #writeAsOne} chooses a kind of statement that doesn't visibly change that order.
+ * </ol>
  *
  * <p>A <em>step</em> is a planned write with the key of its row. A table is <em>captured</em> if change data capture
  * may read it. An <em>ordered default</em> is one whose value depends on the order of the inserts, as a sequence's
@@ -74,7 +80,7 @@ final class RowWriter {
                 .distinct()
                 .map(batching)
                 .toList();
-        boolean keepOrder = RowBatching.keepOrderBetween(tables);
+        boolean allTablesKeepOrder = RowBatching.keepOrderBetween(tables);
         Map<String, List<WritePlanner.Step>> anyOrder = new LinkedHashMap<>();
         List<WritePlanner.Step> inEventOrder = new ArrayList<>();
         for (WritePlanner.Step step : steps) {
@@ -84,7 +90,7 @@ final class RowWriter {
             TableDefinition table = step.write().definition();
             // These steps are written as soon as the table changes. All others are collected by table, and written
             // last.
-            if (keepOrder || table.hasForeignKeys() || table.captured()) {
+            if (needsOrderBetweenTables(table, allTablesKeepOrder)) {
                 boolean tableChanges = !inEventOrder.isEmpty()
                         && !inEventOrder.get(0).write().definition().sql().equals(table.sql());
                 if (tableChanges) {
@@ -112,12 +118,19 @@ final class RowWriter {
         }
     }
 
-    /** Returns whether even different rows of the table have to be written in the order of their events. */
+    private static boolean needsOrderBetweenTables(TableDefinition table, boolean allTablesKeepOrder) {
+        return allTablesKeepOrder || table.hasForeignKeys() || table.captured();
+    }
+
+    /**
+     * Returns whether the table's own rules, such as a second unique key or a trigger, make the result depend on the
+     * order of different rows.
+     */
     boolean keepsOrder(TableDefinition table) {
         return batching.apply(table).keepsOrder();
     }
 
-    private boolean needsEventOrder(TableDefinition table) {
+    private boolean needsOrderWithinTable(TableDefinition table) {
         return table.captured() || keepsOrder(table);
     }
 
@@ -134,7 +147,7 @@ final class RowWriter {
         // After a delete, a later write of the same key inserts the row again, and takes a number too.
         boolean mayNumberRowAgain = usesOrderedDefault
                 && steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE);
-        if (needsEventOrder(table) || mayNumberRowAgain) {
+        if (needsOrderWithinTable(table) || mayNumberRowAgain) {
             writeInOrder(steps, locked);
             return;
         }
@@ -217,9 +230,7 @@ final class RowWriter {
         for (List<WritePlanner.Step> run :
                 DistinctKeyBatches.inOrder(steps, WritePlanner.Step::hasFormOf, RowWriter::rowKeyOrNull)) {
             List<RowWrite> writes = run.stream().map(WritePlanner.Step::write).toList();
-            // A short run is written row by row, unless it has all the writes. KeyComparison may then have left the
-            // keys uncompared, and relies on the server to refuse a statement that names a row twice.
-            if (writes.size() < Math.min(MIN_COMBINED_ROWS, steps.size())) {
+            if (isShortPartOfBatch(writes.size(), steps.size())) {
                 single.addAll(writes);
             } else {
                 oneByOne(single, locked);
@@ -230,11 +241,23 @@ final class RowWriter {
         oneByOne(single, locked);
     }
 
+    /**
+     * Returns true for a run of 3 among 20 writes, but false for 3 among 3. If all writes have one form, nobody may
+     * have checked whether two keys such as 1.0 and 1.00 name the same row. They must then share a statement, because
+     * the server refuses an upsert that names a row twice.
+     */
+    private static boolean isShortPartOfBatch(int runSize, int batchSize) {
+        return runSize < Math.min(MIN_COMBINED_ROWS, batchSize);
+    }
+
     /** Returns null for a write without a key, which can't concern the same row as another write. */
     private static Object rowKeyOrNull(WritePlanner.Step step) {
         return step.write().keyColumns() == 0 ? null : step.key();
     }
 
+    /**
+     * Writes different rows with one statement for each form. Plain inserts keep their order, and the rest is sorted.
+     */
     private void writeRound(List<WritePlanner.Step> round, boolean locked) throws SQLException, DatabaseException {
         Map<Form, List<RowWrite>> byForm = new LinkedHashMap<>();
         round.forEach(step -> byForm.computeIfAbsent(step.write().form(), first -> new ArrayList<>())
@@ -244,7 +267,10 @@ final class RowWriter {
         }
     }
 
-    /** Runs upserts that have the same columns as plain inserts, which fail if one of the rows exists. */
+    /**
+     * Runs upserts of one form and different keys as plain inserts, which fail if one of the rows exists. The rows are
+     * sorted as the upserts would be, unless change data capture would show that.
+     */
     void insertNew(List<WritePlanner.Step> steps) throws SQLException, DatabaseException {
         target = "table " + steps.get(0).write().definition().sql();
         List<RowWrite> inserts =
@@ -269,15 +295,13 @@ final class RowWriter {
     private void writeAsOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
         RowWrite first = writes.get(0);
         TableDefinition table = first.definition();
-        if (needsEventOrder(table) && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
+        if (needsOrderWithinTable(table) && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
             // In a multi-row UPDATE or DELETE, the join plan would decide the order of the writes.
             executeOneStatementPerRow(writes, locked);
             return;
         }
-        // COPY buffers the rows of each partition, so change data capture and triggers would see them in another order.
-        boolean showsOrder =
-                table.captured() || batching.apply(table).appending().exist();
-        boolean mayCopy = first.kind() == Kind.INSERT && !(showsOrder && table.partitioned());
+        boolean copyWouldVisiblyReorder = wouldCopyVisiblyReorder(table);
+        boolean mayCopy = first.kind() == Kind.INSERT && !copyWouldVisiblyReorder;
         // The statement is built even if COPY is used, because the builder remembers which columns were written.
         String text = sql.of(first);
         Optional<CopyInsert> copyInsert =
@@ -288,6 +312,13 @@ final class RowWriter {
         }
         int affected = Sql.execute(connection, text, SqlFragments.arguments(connection, writes, RowWrite::textValues));
         checkAffected(locked, first, writes.size(), affected);
+    }
+
+    /** COPY buffers the rows of each partition, so change data capture and triggers would see them in another order. */
+    private boolean wouldCopyVisiblyReorder(TableDefinition table) {
+        boolean showsOrder =
+                table.captured() || batching.apply(table).appending().exist();
+        return showsOrder && table.partitioned();
     }
 
     /** Sorts writes of one form by their keys, so that tasks on the same rows don't block each other in a circle. */
