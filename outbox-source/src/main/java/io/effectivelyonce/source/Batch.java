@@ -130,9 +130,9 @@ final class Batch {
     /** @param sent true if Kafka has the row's record, false if Connect has dropped it */
     synchronized void confirm(int index, boolean sent) {
         confirmed.set(index);
-        boolean isDropped = !sent;
-        if (dropped.get(index) != isDropped) {
-            dropped.set(index, isDropped);
+        // A row is either dropped or sent, so the bit is wrong if the two are equal.
+        if (dropped.get(index) == sent) {
+            dropped.flip(index);
             droppedText = null;
         }
         if (isConfirmed()) {

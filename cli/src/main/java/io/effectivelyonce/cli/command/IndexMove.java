@@ -311,10 +311,8 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         // Only the error's type is shown, because its reason quotes the document.
         String error = result.at("/error/type")
                 .asText(result.at("/response/failures/0/cause/type").asText());
-        if (error.isEmpty() && !result.path("response").has("canceled")) {
-            return "";
-        }
-        return (error.isEmpty() ? "cancelled" : error) + ", see GET /_tasks/" + task;
+        boolean hasSucceeded = error.isEmpty() && !result.path("response").has("canceled");
+        return hasSucceeded ? "" : (error.isEmpty() ? "cancelled" : error) + ", see GET /_tasks/" + task;
     }
 
     private Optional<JsonNode> resultIfEnded(String task, long expected, Report report) {

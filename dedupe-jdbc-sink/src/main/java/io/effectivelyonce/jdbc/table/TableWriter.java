@@ -398,7 +398,7 @@ public final class TableWriter {
         int left = exclusiveTransactionsLeft.getOrDefault(table.sql(), 0);
         boolean exclusive = left > 0;
         deletedRows.lock(table, exclusive);
-        exclusiveTransactionsLeft.put(table.sql(), exclusive ? left - 1 : ONLY_SHARED_LOCK);
+        exclusiveTransactionsLeft.put(table.sql(), Math.max(ONLY_SHARED_LOCK, left - 1));
     }
 
     /** The only negative count is {@link #ONLY_SHARED_LOCK}. */

@@ -85,12 +85,8 @@ final class WaitingRecords {
      */
     private static PendingRecord<JdbcEvent> fillOmittedColumnsAndReturnNewer(
             PendingRecord<JdbcEvent> last, PendingRecord<JdbcEvent> next) {
-        if (!last.assignment().isActive()) {
-            return next;
-        }
-        // handOnTo compares the versions, and fills the omitted columns of the next change if that is newer.
-        RowChange newer = row(last).handOnTo(row(next));
-        return newer == row(last) ? last : next;
+        // handOnTo returns the newer change. If that is the next one, it also fills its omitted columns.
+        return last.assignment().isActive() && row(last).handOnTo(row(next)) == row(last) ? last : next;
     }
 
     /** Returns the row of a record that {@linkplain #waitsAlone waits alone}. */

@@ -120,9 +120,7 @@ public final class LostRecordDetector {
             PartitionState state = states.get(partition);
             if (state != null) {
                 boolean wasRewound = next.offset() < state.next;
-                if (wasRewound) {
-                    state.consumerPosition = UNKNOWN;
-                }
+                state.consumerPosition = wasRewound ? UNKNOWN : state.consumerPosition;
                 state.next = next.offset();
             }
         });
@@ -176,8 +174,7 @@ public final class LostRecordDetector {
      * after the last record of the batch, or further on. Without a lead the estimate is 0.
      */
     private long estimateBeginning(TopicPartition partition, OffsetSpan span) {
-        OptionalLong lead = leadOf.apply(partition);
-        return lead.isPresent() ? Math.max(0, span.last() + 1 - lead.getAsLong()) : 0;
+        return Math.max(0, span.last() + 1 - leadOf.apply(partition).orElse(Long.MAX_VALUE));
     }
 
     /**
