@@ -37,28 +37,21 @@ import org.slf4j.LoggerFactory;
  *   <li>The record has its outcome, or goes back into the queue to be sent again.
  * </ol>
  *
- * <p>While requests pause, {@link DuplicateFinder} takes records that were already sent out of the queue. Those go from
- * the first step straight to their outcome in {@link #onDuplicate}, without a claim or an entry in {@link #unfinished}.
+ * <p>A record's <em>turn</em> begins when it is taken from the queue, and always ends in one of the three
+ * {@code endTurn} methods, which take it out of {@link #unfinished}. If it was granted the claim, it gets there through
+ * {@link #storeResult}. No step calls an earlier one: a requeued record waits until {@link #proceed} takes it again.
  *
- * <p>Attempts are counted in two places. The store numbers an event's claims for all tasks, and
- * {@link #uncountClaimThatOnlyFoundDoubt} corrects that number. The record's {@link Failures} count this task's failed
- * attempts, for {@link RetryPolicy}.
+ * <p>A claim comes with a <em>lease</em>, the time during which no other attempt may claim the event. A delivery is
+ * <em>active</em> until its partition is revoked. A request is <em>in doubt</em> if it is unknown whether the receiver
+ * has processed it. The {@link Delivery} takes over the store's doubt in {@link #onGiven}, and gets a new one in
+ * {@link #onFailure}. The doubt lasts until {@link #decideUnknown} resolves it, or a later claim shows it resolved.
  *
- * <p>If the process dies between two steps, the partition's next task reads the record again. If that happens after the
- * second step, the store shows that the request may have been sent; after the fourth step, it shows the result. With a
- * {@link LateClaimStore} the second step only reads, and the sender has the attempt recorded during the third.
+ * <p>If the process dies, the partition's next task reads the record again. After the second step, the store shows that
+ * the request may have been sent; after the fourth step, it shows the result. With a {@link LateClaimStore} the second
+ * step only reads, and the sender has the attempt recorded during the third.
  *
- * <p>An attempt is in doubt if it is unknown whether the receiver has processed it. The store's status for a request in
- * doubt is {@code unknown}.
- *
- * <p>Used only by the delivery thread, on which all callbacks run too. The callbacks of {@code sender.prepare},
- * {@code store.claim} and {@code store.storeResult} may run later, or before those calls return, so each caller changes
- * its state before the call. All times are on the clock {@link #nanos}.
- *
- * <p>A claim comes with a <em>lease</em>, which is the time during which no other attempt may claim the event. A
- * delivery is <em>active</em> until its partition is revoked. Its turn ends with {@link #finish} or {@link #reject},
- * which give it its outcome, or with {@link #retry}, which puts it back into the queue. If it has the claim,
- * {@link #storeResult} comes first.
+ * <p>Used only by the delivery thread, on which all callbacks run too. A callback may run later, or before the call
+ * returns, so each caller changes its state before the call. All times are on the clock {@link #nanos}.
  */
 final class Deliveries<R extends Request> {
     private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
@@ -93,7 +86,7 @@ final class Deliveries<R extends Request> {
     /** The recorded requests that wait until fewer requests are in flight. */
     private final Deque<Claimed<R>> claimed = new ArrayDeque<>();
 
-    /** When the store has to write what it has collected, even if claimed requests are still waiting to be sent. */
+    /** The time from which {@link #flushIfDue} writes even while claimed requests are waiting to be sent. */
     private long flushDue;
 
     /** Whether {@code sender.prepare} has yet to call back. No other record begins meanwhile. */
@@ -151,13 +144,10 @@ final class Deliveries<R extends Request> {
         if (limits.needsClaims(claimed.size())) {
             beginNext(now);
         }
-        if (claimed.isEmpty() || now - flushDue >= 0) {
-            store.flush();
-            flushDue = now + RESULT_WAIT;
-        }
+        flushIfDue(now);
         long pause = limits.pauseLeft(now); // for the receiver's health or for the limit on requests per second
         if (pause > 0 && hasFailing() && !isStopped()) {
-            // A duplicate needs no request, so it can get its outcome while the requests pause.
+            // A duplicate needs no request and no claim, so it goes from the queue to onDuplicate during the pause.
             duplicates.proceed();
         }
         long next = pause > 0 ? pause : queue.untilDue(now);
@@ -172,10 +162,26 @@ final class Deliveries<R extends Request> {
             if (next.isEmpty()) {
                 return;
             }
-            if (!claimsLate) {
-                flushDue = now; // a sink that claims late writes nothing yet, so its results can wait
-            }
+            makeFlushDueForNewClaim(now);
             begin(next.get(), now);
+        }
+    }
+
+    /** A request can't be sent until its claim is written. A late claim only reads, so it needs no write yet. */
+    private void makeFlushDueForNewClaim(long now) {
+        if (!claimsLate) {
+            flushDue = now;
+        }
+    }
+
+    /**
+     * Has the store write the claims and results that it has collected: at once if no claimed request waits or a new
+     * claim needs it, and otherwise {@link #RESULT_WAIT} after the last write.
+     */
+    private void flushIfDue(long now) {
+        if (claimed.isEmpty() || now - flushDue >= 0) {
+            store.flush();
+            flushDue = now + RESULT_WAIT;
         }
     }
 
@@ -205,7 +211,8 @@ final class Deliveries<R extends Request> {
         if (policy.noAttemptLeft(delivery, began).isPresent()) {
             claimOnlyToReject(delivery);
         } else {
-            retry(delivery, reportFailureAndGetDueTime(delivery, failure, nanos.getAsLong()), failure.message());
+            endTurnAndRequeue(
+                    delivery, reportFailureAndGetDueTime(delivery, failure, nanos.getAsLong()), failure.message());
         }
     }
 
@@ -220,7 +227,7 @@ final class Deliveries<R extends Request> {
     private void claim(Delivery<R> delivery) {
         long now = nanos.getAsLong();
         if (isStopped() || !delivery.isActive()) {
-            retry(delivery, now, "the task is stopping");
+            endTurnAndRequeue(delivery, now, "the task is stopping");
             return;
         }
         Attempt attempt = attempts.of(delivery);
@@ -233,14 +240,22 @@ final class Deliveries<R extends Request> {
     }
 
     /**
-     * Decides from the store's answer whether the request is sent. {@code Given} grants the claim, {@code Sent} means
-     * that the event was delivered earlier, and {@code TooOld} that the store may have forgotten it. Of the answers
-     * that {@code errorFor} doesn't turn into a rejection, the only other one says that another attempt has the claim.
+     * Acts on the store's answer. {@code errorFor} gives the rejections in this list, and no others.
+     *
+     * <ul>
+     *   <li>{@code Sent} (delivered earlier): a duplicate, or rejected if it is from another topic of the same name.
+     *   <li>{@code Rejected} (earlier) and {@code Unwritable} (the store can't hold the event): always rejected.
+     *   <li>{@code Given} (the claim is granted): goes on to be sent, unless {@code behavior.on.too.old} rejects it.
+     *   <li>{@code TooOld} (the store may have forgotten it): skipped, unless {@code behavior.on.too.old} rejects it.
+     *   <li>{@code Taken} (another attempt has the claim): requeued.
+     * </ul>
      *
      * @param asked when the store was asked; the lease has begun no earlier
      */
     private void onClaimed(Delivery<R> delivery, ClaimResponse answer, long asked) {
         if (!(answer instanceof ClaimResponse.Given)) {
+            // The queue alternates between new records and retries. This record needs no request, so a new one comes
+            // next; otherwise each record in a run of duplicates would wait for a failing retry.
             queue.preferNewRecordNext();
         }
         if (answer instanceof ClaimResponse.Sent sent) {
@@ -249,13 +264,13 @@ final class Deliveries<R extends Request> {
         }
         Optional<RecordException> rejection = attempts.errorFor(delivery, unfinished.get(delivery), answer);
         if (rejection.isPresent()) {
-            reject(delivery, rejection.get());
+            endTurnWithRejection(delivery, rejection.get());
         } else if (answer instanceof ClaimResponse.Given given) {
             onGiven(delivery, given, asked);
         } else if (answer instanceof ClaimResponse.TooOld) {
-            finish(delivery, Outcome.FILTERED);
+            endTurnWithOutcome(delivery, Outcome.FILTERED);
         } else {
-            retry(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt has claimed its event");
+            endTurnAndRequeue(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt has claimed its event");
         }
     }
 
@@ -263,31 +278,36 @@ final class Deliveries<R extends Request> {
         delivery.beginAttempt(unfinished.get(delivery), given, asked, nanos.getAsLong());
         Optional<RecordException> exhausted = policy.noAttemptLeft(delivery, asked);
         if (exhausted.isPresent()) {
-            storeRejection(delivery, exhausted.get());
+            storeThenReject(delivery, exhausted.get());
         } else if (delivery.isActive()) {
             claimed.add(new Claimed<>(delivery, asked + DeliveryConfig.SEND_WITHIN.toNanos()));
             sendClaimed();
         } else {
             // The event is released at once, because the partition's new task waits for it.
-            release(delivery, asked, REVOKED);
+            storeThenRequeue(delivery, asked, REVOKED);
         }
     }
 
     private void onDuplicate(Delivery<R> delivery, Attempt attempt, ClaimResponse.Sent sent) {
         Optional<RecordException> rejection = attempts.errorFor(delivery, attempt, sent);
         if (rejection.isPresent()) {
-            reject(delivery, rejection.get());
+            endTurnWithRejection(delivery, rejection.get());
         } else {
             sender.delivered(delivery);
-            finish(delivery, Outcome.DUPLICATE);
+            endTurnWithOutcome(delivery, Outcome.DUPLICATE);
         }
     }
 
+    /**
+     * Sends or gives up the waiting requests until the limit is reached. Only {@link #proceed} and a granted claim lead
+     * here. Each request leaves {@link #claimed} before it is handled, so no callback can handle it twice.
+     */
     private void sendClaimed() {
         while (!claimed.isEmpty()) {
             long now = nanos.getAsLong();
             if (!maySend(claimed.element(), now)) {
-                release(claimed.remove().delivery(), now, "its lease ends too soon, or no request may be sent now");
+                storeThenRequeue(
+                        claimed.remove().delivery(), now, "its lease ends too soon, or no request may be sent now");
             } else if (limits.canSend()) {
                 send(claimed.remove().delivery(), now);
             } else {
@@ -318,24 +338,20 @@ final class Deliveries<R extends Request> {
      */
     private void decideUnknown(Delivery<R> delivery, long now) {
         switch (unknownRequests.report(delivery)) {
-            case RESEND -> {
-                delivery.clearDoubt();
-                sendRequest(delivery, now);
-            }
-            // The sender asks the receiver whether it has processed the request.
+            case RESEND -> clearDoubtAndResend(delivery, now);
+            // The sender asks the receiver whether it has processed the request, and clears the doubt if it hasn't.
             case RECONCILE -> sender.reconcile(delivery, beginRequest(delivery, now));
-            case SKIP -> storeFailure(delivery, RequestStatus.UNKNOWN, () -> finish(delivery, Outcome.FILTERED));
-            case FAIL ->
-                storeFailure(
-                        delivery, RequestStatus.UNKNOWN, () -> reject(delivery, unknownRequests.failure(delivery)));
+            case SKIP -> storeUnknownThenSkip(delivery);
+            case FAIL -> storeUnknownThenFail(delivery);
         }
     }
 
-    /**
-     * Sends the request, which counts as an attempt in the delivery table. The question of {@code sender.reconcile}
-     * doesn't count. The receiver's "no" to it is trusted only some time after the last attempt, and two duplicates of
-     * an event would restart that time for each other with every question.
-     */
+    private void clearDoubtAndResend(Delivery<R> delivery, long now) {
+        delivery.clearDoubt();
+        sendRequest(delivery, now);
+    }
+
+    /** Only an attempt that gets here has sent a request; a question to {@code sender.reconcile} is none. */
     private void sendRequest(Delivery<R> delivery, long now) {
         delivery.rememberRequestSent();
         sender.send(delivery, beginRequest(delivery, now));
@@ -363,7 +379,7 @@ final class Deliveries<R extends Request> {
                 delivery,
                 RequestStatus.SENT,
                 applied ? result.excerpt() : Optional.empty(),
-                () -> finish(delivery, applied ? Outcome.APPLIED : Outcome.DUPLICATE));
+                () -> endTurnWithOutcome(delivery, applied ? Outcome.APPLIED : Outcome.DUPLICATE));
     }
 
     private void onFailure(Delivery<R> delivery, AttemptResult result, long sent, long now) {
@@ -372,20 +388,19 @@ final class Deliveries<R extends Request> {
         }
         if (result.atOnce()) {
             // Such a result needs no pause before the next attempt, and doesn't count as a failure.
-            release(delivery, now, result.message());
+            storeThenRequeue(delivery, now, result.message());
             return;
         }
         health.failed(delivery, result, sent, now);
         countFailureOfRecord(delivery, result, sent, now);
-        Optional<RecordException> rejection = policy.rejectionAfter(delivery, result, failing.oldestAtTimeout(now))
-                .or(() -> policy.noAttemptLeft(delivery, now));
+        Optional<RecordException> rejection = rejectionAfterFailure(delivery, result, now);
         if (rejection.isPresent()) {
-            storeRejection(delivery, rejection.get());
+            storeThenReject(delivery, rejection.get());
         } else if (!isStopped() && unknownRequests.endsAttempts() && !policy.isHarmlessToSend(delivery, now)) {
             // behavior.on.unknown says to skip or to fail, which needs no pause and no further claim.
             decideUnknown(delivery, now);
         } else {
-            release(delivery, reportFailureAndGetDueTime(delivery, result, now), result.message());
+            storeThenRequeue(delivery, reportFailureAndGetDueTime(delivery, result, now), result.message());
         }
     }
 
@@ -395,6 +410,13 @@ final class Deliveries<R extends Request> {
         if (delivery.hasSentRequest()) {
             delivery.failures().countAttempt(result);
         }
+    }
+
+    private Optional<RecordException> rejectionAfterFailure(Delivery<R> delivery, AttemptResult result, long now) {
+        // Present once the task's time for retries is over. The policy may then reject a record whose address wasn't
+        // found, instead of waiting for that address until the task fails.
+        Optional<Failures> aboutToFailTask = failing.oldestAtTimeout(now);
+        return policy.rejectionAfter(delivery, result, aboutToFailTask).or(() -> policy.noAttemptLeft(delivery, now));
     }
 
     private long reportFailureAndGetDueTime(Delivery<R> delivery, AttemptResult result, long now) {
@@ -407,26 +429,39 @@ final class Deliveries<R extends Request> {
         return now + Math.max(backoff.toNanos(), policy.requestedPause(result));
     }
 
-    private void storeRejection(Delivery<R> delivery, RecordException rejection) {
-        storeFailure(delivery, RequestStatus.REJECTED, () -> reject(delivery, rejection));
+    private void storeUnknownThenSkip(Delivery<R> delivery) {
+        storeFailure(delivery, RequestStatus.UNKNOWN, () -> endTurnWithOutcome(delivery, Outcome.FILTERED));
+    }
+
+    private void storeUnknownThenFail(Delivery<R> delivery) {
+        storeFailure(
+                delivery,
+                RequestStatus.UNKNOWN,
+                () -> endTurnWithRejection(delivery, unknownRequests.failure(delivery)));
+    }
+
+    private void storeThenReject(Delivery<R> delivery, RecordException rejection) {
+        storeFailure(delivery, RequestStatus.REJECTED, () -> endTurnWithRejection(delivery, rejection));
     }
 
     /** Ends the attempt and its lease, and puts the record back into the queue until {@code due}. */
-    private void release(Delivery<R> delivery, long due, String reason) {
-        storeFailure(delivery, RequestStatus.NOT_DONE, () -> retry(delivery, due, reason));
+    private void storeThenRequeue(Delivery<R> delivery, long due, String reason) {
+        storeFailure(delivery, RequestStatus.NOT_DONE, () -> endTurnAndRequeue(delivery, due, reason));
     }
 
     /**
      * Stores a result other than {@code sent}. A request in doubt is stored as unknown, whatever {@code status} says.
      */
-    private void storeFailure(Delivery<R> delivery, RequestStatus status, Runnable then) {
+    private void storeFailure(Delivery<R> delivery, RequestStatus status, Runnable endTurn) {
         uncountClaimThatOnlyFoundDoubt(delivery);
-        storeResult(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), then);
+        storeResult(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), endTurn);
     }
 
     /**
-     * Has the store lower the event's attempt number again, if this attempt has found an earlier one in doubt and has
-     * sent nothing. Otherwise other tasks would see a new request in doubt.
+     * The store numbers an event's claims, and a higher number tells other tasks of a new request in doubt. So if claim
+     * 2 has only found request 1 in doubt and has sent nothing, the delivery and the store both go back to number 1.
+     * Otherwise two tasks that ask {@code sender.reconcile} about one event would keep restarting each other's wait
+     * before the receiver's "no" is trusted.
      */
     private void uncountClaimThatOnlyFoundDoubt(Delivery<R> delivery) {
         if (delivery.takeBackNumberIfOnlyFoundDoubt()) {
@@ -435,36 +470,32 @@ final class Deliveries<R extends Request> {
     }
 
     /**
-     * Records the result and runs {@code then}. If another task has claimed the request in the meantime, it is looked
-     * up again instead.
+     * Records the result and runs {@code endTurn}. If another task has claimed the event in the meantime, the record is
+     * requeued instead.
      */
-    private void storeResult(Delivery<R> delivery, RequestStatus status, Optional<String> response, Runnable then) {
+    private void storeResult(Delivery<R> delivery, RequestStatus status, Optional<String> response, Runnable endTurn) {
         store.storeResult(unfinished.get(delivery), status, response, recorded -> {
             if (recorded) {
-                then.run();
+                endTurn.run();
             } else {
-                retry(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt has claimed its event meanwhile");
+                endTurnAndRequeue(
+                        delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt has claimed its event meanwhile");
             }
         });
     }
 
-    private void finish(Delivery<R> delivery, Outcome outcome) {
+    private void endTurnWithOutcome(Delivery<R> delivery, Outcome outcome) {
         results.done(delivery.pending(), outcome);
-        remove(delivery);
+        forget(delivery);
     }
 
-    private void reject(Delivery<R> delivery, RecordException rejection) {
+    private void endTurnWithRejection(Delivery<R> delivery, RecordException rejection) {
         results.rejected(delivery.pending(), rejection);
-        remove(delivery);
+        forget(delivery);
     }
 
-    private void remove(Delivery<R> delivery) {
-        unfinished.remove(delivery);
-        failing.remove(delivery);
-        queue.finished(delivery);
-    }
-
-    private void retry(Delivery<R> delivery, long due, String reason) {
+    /** A record of a revoked partition is dropped instead. */
+    private void endTurnAndRequeue(Delivery<R> delivery, long due, String reason) {
         if (delivery.isActive()) {
             unfinished.remove(delivery);
             if (LOG.isDebugEnabled()) {
@@ -475,8 +506,14 @@ final class Deliveries<R extends Request> {
             delivery.retryAt(due);
             queue.again(delivery);
         } else {
-            remove(delivery);
+            forget(delivery);
         }
+    }
+
+    private void forget(Delivery<R> delivery) {
+        unfinished.remove(delivery);
+        failing.remove(delivery);
+        queue.finished(delivery);
     }
 
     /** Drops unsent records of revoked partitions. */
@@ -486,7 +523,7 @@ final class Deliveries<R extends Request> {
         List<Claimed<R>> revoked =
                 claimed.stream().filter(each -> !each.delivery().isActive()).toList();
         claimed.removeAll(revoked);
-        revoked.forEach(each -> release(each.delivery(), nanos.getAsLong(), REVOKED));
+        revoked.forEach(each -> storeThenRequeue(each.delivery(), nanos.getAsLong(), REVOKED));
     }
 
     /** Stops sending requests. */

@@ -20,16 +20,23 @@ import java.util.Set;
  * the table only just before the request takes effect. An attempt either sends the request, or only asks the receiver's
  * {@code reconcile.url} what became of an earlier one.
  *
- * <p>An attempt calls these methods, in this order:
+ * <p>The row has an attempt number, of which {@link #attemptNumber} is this task's copy. A claim raises the number by
+ * one. An attempt that finds a doubt and sends nothing takes its number back. Without a table the number is always 0.
+ * For example:
  *
- * <ol>
- *   <li>{@link #beginAttempt}, which takes over the table's doubt about earlier attempts.
- *   <li>{@link #reportDoubtIfNew}, if that doubt makes it unsafe to send the request.
- *   <li>{@link #clearDoubt}, if the configuration or {@code reconcile.url} decides about the doubt.
- *   <li>{@link #rememberRequestSent}, if the request is sent.
- *   <li>{@link #addDoubt}, if its result is unknown. The second step may follow again.
- *   <li>{@link #takeBackNumberIfOnlyFoundDoubt}, before any result but a success is stored.
- * </ol>
+ * <pre>
+ * what happens                      call                            row  copy  effect
+ * this task claims                  beginAttempt                    1    1
+ * it sends                          rememberRequestSent             1    1
+ * the request times out             addDoubt                        1    1     in doubt
+ * it claims again                   beginAttempt                    2    2     keeps its doubt (2 = 1 + 1)
+ * sending again is unsafe           reportDoubtIfNew                2    2     true
+ * its question gets no answer       takeBackNumberIfOnlyFoundDoubt  1    1
+ * another task claims, sends, dies                                  2    1
+ * this task claims                  beginAttempt                    3    3     takes the table's doubt (3 > 1 + 1)
+ * sending again is still unsafe     reportDoubtIfNew                3    3     false, as it was not cleared
+ * the receiver says "not processed" clearDoubt                      3    3     no longer in doubt
+ * </pre>
  *
  * <p>Used only by the delivery thread; all times are on the clock of {@link System#nanoTime()}.
  */
@@ -70,10 +77,7 @@ public final class Delivery<R extends Request> {
     // The current attempt.
     private Attempt attempt;
 
-    /**
-     * The number of the latest attempt in the event's row; 0 before the first one, and without a table. Every task
-     * raises the row's number by one when it claims the event, so a larger step shows that another task has claimed it.
-     */
+    /** The row's attempt number as this task has left it; 0 before the first claim. */
     private int attemptNumber;
 
     private boolean hasSentInThisAttempt;
@@ -122,9 +126,7 @@ public final class Delivery<R extends Request> {
         attempt = granted;
         if (given.doubt().isPresent()) {
             adoptStoredDoubt(given.doubt().get(), given.attemptNumber(), asked, now);
-        } else if (given.attemptNumber() > attemptNumber) {
-            // Only a row whose number has risen can refute a doubt. Otherwise there is no table, or it has lost
-            // commits.
+        } else if (tableKnowsEarlierAttempts(given)) {
             clearDoubtAndEarlierBody();
         }
         if (given.wasRejected()) {
@@ -132,17 +134,26 @@ public final class Delivery<R extends Request> {
             // only such requests, and a series of first failures would look like an outage.
             happened.add(Once.FAILURE);
         }
-        attemptNumber = given.attemptNumber();
+        attemptNumber = given.attemptNumber(); // last, because the checks above compare with the previous number
         hasSentInThisAttempt = false;
     }
 
     /**
-     * Keeps this task's own account of the doubt, unless it has none or another task has claimed the event in between.
-     * Must be called before {@link #attemptNumber} is updated.
+     * Whether the claim has raised the number, as it normally does. If not, there is no table or it has lost commits,
+     * so an answer without a doubt proves nothing.
      */
+    private boolean tableKnowsEarlierAttempts(ClaimResponse.Given given) {
+        return given.attemptNumber() > attemptNumber;
+    }
+
+    /** This task's claim accounts for a step of one. A larger step includes another task's claim. */
+    private boolean noOtherTaskHasClaimed(int grantedNumber) {
+        return grantedNumber <= attemptNumber + 1;
+    }
+
+    /** Keeps this task's account of the doubt, unless it has none or another task has claimed the event in between. */
     private void adoptStoredDoubt(ClaimResponse.Doubt stored, int grantedNumber, long asked, long now) {
-        boolean noOtherTaskHasClaimed = grantedNumber <= attemptNumber + 1;
-        Doubt known = doubt.filter(earlier -> noOtherTaskHasClaimed)
+        Doubt known = doubt.filter(earlier -> noOtherTaskHasClaimed(grantedNumber))
                 .orElse(new Doubt(
                         asked - stored.age().toNanos(),
                         now,
@@ -158,20 +169,23 @@ public final class Delivery<R extends Request> {
     }
 
     /**
-     * Returns whether the doubt has yet to be reported, and remembers that it is reported now. A doubt is reported once
-     * until it is cleared, however often {@code reconcile.url} is asked.
-     *
-     * <p>A cleared doubt can come back without being new. For example, attempt 2 reports the doubt about attempt 1 and
-     * clears it, but claims late and ends before it reaches the table. The table then grants number 2 again, with the
-     * same doubt.
+     * Returns whether the doubt has yet to be reported, and remembers that it is reported now. After a report, the next
+     * one needs both a call of {@link #clearDoubt} and a further attempt that can be in doubt.
      */
     boolean reportDoubtIfNew() {
         boolean isFirstSinceClearDoubt = rememberIfFirst(Once.DOUBT_REPORTED);
-        boolean concernsAnotherAttempt = hasAddedDoubtSinceLastReport || attemptNumber != attemptNumberAtLastReport;
-        boolean isNew = isFirstSinceClearDoubt && concernsAnotherAttempt;
+        boolean isNew = isFirstSinceClearDoubt && hasFurtherAttemptSinceLastReport();
         attemptNumberAtLastReport = attemptNumber;
         hasAddedDoubtSinceLastReport = false;
         return isNew;
+    }
+
+    /**
+     * Whether a request of this task has ended in doubt, or the row has another number. If neither is so, the table has
+     * only repeated the reported doubt, as it does after an attempt that claims late and ends before it is written.
+     */
+    private boolean hasFurtherAttemptSinceLastReport() {
+        return hasAddedDoubtSinceLastReport || attemptNumber != attemptNumberAtLastReport;
     }
 
     /**
@@ -198,8 +212,9 @@ public final class Delivery<R extends Request> {
     }
 
     /**
-     * If the latest attempt has sent nothing, and has only found an earlier one in doubt, lowers the number again and
-     * returns true. The row's number must then be lowered too, or other tasks would see a new request in doubt.
+     * Undoes the step of this attempt's claim if it has sent nothing and has only found an earlier attempt in doubt.
+     * Returns true if so; the caller then has the row's number lowered too, so that both numbers stay equal. To be
+     * called before any result but a success is stored.
      */
     boolean takeBackNumberIfOnlyFoundDoubt() {
         // Attempt 1 has no earlier attempt to go back to.

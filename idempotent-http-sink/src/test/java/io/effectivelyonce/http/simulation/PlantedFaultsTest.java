@@ -44,7 +44,7 @@ class PlantedFaultsTest {
             a maintenance page as an answer        # 9   # Reconciliation   # rules.onlyWithText()                                 # new ResponseRules(java.util.List.of(), null, null)
             a status that counts without its body  # 19  # RequestSender    # ReceiverClient.hasBrokenOff(response)                # false
             a new body under an old key            # 16  # Delivery         # stored.body().or(() -> earlierBody)                  # Optional.empty()
-            a doubt that a failover erases         # 138 # Delivery         # else if (given.attemptNumber() > attemptNumber)                  # else
+            a doubt that a failover erases         # 138 # Delivery         # else if (tableKnowsEarlierAttempts(given))           # else
             a question that counts as an attempt   # 145 # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.rememberRequestSent();
             a PUT in doubt that is sent again      # 13  # RetryPolicy      # !hasTable && delivery.request().isIdempotent()       # delivery.request().isIdempotent()
             records of one key side by side        # 0   # DeliveryQueue    # if (waiting == null) {                               # if (waiting == null || waiting == noneWaiting) {
