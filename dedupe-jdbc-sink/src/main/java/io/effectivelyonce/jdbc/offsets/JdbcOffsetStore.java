@@ -33,6 +33,15 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * round trip. If it finds 100 where this task has committed 120, commits were lost, and the task reads again from 100.
  * The check runs even if the connection didn't break, because a pooler may have switched to another server.
  *
+ * <p>Besides the row with its offset, a partition can have two things in the offsets table:
+ *
+ * <ul>
+ *   <li>A <em>counter row</em> gets a rising value from the clock, and so shows the loss of a transaction that doesn't
+ *       raise the offset.
+ *   <li>A <em>checkpoint</em> is the last offset that the sink has read, with the newest timestamp up to there. A
+ *       record that contradicts it suggests another topic of the same name: a recreated one, or one on another cluster.
+ * </ul>
+ *
  * <p>A transaction has these steps. For steps 2 and 3, the writer calls the methods of the same names on the
  * {@link OffsetUpdates} from step 1, which hand over to this class.
  *
@@ -59,13 +68,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private static final long NO_ROW = -1;
 
     private final CheckpointPolicy policy;
-
-    /**
-     * Acts if the stored offsets may belong to another topic of the same name: a recreated one, or one on another
-     * cluster.
-     */
     private final TopicChangeRecovery topicChanges;
-
     private final Scheduler clock;
     private final Runnable wakeWriter;
     private final Map<PartitionAssignment, PartitionOffsetState<E>> partitions = new LinkedHashMap<>();
@@ -141,33 +144,6 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return partition == null || !assignment.isActive()
                 ? OptionalLong.empty()
                 : partition.rows().confirmed();
-    }
-
-    /**
-     * Checks the first record after a rewind, in two cases:
-     *
-     * <ul>
-     *   <li>GAP: the table had 100 ({@code stored()}), but the task began at 120 ({@code origin()}) and has gone back.
-     *       A record below 120 proves that commits were lost.
-     *   <li>LOST_COMMITS with a scan: the task has gone a little further back, to the last record that the sink had
-     *       read. That record shows whether the topic is still the same.
-     * </ul>
-     */
-    @Override
-    public synchronized void checkFirstRecord(PartitionAssignment assignment, SinkRecord record) {
-        Rewind rewindDone = assignment.begunBy().orElseThrow();
-        long offset = record.originalKafkaOffset();
-        if (offset >= rewindDone.origin()) {
-            return; // Kafka has no record between the offset to which the task went back and where it was.
-        }
-        StoredCheckpoint stored = checkpointsAtRewind.get(assignment.partition());
-        if (rewindDone.reason() == Reason.GAP) {
-            Rewind loss = LostCommitDetector.loss(assignment.partition(), rewindDone.origin(), rewindDone.stored());
-            assignment.requestRewind(
-                    topicChanges.extendToCheckpointRecord(loss, stored, /* firstWithoutOutcome= */ offset));
-        } else if (rewindDone.reason() == Reason.LOST_COMMITS && rewindDone.hasScan()) {
-            topicChanges.checkCheckpointRecord(assignment, stored, record);
-        }
     }
 
     @Override
@@ -248,7 +224,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 updates.addAll(
                         partition.rows().write(ofPartition, partition.records().safeAfter(ofPartition)));
                 ReadPosition position = partition.records().positionAfter(ofPartition);
-                if (mayReplaceCheckpoint(partition, position)) {
+                if (TopicChangeRecovery.mayReplaceCheckpoint(partition, position)) {
                     newCheckpoints.put(partition.name(), position);
                 }
             } else if (checkIsDue) {
@@ -256,15 +232,6 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             }
         }
         return new OffsetUpdates(this, updates, hasCheckpoints() ? newCheckpoints : Map.of(), timesLowered);
-    }
-
-    /**
-     * A <em>checkpoint</em> is the last offset that the sink has read, with the newest timestamp up to there. A record
-     * that contradicts it suggests another topic of the same name. {@link TopicChangeRecovery} may then keep the stored
-     * checkpoint as evidence, until the task has read beyond it.
-     */
-    private static boolean mayReplaceCheckpoint(PartitionOffsetState<?> partition, ReadPosition position) {
-        return position.offset() > partition.checkpointState().keptUpTo;
     }
 
     boolean hasCheckpoints() {
@@ -280,9 +247,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Returns the counter rows that a transaction with these records must raise if another writer stores the offsets. A
-     * <em>counter row</em> rises with each transaction, and so shows a lost commit where the partition's offset
-     * doesn't.
+     * Returns the counter rows that a transaction with these records must raise if another writer stores the offsets.
      */
     public synchronized OffsetUpdates countersFor(List<PendingRecord<E>> records, int writer) {
         return forPartitionsOf(records, rows -> rows.raise(OffsetUpdate.counterOf(writer)));
@@ -357,19 +322,45 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         }
         Optional<Rewind> rewind = lostCommits.checkRow(partition, update, updates);
         if (rewind.isPresent()) {
-            requestRewind(partition, rewind.get(), updates.storedCheckpoint(partition.name()));
+            StoredCheckpoint stored = updates.storedCheckpoint(partition.name());
+            checkpointsAtRewind.put(partition.name(), stored);
+            long firstWithoutOutcome = partition.watermark();
+            requestRewind(partition.assignment(), rewind.get(), stored, firstWithoutOutcome);
             return Decision.REPEAT;
         }
         return update.isCounterRow() ? verifyCounterRises(partition, update, updates) : Decision.CONTINUE;
     }
 
-    /** Requests the rewind, and keeps the checkpoint for {@link #checkFirstRecord}. */
-    private void requestRewind(PartitionOffsetState<E> partition, Rewind rewind, StoredCheckpoint stored) {
-        checkpointsAtRewind.put(partition.name(), stored);
-        long firstWithoutOutcome = partition.watermark();
-        partition
-                .assignment()
-                .requestRewind(topicChanges.extendToCheckpointRecord(rewind, stored, firstWithoutOutcome));
+    /**
+     * Requests the rewind. After lost commits it may be extended, for example from the stored offset 100 to the
+     * checkpoint's record at 99, which shows {@link #checkFirstRecord} whether the topic is still the same.
+     *
+     * @param firstWithoutOutcome the first record that may be neither written, dropped nor a dead letter yet. An
+     *     extended rewind skips the records below the stored offset, so it is used only if this isn't one of them.
+     */
+    private void requestRewind(
+            PartitionAssignment assignment, Rewind rewind, StoredCheckpoint stored, long firstWithoutOutcome) {
+        assignment.requestRewind(topicChanges.extendToCheckpointRecord(rewind, stored, firstWithoutOutcome));
+    }
+
+    /** The task's thread calls this method with the first record that arrives after a rewind. */
+    @Override
+    public synchronized void checkFirstRecord(PartitionAssignment assignment, SinkRecord record) {
+        Rewind rewindDone = assignment.begunBy().orElseThrow();
+        long wentBackFrom = rewindDone.origin();
+        long offset = record.originalKafkaOffset();
+        if (offset >= wentBackFrom) {
+            return; // Kafka has no record between the offset to which the task went back and where it was.
+        }
+        StoredCheckpoint stored = checkpointsAtRewind.get(assignment.partition());
+        if (rewindDone.reason() == Reason.GAP) {
+            // The task began at 120, say, and went back to the stored offset 100 only to look for records in between.
+            // This record proves a loss. The task rewinds again, because only a rewind for a loss can be extended.
+            Rewind loss = LostCommitDetector.loss(assignment.partition(), wentBackFrom, rewindDone.stored());
+            requestRewind(assignment, loss, stored, /* firstWithoutOutcome= */ offset);
+        } else if (TopicChangeRecovery.goesToCheckpointRecord(rewindDone)) {
+            topicChanges.checkCheckpointRecord(assignment, stored, record);
+        }
     }
 
     /**
@@ -395,7 +386,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         timesLowered++;
         assignments.stream()
                 .filter(partitions::containsKey)
-                .forEach(assignment -> partitions.get(assignment).checkpointState().rowsLowered = true);
+                .forEach(assignment -> TopicChangeRecovery.recordRowsLowered(partitions.get(assignment)));
     }
 
     /**
@@ -412,14 +403,27 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 continue;
             }
             long stored = updates.before(update).orElse(NO_ROW);
-            boolean lossMayNotShow =
-                    partition.rows().isAheadOfTaskAndReplay(update, stored) && !updates.isCertainToRaiseRow(update);
-            if (lossMayNotShow && hasEventBelow(newEvents.get(), update.assignment(), stored)) {
+            if (lossMayNotShow(partition, update, updates, stored)
+                    && hasEventBelow(newEvents.get(), update.assignment(), stored)) {
                 partition.rows().startReplayUpTo(stored);
                 decision = Decision.REPEAT;
             }
         }
         return decision;
+    }
+
+    /**
+     * Returns whether all of these hold, with the numbers of the example above:
+     *
+     * <ul>
+     *   <li>The stored offset (100) is above the one that this task has written, or else began at (40).
+     *   <li>The task has not started a replay up to that offset yet, which would raise a counter row.
+     *   <li>The transaction isn't certain to store a higher offset (it plans 50).
+     * </ul>
+     */
+    private static boolean lossMayNotShow(
+            PartitionOffsetState<?> partition, OffsetUpdate update, OffsetUpdates updates, long stored) {
+        return partition.rows().isAheadOfTaskAndReplay(update, stored) && !updates.isCertainToRaiseRow(update);
     }
 
     private static boolean hasEventBelow(

@@ -14,13 +14,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides from which offset to read again if the database may have lost commits, and logs each loss.
  *
- * <p>A task that begins above the stored offset can't know whether there are records in between: transactions,
- * compaction and retention leave gaps in a topic, and transforms drop records. So the task reads that gap, once. Only a
- * record in the gap proves a loss, and only a loss may take the task below the stored offset.
+ * <p>A partition's <em>offset row</em> in the offsets table holds its <em>stored offset</em>. A transaction with new
+ * events that doesn't raise that row, as in a replay of records below it, raises a <em>counter row</em> instead, so
+ * that its loss shows too. In each of these cases, a task at offset 120 goes back (a {@link Rewind}) to the stored
+ * offset 100:
  *
- * <p>For example, a task has <em>reached</em> offset 120, but the offsets table now <em>proves</em> only the records
- * below 100. The resulting {@link Rewind} seeks to 100 ({@code newOffset}), and remembers 120 as its {@code origin} and
- * 100 as {@code stored}. The partition's next assignment is <em>begun by</em> that rewind.
+ * <ul>
+ *   <li>{@link #loss}: a row has less than this task has committed to it.
+ *   <li>{@link #checkFirstRead}: the task has just begun at 120. The gap may have no records, because of transactions,
+ *       compaction, retention or transforms. So the task reads the gap once, and only a record in it proves a loss.
+ *   <li>{@link #afterOtherTask}: another task has raised a counter row, which could hide a loss.
+ * </ul>
+ *
+ * <p>A rewind ends the partition's assignment. The next assignment is <em>begun by</em> that rewind.
  *
  * <p>{@link JdbcOffsetStore} calls this class under its lock.
  */
@@ -36,57 +42,69 @@ final class LostCommitDetector {
     private static final long NO_ROW = -1;
 
     /** Counts how often the task has gone back to one offset because another task had raised a counter row. */
-    private record RepeatedRewind(long proven, int times) {}
+    private record RepeatedRewind(long offset, int times) {}
 
     private final Map<TopicPartition, RepeatedRewind> rewindsAfterOtherTask = new HashMap<>();
 
     /**
      * Returns the rewind that the value of a row calls for, as a transaction has found it.
      *
-     * @param update the transaction's write to the row, which has the partition's offset or is a counter row, whose
-     *     value rises with each transaction
+     * @param update the transaction's write to an offset row or a counter row
      * @param updates all of those writes, with the values that the rows had before them
      */
     Optional<Rewind> checkRow(PartitionOffsetState<?> partition, OffsetUpdate update, OffsetUpdates updates) {
         OptionalLong found = updates.before(update);
-        long reached = partition.rows().reached();
-        long proven = partition.rows().provenOffset(updates.before(partition.name()));
-        if (!update.isCounterRow() && skipsRecordsBeyond(partition.assignment(), found.orElse(NO_ROW))) {
-            return Optional.of(loss(partition.name(), reached, proven));
+        long taskOffset = offsetIfNothingWasLost(partition);
+        long readAgainFrom = offsetToReadAgainFrom(partition, updates.before(partition.name()));
+        if (!update.isCounterRow() && lastRewindSkipsBeyond(partition.assignment(), found.orElse(NO_ROW))) {
+            return Optional.of(loss(partition.name(), taskOffset, readAgainFrom));
         }
         return switch (partition.rows().compare(update, found)) {
             case AS_EXPECTED -> Optional.empty();
-            // The row has the partition's offset, and this task has not written it yet.
+            // This is the offset row, and the assignment has not written it yet.
             case FIRST_READ -> checkFirstRead(partition, found);
             // The row is missing, or has less than this task has committed to it.
-            case BELOW_CONFIRMED -> Optional.of(loss(partition.name(), reached, proven));
-            case RAISED_BY_OTHER_TASK -> afterOtherTask(partition.name(), reached, proven);
+            case BELOW_CONFIRMED -> Optional.of(loss(partition.name(), taskOffset, readAgainFrom));
+            case RAISED_BY_OTHER_TASK -> afterOtherTask(partition.name(), taskOffset, readAgainFrom);
         };
     }
 
+    /** Returns the highest offset that the assignment has committed, or else the offset at which it began. */
+    private static long offsetIfNothingWasLost(PartitionOffsetState<?> partition) {
+        return partition.rows().reached();
+    }
+
     /**
-     * Returns whether the last rewind skips records as already written (its <em>scan</em>) that the table no longer
-     * covers, after a further loss of commits. A rewind for ANOTHER_TOPIC is exempt: its stored offset may belong to an
-     * earlier topic of the same name.
+     * Returns the stored offset, but at most {@link #offsetIfNothingWasLost}. Without an offset row, or after the start
+     * of a replay, nothing shows how much was lost, so the offset at which the assignment began takes its place.
      */
-    private static boolean skipsRecordsBeyond(PartitionAssignment assignment, long stored) {
+    private static long offsetToReadAgainFrom(PartitionOffsetState<?> partition, OptionalLong stored) {
+        return partition.rows().provenOffset(stored);
+    }
+
+    /**
+     * {@link TopicChangeRecovery} makes some rewinds skip records as already written, such as those below 100. If the
+     * stored offset is now 90, further commits were lost. A rewind for ANOTHER_TOPIC is exempt, because its stored
+     * offset may belong to an earlier topic of the same name.
+     */
+    private static boolean lastRewindSkipsBeyond(PartitionAssignment assignment, long stored) {
         return assignment
                 .begunBy()
-                .filter(rewind ->
-                        rewind.reason() != Reason.ANOTHER_TOPIC && rewind.scan().until() > stored)
+                .filter(rewind -> rewind.reason() != Reason.ANOTHER_TOPIC && endOfSkippedRecords(rewind) > stored)
                 .isPresent();
     }
 
-    /** Compares the stored offset with the offset at which the task has begun to read. */
+    /** Returns -1 if the rewind skips nothing. */
+    private static long endOfSkippedRecords(Rewind rewind) {
+        return rewind.scan().until();
+    }
+
+    /** Returns a rewind to read the gap, once, if the assignment began above the stored offset. */
     private static Optional<Rewind> checkFirstRead(PartitionOffsetState<?> partition, OptionalLong stored) {
-        Optional<Rewind> lastRewind = partition
-                .assignment()
-                .begunBy()
-                .filter(Rewind::isFromOffsetStore)
-                .filter(rewind -> showsNoFurtherLoss(stored, rewind));
-        if (lastRewind.isPresent() && hasCommittedNoOffset(partition)) {
-            // That rewind has covered the gap already, so the task must not go back for it again.
-            return checkForJump(partition, lastRewind.get());
+        Optional<Rewind> rewindThatCoversGap =
+                lastRewindAboutStoredOffset(partition).filter(rewind -> storedOffsetHasNotFallenSince(rewind, stored));
+        if (rewindThatCoversGap.isPresent() && hasCommittedNoOffset(partition)) {
+            return returnIfConsumerJumpedAhead(partition, rewindThatCoversGap.get());
         }
         if (stored.isEmpty() || stored.getAsLong() >= partition.begin()) {
             return Optional.empty();
@@ -100,43 +118,50 @@ final class LostCommitDetector {
         return Optional.of(Rewind.toStored(Reason.GAP, stored.getAsLong(), partition.begin()));
     }
 
-    /** Returns true if the row is missing, or has at least the offset that it had at the time of the rewind. */
-    private static boolean showsNoFurtherLoss(OptionalLong storedNow, Rewind rewind) {
+    /** Returns the rewind that began the assignment, if it came from this class or {@link TopicChangeRecovery}. */
+    private static Optional<Rewind> lastRewindAboutStoredOffset(PartitionOffsetState<?> partition) {
+        return partition.assignment().begunBy().filter(Rewind::isFromOffsetStore);
+    }
+
+    /** A missing row doesn't count as fallen. */
+    private static boolean storedOffsetHasNotFallenSince(Rewind rewind, OptionalLong storedNow) {
         long storedAtRewind = rewind.stored();
         return storedNow.orElse(storedAtRewind) >= storedAtRewind;
     }
 
-    /** An unwritten partition's row doesn't imply this, because a replay commits with only a counter row. */
+    /** This can be false even at a FIRST_READ, because a replay commits records without writing the offset row. */
     private static boolean hasCommittedNoOffset(PartitionOffsetState<?> partition) {
         return partition.rows().confirmed().isEmpty();
     }
 
     /**
-     * Returns a rewind to the last rewind's origin if the task has begun beyond that origin. If the offset to which the
-     * task went back has expired, a consumer with {@code auto.offset.reset=latest} jumps to the topic's end.
+     * For example, the task went back from 120 to 100, but its first record is 500. If 100 has expired, a consumer with
+     * {@code auto.offset.reset=latest} has jumped to the topic's end. So the task returns to 120, once.
      */
-    private static Optional<Rewind> checkForJump(PartitionOffsetState<?> partition, Rewind lastRewind) {
-        boolean beganBeyondOrigin = partition.begin() > lastRewind.origin();
-        boolean hasTriedOrigin = lastRewind.newOffset() == lastRewind.origin();
-        if (!beganBeyondOrigin || hasTriedOrigin) {
+    private static Optional<Rewind> returnIfConsumerJumpedAhead(PartitionOffsetState<?> partition, Rewind lastRewind) {
+        long wentBackFrom = lastRewind.origin();
+        long wentBackTo = lastRewind.newOffset();
+        boolean mayHaveJumped = partition.begin() > wentBackFrom;
+        boolean hasReturnedAlready = wentBackTo == wentBackFrom;
+        if (!mayHaveJumped || hasReturnedAlready) {
             return Optional.empty();
         }
         LOG.info(
                 "{}: the task went back to offset {}, but got no record before {}. A transform may have dropped some."
                         + " Reading from {} again, in case the consumer has jumped ahead from an expired offset.",
                 partition.name(),
-                lastRewind.newOffset(),
+                wentBackTo,
                 partition.begin(),
-                lastRewind.origin());
-        return Optional.of(lastRewind.withNewOffset(lastRewind.origin()));
+                wentBackFrom);
+        return Optional.of(lastRewind.withNewOffset(wentBackFrom));
     }
 
-    /** A counter row that another task has raised could hide a loss of commits. */
-    private Optional<Rewind> afterOtherTask(TopicPartition partition, long reached, long proven) {
+    private Optional<Rewind> afterOtherTask(TopicPartition partition, long taskOffset, long readAgainFrom) {
         RepeatedRewind repeated = rewindsAfterOtherTask.merge(
                 partition,
-                new RepeatedRewind(proven, 1),
-                (last, next) -> last.proven() == proven ? new RepeatedRewind(proven, last.times() + 1) : next);
+                new RepeatedRewind(readAgainFrom, 1),
+                (last, next) ->
+                        last.offset() == readAgainFrom ? new RepeatedRewind(readAgainFrom, last.times() + 1) : next);
         if (repeated.times() > MAX_REWINDS_TO_ONE_OFFSET) {
             return Optional.empty();
         }
@@ -144,12 +169,12 @@ final class LostCommitDetector {
                 "{}: another task has written for the same dedupe.consumer, probably one that this task has replaced. Reading again"
                         + " from offset {}, in case that hides a failover.",
                 partition,
-                proven);
-        return Optional.of(Rewind.toStored(Reason.OTHER_TASK, proven, reached));
+                readAgainFrom);
+        return Optional.of(Rewind.toStored(Reason.OTHER_TASK, readAgainFrom, taskOffset));
     }
 
     /** Logs a proven loss, and returns the rewind that writes the lost records again. */
-    static Rewind loss(TopicPartition partition, long reached, long proven) {
+    static Rewind loss(TopicPartition partition, long taskOffset, long readAgainFrom) {
         LOG.warn(
                 "{}: the database has lost commits, probably in a failover to a replica that was behind. It had confirmed offset"
                         + " {} and now has {}. Writing the records from {} on again, as far as Kafka still has them. A move to"
@@ -157,10 +182,10 @@ final class LostCommitDetector {
                         + " offsets, stop it and follow docs/runbook/another-cluster.md. Otherwise check the result"
                         + " with effectively-once verify.",
                 partition,
-                reached,
-                proven,
-                proven);
-        return Rewind.toStored(Reason.LOST_COMMITS, proven, reached);
+                taskOffset,
+                readAgainFrom,
+                readAgainFrom);
+        return Rewind.toStored(Reason.LOST_COMMITS, readAgainFrom, taskOffset);
     }
 
     /**

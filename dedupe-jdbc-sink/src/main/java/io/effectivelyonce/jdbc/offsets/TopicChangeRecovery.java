@@ -24,16 +24,18 @@ import org.slf4j.LoggerFactory;
  * Finds out where a sink must continue if its stored offset may belong to another topic of the same name, which was
  * recreated or is on another cluster. Such an offset says nothing about which of this topic's records the database has.
  *
- * <p>If the sink's ids or versions are offsets, it stops instead ({@code policy.stops()}), and this class only
- * preserves the checkpoint. If they come from the producer, it may read records again ({@code policy.readsAgain()}), in
- * these steps:
+ * <p>For example, the sink has read up to record 99. The <em>stored offset</em> is then 100, and the
+ * <em>checkpoint</em> is offset 99 with the newest timestamp up to there, say 12:00. {@link StoredCheckpoint} holds
+ * both. A record at offset 40 from 15:00 contradicts that checkpoint.
+ *
+ * <p>If the sink's ids or versions are offsets, it then stops ({@code policy.stops()}), and this class only preserves
+ * the checkpoint. If they come from the producer ({@code policy.readsAgain()}), these steps follow:
  *
  * <ol>
- *   <li>A <em>suspicion</em> arises if a record contradicts the stored <em>checkpoint</em>, which is the last offset
- *       that the sink has read, with the newest timestamp up to there.
- *   <li>The task <em>scans</em> the partition: it reads from the beginning, skips the records before the time
- *       {@link StoredCheckpoint#resumeAt}, and writes the others again.
- *   <li>The first transaction after that lowers the stored offset, which ends the suspicion.
+ *   <li>The contradiction is a <em>suspicion</em>. The task requests a {@link Rewind}, and rolls its transaction back.
+ *   <li>The partition's next assignment, which is <em>begun by</em> that rewind, <em>scans</em> the partition: it reads
+ *       from the beginning, skips the records before 12:00, and writes the others again.
+ *   <li>Its first transaction is preceded by one that lowers the stored offset, which ends the suspicion.
  * </ol>
  *
  * <p>The suspicion can also arise in the same topic: if it is compacted and the database has lost commits, or if a
@@ -49,9 +51,8 @@ import org.slf4j.LoggerFactory;
  *       that the next transaction has something to compare.
  * </ul>
  *
- * <p>A partition's <em>watermark</em> is the offset below which every record has its outcome. A {@link Rewind} is a
- * request to seek, and the partition's next assignment is <em>begun by</em> it. The task can go back to the oldest
- * record only if {@code auto.offset.reset} is earliest ({@code policy.seeksBeginning()}).
+ * <p>A partition's <em>watermark</em> is the offset below which every record has its outcome. The task can go back to
+ * the oldest record only if {@code auto.offset.reset} is earliest ({@code policy.seeksBeginning()}).
  */
 final class TopicChangeRecovery {
 
@@ -98,39 +99,51 @@ final class TopicChangeRecovery {
         if (policy.stops()) {
             return keepIfContradicted(partition, stored);
         }
-        PartitionAssignment assignment = partition.assignment();
-        Optional<Rewind> scanning = assignment.begunBy().filter(rewind -> rewind.reason() == Reason.ANOTHER_TOPIC);
+        Optional<Rewind> scanning =
+                partition.assignment().begunBy().filter(rewind -> rewind.reason() == Reason.ANOTHER_TOPIC);
         if (scanning.isPresent() && !partition.checkpointState().rowsLowered) {
-            // This assignment began with a scan, and no LOWER_ROWS has been committed for it yet.
-            Scan scan = scanning.get().scan();
-            boolean hasCheckpoint = stored.until().next() > 0;
-            boolean scanSkipsTooMuch = hasCheckpoint && resumeAt(stored) < scan.resumeAt();
-            if (scanSkipsTooMuch) {
-                requestScan(partition, stored, scan.until(), "the database has lost further commits");
-            }
-            if (assignment.isRewindRequested()) {
-                return Decision.REPEAT;
-            }
-            updates.planLowering(assignment, partition.begin());
-            return Decision.LOWER_ROWS;
+            return lowerRowsOrScanAgain(partition, stored, scanning.get().scan(), updates);
         }
-        // This sets checkpointState().found, and storedOffsetChanged if the last transaction found another offset.
+        return scanIfContradicted(partition, stored);
+    }
+
+    /** This is step 1 of the class comment. */
+    private Decision scanIfContradicted(PartitionOffsetState<?> partition, StoredCheckpoint stored) {
+        // Later, hasReadAllRecords and isStoredOffsetAhead look at what the transactions have found.
         partition.checkpointState().recordFound(stored);
         // There is a second, weaker checkpoint if an operator or an earlier release has raised only the offset.
         if (stored.checkpoints().stream().anyMatch(partition::contradicts)) {
-            requestScan(
+            long committedByTask = partition.rows().reached();
+            requestRewindToScan(
                     partition,
                     stored,
-                    partition.rows().reached(),
+                    /* skipAtMostUntil= */ committedByTask,
                     "a record below that offset is newer than those that the sink has read there");
         }
-        return assignment.isRewindRequested() ? Decision.REPEAT : Decision.CONTINUE;
+        return partition.assignment().isRewindRequested() ? Decision.REPEAT : Decision.CONTINUE;
     }
 
-    /**
-     * Returns REPEAT if the task has contradicted a stored checkpoint for the first time. That checkpoint must remain
-     * as evidence, and raising {@code keptUpTo} prevents a new one up to its offset.
-     */
+    /** This is step 3. It recurs in each transaction until the caller reports {@link #recordRowsLowered}. */
+    private Decision lowerRowsOrScanAgain(
+            PartitionOffsetState<?> partition, StoredCheckpoint stored, Scan scan, OffsetUpdates updates) {
+        boolean scanSkipsTooMuch = hasCheckpoint(stored) && resumeAt(stored) < scan.resumeAt();
+        if (scanSkipsTooMuch) {
+            requestRewindToScan(
+                    partition, stored, /* skipAtMostUntil= */ scan.until(), "the database has lost further commits");
+        }
+        if (partition.assignment().isRewindRequested()) {
+            return Decision.REPEAT;
+        }
+        updates.planLowering(partition.assignment(), partition.begin());
+        return Decision.LOWER_ROWS;
+    }
+
+    /** Records that the transaction which LOWER_ROWS asked for was committed. */
+    static void recordRowsLowered(PartitionOffsetState<?> partition) {
+        partition.checkpointState().rowsLowered = true;
+    }
+
+    /** Returns REPEAT if the task has contradicted a stored checkpoint for the first time, and keeps it as evidence. */
     private static Decision keepIfContradicted(PartitionOffsetState<?> partition, StoredCheckpoint stored) {
         for (OffsetCheckpoint checkpoint : stored.checkpoints()) {
             if (checkpoint.to() > partition.checkpointState().keptUpTo && partition.contradicts(checkpoint)) {
@@ -141,15 +154,27 @@ final class TopicChangeRecovery {
         return Decision.CONTINUE;
     }
 
-    /** @param reached the offset at which the task would continue if no commit was lost */
-    private void requestScan(PartitionOffsetState<?> partition, StoredCheckpoint stored, long reached, String reason) {
-        // The task has read from offset 0 without a rewind, and each transaction has found the same stored offset,
-        // so nothing suggests a restore of the database since.
-        boolean hasReadAll = partition.begin() == 0
+    /** Returns false until the task has read beyond a checkpoint that is kept as evidence of another topic. */
+    static boolean mayReplaceCheckpoint(PartitionOffsetState<?> partition, ReadPosition position) {
+        return position.offset() > partition.checkpointState().keptUpTo;
+    }
+
+    /** Requests nothing if the partition has had its {@link #MAX_SCANS}. */
+    private void requestRewindToScan(
+            PartitionOffsetState<?> partition, StoredCheckpoint stored, long skipAtMostUntil, String reason) {
+        boolean hasReadAll = hasReadAllRecords(partition);
+        planScan(partition.name(), stored, Math.min(skipAtMostUntil, partition.watermark()), hasReadAll, reason)
+                .ifPresent(partition.assignment()::requestRewind);
+    }
+
+    /**
+     * Returns whether the task has read from offset 0 without a rewind, and each transaction has found the same stored
+     * offset, so that nothing suggests a restore of the database since.
+     */
+    private static boolean hasReadAllRecords(PartitionOffsetState<?> partition) {
+        return partition.begin() == 0
                 && partition.assignment().begunBy().isEmpty()
                 && !partition.checkpointState().storedOffsetChanged;
-        planScan(partition.name(), stored, Math.min(reached, partition.watermark()), hasReadAll, reason)
-                .ifPresent(partition.assignment()::requestRewind);
     }
 
     /**
@@ -162,7 +187,7 @@ final class TopicChangeRecovery {
      * @param firstWithoutOutcome the scan must not skip this offset, whose record may still wait for its dead letter
      */
     Rewind extendToCheckpointRecord(Rewind rewind, StoredCheckpoint stored, long firstWithoutOutcome) {
-        long checkpointOffset = stored.checkpoint().to();
+        long checkpointOffset = checkpointOffset(stored);
         long storedOffset = rewind.stored();
         boolean isPlainRewindAfterLoss =
                 rewind.reason() == Reason.LOST_COMMITS && rewind.newOffset() == storedOffset && !rewind.hasScan();
@@ -173,16 +198,22 @@ final class TopicChangeRecovery {
                 : rewind;
     }
 
+    /** Returns whether {@link #extendToCheckpointRecord} has extended this rewind. */
+    static boolean goesToCheckpointRecord(Rewind rewind) {
+        return rewind.reason() == Reason.LOST_COMMITS && rewind.hasScan();
+    }
+
     /**
      * Requests a scan unless the first record after {@link #extendToCheckpointRecord} can be that of the checkpoint.
      */
     void checkCheckpointRecord(PartitionAssignment assignment, StoredCheckpoint stored, SinkRecord record) {
         ReadPosition found = ReadPosition.NONE.after(record);
-        if (found.offset() != stored.checkpoint().to()
+        if (found.offset() != checkpointOffset(stored)
                 || stored.checkpoint().isContradictedBy(found.offset(), found.newest())) {
-            long until = Math.min(assignment.begunBy().orElseThrow().stored(), record.originalKafkaOffset());
+            long storedOffsetAtRewind = assignment.begunBy().orElseThrow().stored();
+            long skipAtMostUntil = Math.min(storedOffsetAtRewind, record.originalKafkaOffset());
             String reason = "Kafka doesn't have the last record that the sink has read before that offset";
-            planScan(assignment.partition(), stored, until, /* hasReadAll= */ false, reason)
+            planScan(assignment.partition(), stored, skipAtMostUntil, /* hasReadAll= */ false, reason)
                     .ifPresent(assignment::requestRewind);
         }
     }
@@ -208,7 +239,7 @@ final class TopicChangeRecovery {
         return partition
                 .checkpointState()
                 .found
-                .filter(checkpoint -> checkpoint.highestOffset() > taskOffsets.next())
+                .filter(stored -> furthestStoredOffset(stored) > taskOffsets.next())
                 .isPresent();
     }
 
@@ -221,12 +252,54 @@ final class TopicChangeRecovery {
         long idleSince = partition.checkpointState().idleSince.orElse(nanoTime);
         partition.checkpointState().idleSince = OptionalLong.of(idleSince);
         if (nanoTime - idleSince >= WAIT_FOR_RECORDS.toNanos()) {
-            long next = partition.watermark();
-            Rewind rewind = Rewind.toStored(Reason.NO_RECORDS, /* stored= */ next, /* origin= */ next);
-            partition.assignment().requestRewind(rewind.withScan(Math.max(0, next - LAST_OFFSETS), Scan.upTo(next)));
+            long watermark = partition.watermark();
+            Rewind rewind = Rewind.toStored(Reason.NO_RECORDS, /* stored= */ watermark, /* origin= */ watermark)
+                    .withScan(/* from= */ Math.max(0, watermark - LAST_OFFSETS), Scan.upTo(watermark));
+            partition.assignment().requestRewind(rewind);
         }
     }
 
+    /**
+     * Counts a suspicion, and plans its scan. Suspicions 1 to 3 are logged and cause a scan, the fourth is only logged,
+     * and later ones are ignored.
+     *
+     * @param skipAtMostUntil the offset from which all records must be written in any case
+     * @param hasReadAll whether the database already has the outcomes of all records below that offset
+     */
+    Optional<Rewind> planScan(
+            TopicPartition partition,
+            StoredCheckpoint stored,
+            long skipAtMostUntil,
+            boolean hasReadAll,
+            String reason) {
+        boolean hadExceededLimit = !mayScan(partition);
+        recordSuspicion(partition, /* addToCount= */ hadExceededLimit ? 0 : 1);
+        if (hadExceededLimit) {
+            return Optional.empty();
+        }
+        boolean nowExceedsLimit = !mayScan(partition);
+        Instant resumeAt = Instant.ofEpochMilli(resumeAt(stored));
+        boolean fromBeginning = policy.seeksBeginning() && !hasReadAll;
+        String action = nowExceedsLimit ? LIMIT_REACHED : describeScan(fromBeginning, hasReadAll, resumeAt);
+        LOG.warn(
+                "{}: the stored offset {} may belong to another Kafka cluster or to an earlier topic, because {}. {}."
+                        + " Check the result with effectively-once verify.",
+                partition,
+                furthestStoredOffset(stored),
+                reason,
+                action);
+        if (nowExceedsLimit) {
+            return Optional.empty();
+        }
+        long seekTo = fromBeginning ? 0 : skipAtMostUntil;
+        return Optional.of(scanRewind(stored, seekTo, new Scan(skipAtMostUntil, resumeAt.toEpochMilli())));
+    }
+
+    private void recordSuspicion(TopicPartition partition, int addToCount) {
+        suspicions.put(partition, new Suspicions(recentSuspicions(partition) + addToCount, clock.instant()));
+    }
+
+    /** Only a sink that reads again gets to {@link #planScan}, so there the count alone decides. */
     private boolean mayScan(TopicPartition partition) {
         return policy.readsAgain() && recentSuspicions(partition) <= MAX_SCANS;
     }
@@ -236,57 +309,13 @@ final class TopicChangeRecovery {
         return known == null || known.last().plus(FORGET_AFTER).isBefore(clock.instant()) ? 0 : known.count();
     }
 
-    /**
-     * Plans the scan of a partition whose stored offset is suspected. Suspicions 1 to 3 are logged and cause a scan,
-     * the fourth is only logged, and later ones are ignored.
-     *
-     * @param until the offset from which all records must be written in any case
-     * @param hasReadAll whether the database already has the outcomes of all records below that offset
-     */
-    Optional<Rewind> planScan(
-            TopicPartition partition, StoredCheckpoint stored, long until, boolean hasReadAll, String reason) {
-        boolean limitWasLoggedBefore = recordSuspicion(partition);
-        if (limitWasLoggedBefore) {
-            return Optional.empty();
-        }
-        Instant resumeAt = Instant.ofEpochMilli(resumeAt(stored));
-        boolean fromBeginning = policy.seeksBeginning() && !hasReadAll;
-        String action = hasUsedUpScans(partition) ? LIMIT_REACHED : describeScan(fromBeginning, hasReadAll, resumeAt);
-        LOG.warn(
-                "{}: the stored offset {} may belong to another Kafka cluster or to an earlier topic, because {}. {}."
-                        + " Check the result with effectively-once verify.",
-                partition,
-                stored.highestOffset(),
-                reason,
-                action);
-        if (hasUsedUpScans(partition)) {
-            return Optional.empty();
-        }
-        return Optional.of(scanRewind(stored, /* from= */ fromBeginning ? 0 : until, until, resumeAt));
-    }
-
-    /**
-     * Records the time of a suspicion, and counts it unless the scans were used up before. Returns whether they were.
-     */
-    private boolean recordSuspicion(TopicPartition partition) {
-        boolean ignored = hasUsedUpScans(partition);
-        suspicions.put(partition, new Suspicions(recentSuspicions(partition) + (ignored ? 0 : 1), clock.instant()));
-        return ignored;
-    }
-
-    private boolean hasUsedUpScans(TopicPartition partition) {
-        return !mayScan(partition);
-    }
-
-    /**
-     * Returns a rewind that seeks to {@code from}, and skips records until it reaches the offset {@code until} or the
-     * time {@code resumeAt}.
-     */
-    private static Rewind scanRewind(StoredCheckpoint stored, long from, long until, Instant resumeAt) {
-        // A later transaction that finds less than this in the partition's row takes it for a further loss of commits.
-        long lowestExpectedInRow = Math.min(from, stored.offset().next());
-        return Rewind.toStored(Reason.ANOTHER_TOPIC, lowestExpectedInRow, /* origin= */ until)
-                .withScan(from, new Scan(until, resumeAt.toEpochMilli()));
+    /** Returns a rewind that skips records from {@code seekTo} on, until it reaches the scan's offset or time. */
+    private static Rewind scanRewind(StoredCheckpoint stored, long seekTo, Scan scan) {
+        // A later transaction that finds a lower stored offset than this takes it for a further loss of commits.
+        long lowestExpectedOffset = Math.min(seekTo, storedOffset(stored));
+        long taskWouldContinueAt = scan.until();
+        return Rewind.toStored(Reason.ANOTHER_TOPIC, lowestExpectedOffset, taskWouldContinueAt)
+                .withScan(seekTo, scan);
     }
 
     private static String describeScan(boolean fromBeginning, boolean hasReadAll, Instant resumeAt) {
@@ -306,5 +335,24 @@ final class TopicChangeRecovery {
     private long resumeAt(StoredCheckpoint stored) {
         return stored.resumeAt(
                 policy.retention().map(kept -> clock.millis() - kept.toMillis()).orElse(0L));
+    }
+
+    /** This is 100 in the example of the class comment. */
+    private static long storedOffset(StoredCheckpoint stored) {
+        return stored.offset().next();
+    }
+
+    /** This is 99 in the example, and negative without a checkpoint. */
+    private static long checkpointOffset(StoredCheckpoint stored) {
+        return stored.checkpoint().to();
+    }
+
+    /** This is 100 in the example, even if an operator has set the stored offset back since. */
+    private static long furthestStoredOffset(StoredCheckpoint stored) {
+        return stored.highestOffset();
+    }
+
+    private static boolean hasCheckpoint(StoredCheckpoint stored) {
+        return stored.until().next() > 0;
     }
 }
