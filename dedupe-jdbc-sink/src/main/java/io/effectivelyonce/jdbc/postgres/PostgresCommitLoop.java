@@ -33,19 +33,43 @@ import org.apache.kafka.common.TopicPartition;
 import org.postgresql.PGStatement;
 
 /**
- * Commits events one by one in a DO block. One message carries all the following steps, so that they reach the same
- * server connection even behind a pooler:
+ * Commits events one by one in a DO block. One message carries all steps, so that they reach the same server connection
+ * even behind a pooler. This is the whole message, abridged, for two events that delete the rows 17 and 18. The
+ * variables lack their prefix "loop", and the claims and usual settings are left out:
  *
- * <ol>
- *   <li>The running transaction binds the block's input to a setting of the session, and commits, because a block can't
- *       commit inside a client's transaction.
- *   <li>The block reads that setting and clears it, so that a pooler's next client doesn't find the input.
- *   <li>For each event, the block applies the sink's settings, claims the event, writes it and commits with
- *       {@code synchronous_commit} off.
- *   <li>The block writes the offsets. The end of the message commits them in the usual way, which flushes the
- *       write-ahead log with all earlier commits and waits for a synchronous standby. Even an offset that doesn't rise
- *       locks its row, and that lock causes the flush too.
- * </ol>
+ * <pre>{@code
+ * -- sql(): A block has no parameters, and can't commit inside a client's transaction.
+ * SELECT set_config('effectively_once.loop', '{HEAD, 0,17,commit, 0,18,commit, end}');
+ * COMMIT;                                                     -- synchronous_commit is off
+ * DO DECLARE                                                  -- one statement_timeout covers the whole block
+ *     input text[] := current_setting('effectively_once.loop');
+ *     at int; end timestamptz := clock_timestamp() + '0.1 s';
+ *     total int := input[1]; commits int := 0;
+ * BEGIN
+ *     -- firstTransaction(): A pooler's next client must not find the input.
+ *     PERFORM set_config('effectively_once.loop', '');
+ *     COMMIT;                                                 -- synchronous_commit is off
+ *     -- transactionPerEvent()
+ *     at := 7;
+ *     WHILE commits < total AND clock_timestamp() < end LOOP
+ *         LOOP CASE input[at]
+ *             WHEN 'commit' THEN EXIT;
+ *             WHEN '0' THEN DELETE FROM t WHERE id = input[at + 1]; at := at + 2;
+ *         END CASE; END LOOP;
+ *         COMMIT AND CHAIN;                                   -- synchronous_commit is off
+ *         commits := commits + 1; at := at + 1;
+ *     END LOOP;
+ *     ROLLBACK AND CHAIN;
+ *     -- lastTransaction()
+ *     INSERT INTO offsets OFFSETS ON CONFLICT DO UPDATE ... WHERE the offset rises;
+ *     PERFORM set_config('effectively_once.loop', commits);
+ * END;
+ * SELECT current_setting('effectively_once.loop');            -- synchronous_commit is not off
+ * }</pre>
+ *
+ * <p>The end of the message commits the last transaction. That commit flushes the write-ahead log, with all earlier
+ * commits, and waits for a synchronous standby. Even an offset that doesn't rise locks its row, and that lock causes
+ * the flush too.
  *
  * <p>After a failure, the sink has to find out which events were committed. Their claims, which are their stored ids,
  * show that. A sink without claims instead raises a <em>loop counter</em>, a row of the offsets table, with each event.
@@ -58,17 +82,6 @@ import org.postgresql.PGStatement;
  * while a backup or another long transaction holds a snapshot.
  */
 final class PostgresCommitLoop implements CommitLoop {
-    /**
-     * Selects the offsets to store. Each partition gets the offset of its first record that the loop has not reached.
-     * For that, each <em>bound</em> is an upper limit for a partition's offset, which applies unless the loop has
-     * committed at least {@code commits} events.
-     */
-    private static final String OFFSETS = """
-            SELECT "loop input"[2], topic, partition, min(next_offset)
-            FROM unnest("loop input"[3]::text[], "loop input"[4]::int[], "loop input"[5]::bigint[], "loop input"[6]::int[])
-                AS bound (topic, partition, next_offset, commits)
-            WHERE commits > "loop commits" GROUP BY topic, partition""";
-
     /** Takes a lock that all tasks of the consumer share, so that events with several statements can't deadlock. */
     private static final LoopStatement LOCK_CONSUMER = LoopStatement.internal(
             "PERFORM " + PostgresTransactionStarter.CONSUMER_LOCK.replace("?", LoopStatement.variable(0)),
@@ -141,10 +154,7 @@ final class PostgresCommitLoop implements CommitLoop {
             while (eventCount < events.size()
                     && input.length() < LoopStatement.MOST_CHARACTERS
                     && labels.size() < MOST_BRANCHES) {
-                for (Execution execution : executions(events.get(eventCount), rows, takesTurns)) {
-                    execution.appendTo(input, labels.computeIfAbsent(execution.statement(), first -> labels.size()));
-                }
-                input.append("commit,");
+                appendEvent(executions(events.get(eventCount), rows, takesTurns), input, labels);
                 eventCount++;
             }
         } catch (RecordException invalid) {
@@ -171,6 +181,18 @@ final class PostgresCommitLoop implements CommitLoop {
         }
     }
 
+    /**
+     * Appends an event to the block's input, such as {@code 0,17,commit,}: for each execution the label of its
+     * statement and its arguments, and then the label "commit". A statement that has no label yet gets the next number.
+     */
+    private static void appendEvent(
+            List<Execution> executions, StringBuilder input, Map<LoopStatement, Integer> labels) {
+        for (Execution execution : executions) {
+            execution.appendTo(input, labels.computeIfAbsent(execution.statement(), first -> labels.size()));
+        }
+        input.append("commit,");
+    }
+
     private List<Execution> executions(Event event, Optional<CommitLoopRowStatements> rows, boolean takesTurns) {
         List<Execution> executions = new ArrayList<>();
         if (takesTurns
@@ -189,8 +211,20 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     /**
-     * Returns the six leading elements of the block's input and a comma: the number of events, the consumer, and four
-     * arrays with the bounds for {@link #OFFSETS}. So the first event begins at position 7.
+     * Selects the offsets to store from the elements 2 to 6 of {@link #head}. Each partition gets the offset of its
+     * first record that the loop has not reached. For that, each <em>bound</em> is an upper limit for a partition's
+     * offset, which applies unless the loop has committed at least {@code commits} events.
+     */
+    private static final String OFFSETS = """
+            SELECT "loop input"[2], topic, partition, min(next_offset)
+            FROM unnest("loop input"[3]::text[], "loop input"[4]::int[], "loop input"[5]::bigint[], "loop input"[6]::int[])
+                AS bound (topic, partition, next_offset, commits)
+            WHERE commits > "loop commits" GROUP BY topic, partition""";
+
+    /**
+     * Returns the six leading elements of the block's input and a comma, so the first event begins at position 7. They
+     * are [1] the number of events, [2] the consumer, and one array each for the bounds' [3] topics, [4] partitions,
+     * [5] offsets and [6] commits.
      */
     private StringBuilder head(int eventCount, List<OffsetUpdates.Bound> offsets) {
         StringBuilder head = new StringBuilder("{").append(eventCount).append(',');
@@ -211,15 +245,18 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     /**
-     * Returns the SQL of the message: {@code SELECT set_config(INPUT); COMMIT; DO BLOCK; SELECT COMMITTED_EVENTS}.
-     *
-     * <p>The server reads {@code statement_timeout} only when the block begins, so a session without a timeout gets the
-     * sink's timeout until then, and the block resets it.
+     * Returns the message that the class comment shows. The <em>usual settings</em> are those that an ordinary
+     * transaction applies. They contain {@code statement_timeout} only if the session has none. The server reads that
+     * timeout only when the block begins, so such a session gets it just before the block, and the block's first
+     * transaction resets it for later statements.
      */
     private String sql(Map<LoopStatement, Integer> labels) {
         Map<String, String> usualSettings = starter.settings().byName();
         boolean setsSessionTimeout = usualSettings.containsKey(TIMEOUT);
-        String block = block(labels, usualSettings, setsSessionTimeout);
+        String block = LoopStatement.DECLARATIONS
+                + firstTransaction(setsSessionTimeout)
+                + transactionPerEvent(labels, usualSettings)
+                + lastTransaction(usualSettings);
         return "SELECT set_config('effectively_once.loop', ?, false) IS NULL, "
                 + set("synchronous_commit", "off", /* local= */ true)
                 + (setsSessionTimeout ? ", " + set(TIMEOUT, usualSettings.get(TIMEOUT), /* local= */ false) : "")
@@ -228,29 +265,8 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     /**
-     * Returns the DO block. Its variable {@code "loop input"} is an array of texts, here with two events of one
-     * statement each:
-     *
-     * <pre>{@code
-     * {2, consumer, topics, partitions, offsets, commits,  0, value, commit,  0, value, commit,  end}
-     * }</pre>
-     *
-     * <p>The six leading elements come from {@link #head}. For each statement, an event then has the label of the
-     * branch that runs it, and its arguments. The label "commit" ends the event. {@link LoopStatement#DECLARATIONS}
-     * declares the input, the position {@code "loop at"} in it, and {@code "loop end"}, the time at which the loop
-     * stops early.
-     *
-     * @param usualSettings the settings of an ordinary transaction
+     * Ends the declarations and clears the input's setting. Behind a pooler, it sets the replica role if there is one.
      */
-    private String block(
-            Map<LoopStatement, Integer> labels, Map<String, String> usualSettings, boolean setsSessionTimeout) {
-        return LoopStatement.DECLARATIONS
-                + firstTransaction(setsSessionTimeout)
-                + transactionPerEvent(labels, usualSettings)
-                + lastTransaction(usualSettings);
-    }
-
-    /** Ends the declarations, clears the input's setting, and commits the settings of the session for the loop. */
     private String firstTransaction(boolean setsSessionTimeout) {
         String resetTimeout = setsSessionTimeout ? ", " + set(TIMEOUT, "0", /* local= */ false) : "";
         return """
@@ -265,19 +281,13 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     /**
-     * Commits each event with the usual settings, but without two timeouts and with {@code synchronous_commit} off.
-     *
-     * <p>Each branch is a {@code WHEN 'label' THEN} that runs one statement and moves the position past its arguments.
-     * If the statement affects an unexpected number of rows, the branch exits {@code "loop events"} in the middle of
-     * the event. The final ROLLBACK undoes that part of an event, and otherwise ends an empty transaction.
+     * Commits each event with the usual settings, but without two timeouts and with {@code synchronous_commit} off. The
+     * final ROLLBACK undoes the part of an event after which a branch has exited, or else ends an empty transaction.
      */
     private static String transactionPerEvent(Map<LoopStatement, Integer> labels, Map<String, String> usualSettings) {
         Map<String, String> settings = new LinkedHashMap<>(usualSettings);
         settings.keySet().removeAll(List.of(TIMEOUT, "idle_in_transaction_session_timeout"));
         settings.put("synchronous_commit", "off");
-        String branches = labels.entrySet().stream()
-                .map(branch -> branch.getKey().checking(branch.getValue()))
-                .collect(Collectors.joining());
         return """
                     SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
                     "loop at" := 7;
@@ -295,7 +305,17 @@ final class PostgresCommitLoop implements CommitLoop {
                         "loop at" := "loop at" + 1;
                     END LOOP;
                     ROLLBACK AND CHAIN;
-                """.formatted(setAll(settings), branches);
+                """.formatted(setAll(settings), branches(labels));
+    }
+
+    /**
+     * Returns a {@code WHEN 'label' THEN} for each statement, which runs it and moves {@code "loop at"} past its
+     * arguments. If the statement affects an unexpected number of rows, the branch exits {@code "loop events"}.
+     */
+    private static String branches(Map<LoopStatement, Integer> labels) {
+        return labels.entrySet().stream()
+                .map(branch -> branch.getKey().checking(branch.getValue()))
+                .collect(Collectors.joining());
     }
 
     /** Stores the offsets with the usual settings, and leaves the number of committed events for the last SELECT. */

@@ -28,13 +28,14 @@ import java.util.Optional;
  * with many events. The loop may stop early, such as after a tenth of a second. So each message confirms as many of the
  * leading records as the loop has reached, and the remaining records go into the next message.
  *
- * <p>A failure of the loop never rejects a record. For example, a message with the records A, B and C fails at B:
+ * <p>A failure of the loop never rejects a record. Instead, a <em>recovery</em> finds out how far the loop got. For
+ * example, a message with the records A, B and C fails at B:
  *
  * <ol>
- *   <li>The failed message leaves A, B and C in {@link #resultsOfFailedMessage}.
- *   <li>The next message has no events. It finds that A was committed, makes that commit durable and confirms A. It
- *       then forgets the failed message, and makes B the {@link #recordToWriteAlone}.
- *   <li>The caller writes B with the {@link TransactionWriter}, which shows whether B is invalid.
+ *   <li>{@link #beginRecovery} remembers A, B and C, and the caller repeats the attempt.
+ *   <li>The next message has no events. It finds that A was committed, makes that commit durable and confirms A.
+ *   <li>{@link #endRecoveryAndWriteAloneNext} has the caller write B with the {@link TransactionWriter}, which shows
+ *       whether B is invalid.
  * </ol>
  *
  * <p>The claims, which are the stored ids of applied events, show which events a failed message has committed. A sink
@@ -50,8 +51,8 @@ final class CommitLoopWriter {
     private final Optional<LoopCounters> loopCounters;
 
     /**
-     * Holds the records of a failed message, each with the result that applies if the server committed the record
-     * before the failure, or with null if no event was sent for it. The map is empty unless a message has failed.
+     * The records that are being recovered, each with the result that applies if the failed message has committed it,
+     * or with null if no event was built for it.
      */
     private final IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> resultsOfFailedMessage =
             new IdentityHashMap<>();
@@ -77,13 +78,33 @@ final class CommitLoopWriter {
         return loopCounters.isEmpty();
     }
 
-    private boolean lastMessageFailed() {
+    private boolean isRecovering() {
         return !resultsOfFailedMessage.isEmpty();
+    }
+
+    /** Only a failure of the loop itself begins a recovery. An error before the loop has committed no event. */
+    private void beginRecovery(List<PendingRecord<JdbcEvent>> records, Message failed) {
+        records.forEach(
+                record -> resultsOfFailedMessage.put(record, failed.results().get(record)));
+    }
+
+    /** The recovery ends when its last record is confirmed. */
+    private void removeFromRecovery(List<PendingRecord<JdbcEvent>> confirmed) {
+        confirmed.forEach(resultsOfFailedMessage::remove);
+    }
+
+    private void endRecovery() {
+        resultsOfFailedMessage.clear();
+    }
+
+    private void endRecoveryAndWriteAloneNext(PendingRecord<JdbcEvent> record) {
+        endRecovery();
+        recordToWriteAlone = record;
     }
 
     /** Frees the memory of the remembered records, because Connect keeps a failed task after it has stopped it. */
     void forgetRecords() {
-        resultsOfFailedMessage.clear();
+        endRecovery();
         recordToWriteAlone = null;
     }
 
@@ -92,13 +113,13 @@ final class CommitLoopWriter {
         return record == recordToWriteAlone;
     }
 
-    /** Returns the loop's state for an attempt with these records. A failed message with other records is forgotten. */
+    /** Returns the loop's state for an attempt with these records. A recovery of other records ends. */
     AttemptPolicy.Loop continueWith(List<PendingRecord<JdbcEvent>> records) {
         boolean mayUseLoop = !records.isEmpty() && !needsOrdinaryTransaction(records.get(0));
         if (mayUseLoop && !resultsOfFailedMessage.containsKey(records.get(0))) {
-            resultsOfFailedMessage.clear();
+            endRecovery();
         }
-        boolean followsFailedMessage = mayUseLoop && lastMessageFailed();
+        boolean followsFailedMessage = mayUseLoop && isRecovering();
         // Without claims, even a single record is sent to the loop, because that stops a loop that the partition's
         // previous owner may have left running.
         boolean takesSingleRecords = !hasClaims();
@@ -120,11 +141,12 @@ final class CommitLoopWriter {
             succeeded = result instanceof Committed;
             return result;
         } catch (DatabaseException e) {
+            // This error comes from prepare, because send turns a database error of the loop into a result.
             return isConflictOrOutage(e) || records.size() > 1
                     ? FailurePolicy.withRecords(e)
-                    : repeatWithoutLoop(records.get(0));
+                    : endRecoveryAndRepeatWithoutLoop(records.get(0));
         } catch (RecordException e) {
-            return records.size() > 1 ? new RecordFailed(e) : repeatWithoutLoop(records.get(0));
+            return records.size() > 1 ? new RecordFailed(e) : endRecoveryAndRepeatWithoutLoop(records.get(0));
         } finally {
             endTransaction(session, succeeded);
         }
@@ -143,14 +165,9 @@ final class CommitLoopWriter {
         return error.kind() == Kind.CONFLICT || error.kind() == Kind.ENVIRONMENT;
     }
 
-    private Repeat repeatWithoutLoop(PendingRecord<JdbcEvent> record) {
+    private Repeat endRecoveryAndRepeatWithoutLoop(PendingRecord<JdbcEvent> record) {
         endRecoveryAndWriteAloneNext(record);
         return new Repeat(RepeatReason.WITHOUT_LOOP, "");
-    }
-
-    private void endRecoveryAndWriteAloneNext(PendingRecord<JdbcEvent> record) {
-        resultsOfFailedMessage.clear();
-        recordToWriteAlone = record;
     }
 
     /**
@@ -163,17 +180,13 @@ final class CommitLoopWriter {
             List<CommitLoop.Event> events,
             IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> results) {}
 
-    /**
-     * Finds the fresh records, and builds either a message with their events or, after a failure, one without events.
-     */
+    /** Finds the fresh records, and builds either a message with their events or, in a recovery, one without events. */
     private Message prepare(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, Attempt attempt)
             throws DatabaseException {
         CommitLoop loop = session.loop().orElseThrow();
-        TransactionWriter.Claimed claimed = transactions.claim(session, records, Optional.of(offsets), attempt);
-        Message message = new Message(new ArrayList<>(claimed.fresh()), new ArrayList<>(), new IdentityHashMap<>());
-        claimed.skipped().forEach(result -> message.results().put(result.entry(), result));
-        if (!lastMessageFailed()) {
+        Message message = beginTransactionAndLookUpClaims(session, records, offsets, attempt);
+        if (!isRecovering()) {
             addEvents(session, message);
             // The loop may stop before it has raised an offset, so checkResults must not count on that change.
             offsets.mayStopEarly();
@@ -181,8 +194,23 @@ final class CommitLoopWriter {
         } else {
             // checkResults makes sure that the offsets table would reveal lost commits. It is left out here, because
             // the failed message has passed it, and may since have raised the offsets beyond these records.
-            findCommitted(loop, message);
+            stopLoopAndMarkCountedAsDuplicates(loop, message);
+            restoreResultsOfFailedMessage(message);
         }
+        return message;
+    }
+
+    /**
+     * Returns a message without events, in which a record whose claim exists has the result DUPLICATE. For an attempt
+     * in the loop, {@code claim} only reads the claims and verifies the stored offsets; the loop stores the new ones.
+     * The transaction stays open, and {@link #runLoop} commits it before the first event.
+     */
+    private Message beginTransactionAndLookUpClaims(
+            WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, Attempt attempt)
+            throws DatabaseException {
+        TransactionWriter.Claimed claimed = transactions.claim(session, records, Optional.of(offsets), attempt);
+        Message message = new Message(new ArrayList<>(claimed.fresh()), new ArrayList<>(), new IdentityHashMap<>());
+        claimed.skipped().forEach(result -> message.results().put(result.entry(), result));
         return message;
     }
 
@@ -211,18 +239,25 @@ final class CommitLoopWriter {
     }
 
     /**
-     * Finds the records that the failed message has committed, and gives them their original results, so that they
-     * aren't counted as duplicates.
+     * Does for a sink without claims what the lookup of claims has done for other sinks: a record that the loop
+     * counters show to be committed becomes a DUPLICATE, and is no longer fresh. The failed loop may still be running,
+     * so it is stopped as its counters are read.
      */
-    private void findCommitted(CommitLoop loop, Message message) throws DatabaseException {
+    private void stopLoopAndMarkCountedAsDuplicates(CommitLoop loop, Message message) throws DatabaseException {
         if (loopCounters.isPresent()) {
-            // The failed loop may still be running, so it is stopped as its counters are read.
             List<PendingRecord<JdbcEvent>> committed = loopCounters.get().stop(loop, message.fresh());
             for (PendingRecord<JdbcEvent> record : committed) {
                 message.results().put(record, new WriteResult.Done<>(record, Outcome.DUPLICATE));
             }
             message.fresh().removeIf(message.results()::containsKey);
         }
+    }
+
+    /**
+     * A record that the failed message has committed now looks like a DUPLICATE. It gets back the result that it had in
+     * that message, such as APPLIED.
+     */
+    private void restoreResultsOfFailedMessage(Message message) {
         message.results()
                 .replaceAll((record, result) -> hasOutcome(result, Outcome.DUPLICATE)
                                 && resultsOfFailedMessage.get(record) instanceof WriteResult.Done
@@ -240,26 +275,41 @@ final class CommitLoopWriter {
             OffsetUpdates offsets,
             Message message,
             Attempt attempt) {
-        boolean isRecovery = lastMessageFailed();
         int[] needed = commitsNeeded(records, message.fresh());
         int commits;
         try {
             commits = runLoop(session, records, offsets, message, needed, attempt);
         } catch (DatabaseException e) {
-            if (!isRecovery) {
-                rememberFailedMessage(records, message);
-            }
-            if (isConflictOrOutage(e)) {
-                return FailurePolicy.withRecords(e);
-            }
-            return isRecovery
-                    ? repeatWithoutLoop(records.get(0))
-                    : new Repeat(RepeatReason.LOOP_FAILED, e.getMessage());
+            return afterLoopFailure(records, message, e);
         }
+        return confirmReachedRecords(records, offsets, message, needed, commits);
+    }
+
+    /**
+     * A failed message begins a recovery. If the recovery's message fails too, the recovery continues only after a
+     * conflict or an outage.
+     */
+    private TransactionResult afterLoopFailure(
+            List<PendingRecord<JdbcEvent>> records, Message message, DatabaseException error) {
+        boolean wasRecovering = isRecovering();
+        if (!wasRecovering) {
+            beginRecovery(records, message);
+        }
+        if (isConflictOrOutage(error)) {
+            return FailurePolicy.withRecords(error);
+        }
+        return wasRecovering
+                ? endRecoveryAndRepeatWithoutLoop(records.get(0))
+                : new Repeat(RepeatReason.LOOP_FAILED, error.getMessage());
+    }
+
+    private Committed confirmReachedRecords(
+            List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, Message message, int[] needed, int commits) {
+        boolean wasRecovering = isRecovering();
         int confirmed =
                 (int) Arrays.stream(needed).filter(each -> each <= commits).count();
-        records.subList(0, confirmed).forEach(resultsOfFailedMessage::remove);
-        boolean loopIsStuck = confirmed < records.size() && (isRecovery || commits == 0);
+        removeFromRecovery(records.subList(0, confirmed));
+        boolean loopIsStuck = confirmed < records.size() && (wasRecovering || commits == 0);
         if (loopIsStuck) {
             endRecoveryAndWriteAloneNext(records.get(confirmed));
         }
@@ -274,9 +324,10 @@ final class CommitLoopWriter {
     }
 
     /**
-     * Runs the loop, and returns how many events it has committed. Nothing is sent if a partition was revoked, and a
-     * rebalance waits for the commits. The bounds keep the stored offsets from passing a record that the loop doesn't
-     * reach. A loop that takes a turn first waits for the other writers that take turns.
+     * Commits the open transaction, runs the loop, and returns how many events the loop has committed. Nothing is sent
+     * if a partition was revoked, and a rebalance waits for the commits. The bounds keep the stored offsets from
+     * passing a record that the loop doesn't reach. A loop that takes a turn waits for the other writers that take
+     * turns.
      */
     private int runLoop(
             WriteSession session,
@@ -292,11 +343,6 @@ final class CommitLoopWriter {
                 () -> session.loop()
                         .orElseThrow()
                         .commitEach(message.events(), offsets.bounds(records, needed), attempt.takesTurn()));
-    }
-
-    private void rememberFailedMessage(List<PendingRecord<JdbcEvent>> records, Message message) {
-        records.forEach(
-                record -> resultsOfFailedMessage.put(record, message.results().get(record)));
     }
 
     /**

@@ -34,15 +34,8 @@ import org.slf4j.LoggerFactory;
  * <p>A record that has a version, and that has its whole row or deletes it, <em>waits alone</em>: later records may
  * overtake it. Any other waiting record blocks its partition.
  *
- * <p>A wait has two timeouts. The configured <em>idle timeout</em> starts again with each write, as {@link #lastWrite}
- * and {@link #lastBacklogWrite} say, and the <em>total timeout</em> doesn't. With an idle timeout of 60 seconds:
- *
- * <ul>
- *   <li>After 60 seconds without a write, or 60 minutes in all, the wait ends ({@link #hasTimeLeft}).
- *   <li>After a tenth of either, so 6 seconds without a write or 6 minutes in all, the writer asks for later records
- *       ({@link #needsLaterRecords}).
- *   <li>After 6 seconds in all, a copy of another database may be unblocked ({@link #tryToUnblockCopy}).
- * </ul>
+ * <p>A wait has two timeouts. The configured <em>idle timeout</em> starts again when something is written, and the
+ * <em>total timeout</em>, which is 60 times as long, doesn't. An outage restarts both.
  *
  * <p>A copy is unblocked in two ways. The record's <em>outdated row</em>, the stored row that it would replace, is
  * removed, which frees its unique values. Or a partition that is paused because too many of its records wait is
@@ -86,22 +79,20 @@ final class RowDependencyWait {
 
     private final RepeatedWarning warning;
 
-    // The method publish sets these three fields for other threads.
+    // Only publish sets these three fields, so they show the state after the last batch or retry. They are volatile
+    // because other threads read them as well as the writer's thread.
     private volatile List<PendingRecord<JdbcEvent>> heldUp = List.of();
-    private volatile long oldestWaitMillis;
+    private volatile long oldestWaitStartMillis;
     private volatile boolean needsLaterRecords;
+
     /** When the waiting records are tried again. A time in the past means at once. */
     private Instant nextRetry = Instant.EPOCH;
-    /** When the writer last paused for an outage. Both timeouts start again from there. */
+
     private Instant lastOutage = Instant.EPOCH;
-    /** When this writer last saw a write by any task. It restarts the idle timeout of the records that wait alone. */
-    private Instant lastWrite = Instant.EPOCH;
-    /**
-     * When this writer last wrote a record that was produced before the oldest wait began, and that has not waited
-     * itself. It restarts the idle timeout of the records that block their partition, so that steady traffic doesn't
-     * prolong the block.
-     */
-    private Instant lastBacklogWrite = Instant.EPOCH;
+    /** The last restart of the idle timeout for the records that wait alone. */
+    private Instant idleRestartIfAlone = Instant.EPOCH;
+    /** The last restart of the idle timeout for the records that block their partition. */
+    private Instant idleRestartIfBlocking = Instant.EPOCH;
     /** The session's change token at the last retry. Another token shows that some task has written since. */
     private Optional<String> changeToken = Optional.empty();
 
@@ -127,37 +118,38 @@ final class RowDependencyWait {
      * thread may call this method.
      */
     long since() {
-        return oldestWaitMillis;
+        return oldestWaitStartMillis;
     }
 
     /**
-     * Begins a batch, whose changes may take omitted columns from the waiting changes of their rows. Returns the
-     * records to write now: of a partition that is being read ahead, only those that replace their whole row.
+     * Begins a batch, and returns the records to write now: of a partition that is being read ahead, only those that
+     * determine their whole row. The batch is remembered until {@link #publish}, so that a change which omits a column
+     * can take the value from a waiting change of its row.
      */
     List<PendingRecord<JdbcEvent>> beginBatch(List<PendingRecord<JdbcEvent>> batch) {
         records.beginBatch(batch);
         return readAhead.admit(batch);
     }
 
-    /** Returns the records that are not queued behind a waiting record of their partition. */
+    /** Sets aside the records whose partition a waiting record blocks, and returns the remaining records. */
     List<PendingRecord<JdbcEvent>> admit(List<PendingRecord<JdbcEvent>> part) {
         return records.admit(part);
     }
 
     /**
-     * Makes the current waiting records visible to other threads. The writer calls this method after each batch and
-     * each retry.
+     * Forgets the batch, and makes the current waiting records visible to other threads. The writer calls this method
+     * after each batch and each retry.
      */
     void publish() {
         records.endBatch();
         heldUp = Stream.concat(records.all().stream(), readAhead.held()).toList();
-        oldestWaitMillis = Stream.concat(records.oldest().stream(), readAhead.waitingSince())
+        oldestWaitStartMillis = Stream.concat(records.oldest().stream(), readAhead.waitingSince())
                 .mapToLong(Instant::toEpochMilli)
                 .min()
                 .orElse(NO_WAIT);
         // Once set, this stays set while any record waits alone, even if a write restarts the idle timeout.
         needsLaterRecords = heldUp.stream().anyMatch(WaitingRecords::waitsAlone)
-                && (needsLaterRecords || oldestHasUsedTenthOfEitherTimeout());
+                && (needsLaterRecords || hasWaitedEnoughToNeedLaterRecords());
     }
 
     /**
@@ -166,30 +158,6 @@ final class RowDependencyWait {
      */
     boolean needsLaterRecords() {
         return needsLaterRecords;
-    }
-
-    /** Restarts the idle timeouts, because these records were committed. */
-    void written(List<PendingRecord<JdbcEvent>> part) {
-        if (oldestWaitMillis != NO_WAIT && !part.isEmpty()) {
-            lastWrite = clock.instant();
-            if (part.stream().anyMatch(this::isFromBacklog)) {
-                lastBacklogWrite = lastWrite;
-            }
-        }
-    }
-
-    /** The backlog is the records that were produced before the oldest wait began, and have not waited themselves. */
-    private boolean isFromBacklog(PendingRecord<JdbcEvent> record) {
-        return !records.isRetried(record)
-                && Objects.requireNonNullElse(record.record().timestamp(), 0L) <= oldestWaitMillis;
-    }
-
-    /**
-     * Restarts the timeouts of all waiting records during an outage of the database, because the other rows can't be
-     * written then either.
-     */
-    void restart() {
-        lastOutage = clock.instant();
     }
 
     /**
@@ -230,48 +198,12 @@ final class RowDependencyWait {
         return others;
     }
 
-    private boolean hasTimeLeft(PendingRecord<JdbcEvent> record) {
-        Instant begin = restartedByOutage(records.since(record));
-        Instant idleSince = later(WaitingRecords.waitsAlone(record) ? lastWrite : lastBacklogWrite, begin);
-        Duration idleTimeout = config.referenceWait();
-        Instant now = clock.instant();
-        return now.isBefore(idleSince.plus(idleTimeout)) && now.isBefore(begin.plus(totalTimeout()));
-    }
-
-    private boolean oldestHasUsedTenthOfEitherTimeout() {
-        Instant begin = restartedByOutage(Instant.ofEpochMilli(oldestWaitMillis));
-        Instant idleSince = later(lastWrite, begin);
-        Instant now = clock.instant();
-        return now.isAfter(idleSince.plus(tenthOfIdleTimeout)) || now.isAfter(begin.plus(tenthOfTotalTimeout()));
-    }
-
-    private boolean hasWaitedEnoughToUnblock(PendingRecord<JdbcEvent> record) {
-        Instant begin = restartedByOutage(records.since(record));
-        return begin.plus(tenthOfIdleTimeout).isBefore(clock.instant());
-    }
-
-    private Instant restartedByOutage(Instant waitingSince) {
-        return later(waitingSince, lastOutage);
-    }
-
-    private Duration tenthOfTotalTimeout() {
-        return tenthOfIdleTimeout.multipliedBy(TOTAL_TIMEOUT_FACTOR);
-    }
-
-    private Duration totalTimeout() {
-        return config.referenceWait().multipliedBy(TOTAL_TIMEOUT_FACTOR);
-    }
-
-    private static Instant later(Instant one, Instant other) {
-        return one.isAfter(other) ? one : other;
-    }
-
     /** Sets the record aside to wait, and lists its outdated row for removal if that may free a unique value. */
     private void setAside(PendingRecord<JdbcEvent> record, WaitReason reason) {
         records.add(record);
         if (reason.uniqueValue()
-                && hasWaitedEnoughToUnblock(record)
-                && record.event().change().replacesEarlierChanges()) {
+                && hasWaitedEnoughToRemoveOutdatedRow(record)
+                && hasVersionAndDeterminesWholeRow(record)) {
             outdatedRows.put(WaitingRecords.row(record).rowId(), record);
         }
         if (warning.isDue("")) {
@@ -284,6 +216,82 @@ final class RowDependencyWait {
                     BatchOptions.REFERENCE_WAIT,
                     config.referenceWait().toMillis());
         }
+    }
+
+    /**
+     * This is stricter than waiting alone: the record must also need no value from an earlier change of its row. Both
+     * tests require a version, and every record with a version has a {@link WaitingRecords#row}.
+     */
+    private static boolean hasVersionAndDeterminesWholeRow(PendingRecord<JdbcEvent> record) {
+        return record.event().change().replacesEarlierChanges();
+    }
+
+    /**
+     * Restarts the idle timeouts, because these records were committed. For a record that blocks its partition only the
+     * backlog counts, so that steady traffic doesn't prolong the block.
+     */
+    void written(List<PendingRecord<JdbcEvent>> part) {
+        if (oldestWaitStartMillis != NO_WAIT && !part.isEmpty()) {
+            restartIdleTimeoutOfRecordsWaitingAlone();
+            if (part.stream().anyMatch(this::isFromBacklog)) {
+                idleRestartIfBlocking = idleRestartIfAlone;
+            }
+        }
+    }
+
+    /** Any write counts for these records: this writer's, another task's, or the removal of a row. */
+    private void restartIdleTimeoutOfRecordsWaitingAlone() {
+        idleRestartIfAlone = clock.instant();
+    }
+
+    /** The backlog is the records that were produced before the oldest wait began, and have not waited themselves. */
+    private boolean isFromBacklog(PendingRecord<JdbcEvent> record) {
+        return !records.isRetried(record)
+                && Objects.requireNonNullElse(record.record().timestamp(), 0L) <= oldestWaitStartMillis;
+    }
+
+    /**
+     * Restarts the timeouts of all waiting records during an outage of the database, because the other rows can't be
+     * written then either.
+     */
+    void restart() {
+        lastOutage = clock.instant();
+    }
+
+    /** With an idle timeout of 60 seconds, a wait ends after 60 idle seconds, or after 60 minutes in all. */
+    private boolean hasTimeLeft(PendingRecord<JdbcEvent> record) {
+        Instant begin = later(records.since(record), lastOutage);
+        Instant idleSince =
+                later(WaitingRecords.waitsAlone(record) ? idleRestartIfAlone : idleRestartIfBlocking, begin);
+        Duration idleTimeout = config.referenceWait();
+        Instant now = clock.instant();
+        return now.isBefore(idleSince.plus(idleTimeout)) && now.isBefore(begin.plus(totalTimeout()));
+    }
+
+    /** With an idle timeout of 60 seconds, that is after 6 idle seconds, or 6 minutes in all, of the oldest wait. */
+    private boolean hasWaitedEnoughToNeedLaterRecords() {
+        Instant begin = later(Instant.ofEpochMilli(oldestWaitStartMillis), lastOutage);
+        Instant idleSince = later(idleRestartIfAlone, begin);
+        Instant now = clock.instant();
+        return now.isAfter(idleSince.plus(tenthOfIdleTimeout)) || now.isAfter(begin.plus(tenthOfTotalTimeout()));
+    }
+
+    /** With an idle timeout of 60 seconds, the row may be removed after 6 seconds in all, whatever was written. */
+    private boolean hasWaitedEnoughToRemoveOutdatedRow(PendingRecord<JdbcEvent> record) {
+        Instant begin = later(records.since(record), lastOutage);
+        return begin.plus(tenthOfIdleTimeout).isBefore(clock.instant());
+    }
+
+    private Duration tenthOfTotalTimeout() {
+        return tenthOfIdleTimeout.multipliedBy(TOTAL_TIMEOUT_FACTOR);
+    }
+
+    private Duration totalTimeout() {
+        return config.referenceWait().multipliedBy(TOTAL_TIMEOUT_FACTOR);
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
     }
 
     /**
@@ -302,7 +310,7 @@ final class RowDependencyWait {
         Optional<String> token = sessions.current().flatMap(WriteSession::changeToken);
         if (!token.equals(changeToken)) {
             changeToken = token;
-            lastWrite = clock.instant();
+            restartIdleTimeoutOfRecordsWaitingAlone();
         }
         List<List<PendingRecord<JdbcEvent>>> parts = new ArrayList<>();
         for (List<PendingRecord<JdbcEvent>> partition : setAsideBlocked(records.beginRetry()).stream()
@@ -337,7 +345,16 @@ final class RowDependencyWait {
      * so that the next retry needn't wait.
      */
     private boolean tryToUnblockCopy() {
-        return config.isCopy() && (removeOutdatedRows() || readAhead.advance());
+        return config.isCopy() && (removeOutdatedRows() || makeRoomByReadingAhead());
+    }
+
+    /**
+     * Drops the waiting records of a paused partition, if all of them wait alone and the first has waited long enough,
+     * or if the partition is already being read ahead. Also rewinds the partitions whose reading ahead is over. Returns
+     * whether records were dropped.
+     */
+    private boolean makeRoomByReadingAhead() {
+        return readAhead.advance();
     }
 
     private boolean removeOutdatedRows() {
@@ -350,7 +367,7 @@ final class RowDependencyWait {
                 .map(session -> session.changes().blockedRows().removeOutdated(changes))
                 .orElse(List.of());
         if (!removed.isEmpty()) {
-            lastWrite = clock.instant();
+            restartIdleTimeoutOfRecordsWaitingAlone();
             LOG.warn(
                     "{} still waits for a unique value. Its outdated row was removed ({} in all), in case rows swap their values."
                             + " The copy lacks the row until the record is written.",
