@@ -10,8 +10,6 @@ import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.LocalMidnight;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.Use;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.sql.Expression;
-import io.effectivelyonce.sql.Token;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,11 +24,11 @@ import java.util.Optional;
  *       bytes and times are left to the function.
  *   <li>{@code BRANCH}, inside IF or CASE: like {@code INDIRECT}, but an unfit number or time fails only if the server
  *       takes the branch.
- *   <li>{@code EQUALS}, if only the server can tell the type of the other side: a whole number is sent as a text,
- *       unless that side is a number.
  * </ul>
  *
- * <p>{@code through(INDIRECT)} records that a function lies between. It changes none of these uses but {@code DIRECT}.
+ * <p>{@code through(INDIRECT)} records that a function lies between, and so turns {@code DIRECT} into {@code INDIRECT}.
+ * {@code isUnknown()} means that a type is still missing, whatever the use is. Only a value that goes into JSON needs
+ * none.
  */
 final class OperandTypes {
     private static final MySqlType BIGINT = MySqlType.of("bigint");
@@ -48,11 +46,9 @@ final class OperandTypes {
     static final MySqlType TEXT_OF_JSON = MySqlType.of("longtext /* json */");
 
     private final DeclaredTypes catalog;
-    private final TypeProbe probe;
 
-    OperandTypes(DeclaredTypes catalog, TypeProbe probe) {
+    OperandTypes(DeclaredTypes catalog) {
         this.catalog = catalog;
-        this.probe = probe;
     }
 
     /**
@@ -88,74 +84,11 @@ final class OperandTypes {
                 : compared;
     }
 
-    /** Returns the type for the operands of an equality test. The server is asked if the statement shows no type. */
-    MySqlParameter forEquality(List<Expression> operands) throws SQLException {
-        MySqlParameter shown = forComparison(operands);
-        Optional<MySqlType> probed = shown.isUnknown() ? probedType(operands) : Optional.empty();
-        return probed.isPresent() ? new MySqlParameter(probed.get(), Use.EQUALS) : shown;
-    }
-
-    /**
-     * Returns the type for a parameter that is a whole operand of {@code <}, {@code >} or BETWEEN. A number stays a
-     * number even if the server reports a text for the other side, because the text 10 is less than the text 9.
-     */
-    MySqlParameter forOrderedParameter(List<Expression> operands) throws SQLException {
-        Optional<MySqlType> probed = forComparison(operands).isUnknown() ? probedType(operands) : Optional.empty();
-        if (probed.isEmpty()) {
-            return forOrderedExpression(operands);
-        }
-        return probed.get().isNumber() ? new MySqlParameter(probed.get(), Use.EQUALS) : keepingNumbers();
-    }
-
-    /**
-     * Returns the type for any other such operand, such as {@code coalesce(:v, 0)}. The server is not asked for a type.
-     */
-    MySqlParameter forOrderedExpression(List<Expression> operands) throws SQLException {
-        return isComputedText(operands) ? keepingNumbers() : withAmbiguousMidnight(forComparison(operands), operands);
-    }
-
-    /**
-     * Asks the server for the type of the other side of a comparison.
-     *
-     * @return a text type, a number type, or {@code MySqlType.UNKNOWN} if it may be either; empty if it is neither, or
-     *     if no operand has a fixed type
-     */
-    private Optional<MySqlType> probedType(List<Expression> operands) throws SQLException {
-        List<Expression> others =
-                operands.stream().filter(OperandTypes::hasFixedType).toList();
-        if (others.isEmpty()) {
-            return Optional.empty();
-        }
-        for (Expression other : others) {
-            Optional<MySqlType> type = probe.typeOf(other.from(other.has(0, "ANY", "SOME", "ALL") ? 1 : 0));
-            if (type.isPresent()) {
-                // The probe reports json for every type that is neither a text nor a number.
-                return type.get().name().equals("json") ? Optional.empty() : type;
-            }
-        }
-        return Optional.of(MySqlType.UNKNOWN);
-    }
-
-    /**
-     * If a date is compared by {@code <} or {@code >}, a midnight with an offset may be meant as a day or as an
-     * instant, so it is sent as an instant, with a warning. With BETWEEN, which has three operands, it stays a day.
-     */
-    private static MySqlParameter withAmbiguousMidnight(MySqlParameter compared, List<Expression> operands) {
-        return compared.midnight() == LocalMidnight.IS_ITS_DAY && operands.size() == 2
-                ? compared.withMidnight(LocalMidnight.IS_AMBIGUOUS)
-                : compared;
-    }
-
-    /** Returns the binding that sends a number as a number, and rejects one that the comparison would round. */
-    private MySqlParameter keepingNumbers() throws SQLException {
-        return probe.comparesTextsAsDoubles() ? MySqlParameter.AS_DOUBLE : MySqlParameter.UNKNOWN;
-    }
-
     /**
      * Returns whether the operands are texts only because of a function such as JSON_UNQUOTE or SUBSTRING. Such a
      * function may extract a number, whereas a text column or a cast shows that the user means the order of texts.
      */
-    private boolean isComputedText(List<Expression> operands) {
+    boolean isComputedText(List<Expression> operands) {
         return firstColumnType(operands).isEmpty()
                 && forComparison(operands).type().equals(TEXT)
                 && operands.stream().noneMatch(each -> each.has(0, "CAST"))
@@ -163,17 +96,9 @@ final class OperandTypes {
     }
 
     /**
-     * An operand that consists only of parameters, literals and functions has no fixed type, because its type depends
-     * on the record.
+     * Returns the type for alternatives of which one becomes the result, such as the arguments of COALESCE. It is the
+     * expected type, or else that of an alternative: {@code coalesce(:n, price)} then gets the type for price.
      */
-    private static boolean hasFixedType(Expression operand) {
-        boolean hasParameter = operand.tokens().stream().anyMatch(Token::isParameter);
-        // A name without a parenthesis after it is taken for a column, as price is in round(price * :rate).
-        boolean namesOnlyFunctions = operand.calls().containsAll(operand.names());
-        return !hasParameter || !namesOnlyFunctions;
-    }
-
-    /** Returns the type for alternatives of which one becomes the result, such as the arguments of COALESCE. */
     MySqlParameter forAlternatives(List<Expression> results, MySqlParameter expected) {
         MySqlParameter compared = forComparison(results);
         return expected.isUnknown() && !compared.isUnknown() ? compared.through(Use.INDIRECT) : expected;
@@ -184,8 +109,8 @@ final class OperandTypes {
      * it need not be the result.
      */
     MySqlParameter forGreatestOrLeast(List<Expression> arguments, MySqlParameter expected) {
-        if (expected.use() == Use.EQUALS) {
-            // That use may send a number as a text, which would change the order of the arguments.
+        if (maySendNumberAsText(expected)) {
+            // That would change the order of the arguments, because the text 10 is less than the text 9.
             return forComparison(arguments).through(Use.INDIRECT);
         }
         MySqlType type = expected.type();
@@ -197,6 +122,11 @@ final class OperandTypes {
         // an argument may spell as a text, or if the arguments have no type, or are texts only because of a function.
         boolean keepsExpected = type.isTime() || compared.isUnknown() || isComputedText(arguments);
         return (keepsExpected ? expected : compared).through(Use.INDIRECT);
+    }
+
+    /** The use {@code EQUALS} may send 7 as the text 7, so that it matches the other side of a comparison. */
+    private static boolean maySendNumberAsText(MySqlParameter expected) {
+        return expected.use() == Use.EQUALS;
     }
 
     /** Returns the type for the operands of plus and minus. */

@@ -9,7 +9,6 @@ import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.Use;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.sql.Expression;
-import io.effectivelyonce.sql.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -28,14 +27,14 @@ import java.util.Optional;
  * <p>An expected type is a {@link MySqlParameter}, whose {@link Use} says how the value reaches its column: as it is
  * ({@code DIRECT}), through a function ({@code INDIRECT}), or through a branch that the server may not take
  * ({@code BRANCH}). {@code through(use)} keeps the type and records such a step. {@code UNKNOWN} expects nothing, and
- * {@code TOWARDS_INTEGER} only rejects fractions. A function call with an empty name is a bare pair of parentheses.
+ * {@code TOWARDS_INTEGER} only rejects fractions. {@code becomesInteger()} holds for the latter and for integer types.
  *
  * <p>For example, in {@code UPDATE t SET n = coalesce(:n, 0) WHERE id = :id}, the assignment hands the type of the
  * column n through COALESCE to {@code :n}, and the comparison derives the type of {@code :id} from the column id.
  *
  * <p>An {@link Expression} is a list of tokens. {@code has(i, words)} tests one token, and is false out of range.
  * {@code find} and {@code split} ignore the insides of parentheses and CASE, and {@code after(i)} steps over them.
- * {@code find} returns the size if there is no such word.
+ * {@code find} returns the size if there is no such word. A call with an empty name is a bare pair of parentheses.
  */
 final class ParameterTypeResolver {
     private final Expression whole;
@@ -45,9 +44,9 @@ final class ParameterTypeResolver {
     private final TypeProbe probe;
     /** Derives the type that is expected of an operand from the other operands. */
     private final OperandTypes types;
-    /**
-     * Collects how the columns of subqueries are used, so that a parameter in such a column gets the type of that use.
-     */
+    /** Does the same for the operands of comparisons. */
+    private final ComparisonTypes comparisons;
+    /** Remembers what is expected of the columns of subqueries, from one step of {@link #of} to the next. */
     private final DerivedColumns derived;
 
     /** The result, by parameter. {@link #visit} sets an element when it arrives at that parameter. */
@@ -60,34 +59,43 @@ final class ParameterTypeResolver {
         this.whole = whole;
         this.catalog = new DeclaredTypes(connection, whole);
         this.probe = new TypeProbe(connection, catalog);
-        this.types = new OperandTypes(catalog, probe);
+        this.types = new OperandTypes(catalog);
+        this.comparisons = new ComparisonTypes(types, probe);
         this.derived = new DerivedColumns(probe);
         this.bindings = new ArrayList<>(Collections.nCopies(parameters, UNKNOWN));
     }
 
-    /** Returns how to bind each parameter, in the order of the parameters. */
+    /**
+     * Returns how to bind each parameter, in the order of the parameters. It takes three steps, because a parameter may
+     * reach its column through a subquery, as in {@code INSERT INTO t (n) SELECT x FROM (SELECT :a AS x) d}:
+     *
+     * <ol>
+     *   <li>The first visit records in {@link #derived} what is expected of each name ({@code addUse}): x needs the
+     *       type of n.
+     *   <li>The second visit reads that at each alias ({@code expectedOf}), wherever the use stands: {@code :a} gets
+     *       the type of x.
+     *   <li>If a parameter still has no type, the server is asked which columns carry it ({@code trace}). For this step
+     *       alone, the visits also record the entries of FROM clauses ({@code addTable}), the queries that select a
+     *       star ({@code addStarQuery}), and the names whose values may be rounded ({@code addIntegerUse}).
+     * </ol>
+     */
     static List<MySqlParameter> of(Connection connection, ParsedSql sql) throws SQLException {
         Expression all = sql.expression();
         ParameterTypeResolver resolver =
                 new ParameterTypeResolver(connection, all, sql.parameters().size());
-        // In "SELECT :a AS x" inside a subquery, :a gets the type that is needed where x is used, which may be further
-        // on.
-        // The first visit collects those uses in DerivedColumns, and the second hands them to the aliases.
         resolver.visitStatement(all);
         resolver.visitStatement(all);
         resolver.traceUncheckedParameters();
         return List.copyOf(resolver.bindings);
     }
 
-    /**
-     * Asks the server which columns of subqueries carry the parameters for which the visits have found neither a type
-     * nor a check.
-     */
+    /** Traces the parameters for which the visits have found neither a type nor a check such as TOWARDS_INTEGER. */
     private void traceUncheckedParameters() throws SQLException {
         for (int i = 0; i < bindings.size(); i++) {
             MySqlParameter visited = bindings.get(i);
             Optional<MySqlParameter> traced = visited.isSentUnchecked() ? derived.trace(i) : Optional.empty();
             if (traced.isPresent()) {
+                // The traced type replaces all but the literal of a NULLIF(:a, literal) that the visits have found.
                 bindings.set(i, traced.get().withNullIfLiteral(visited.nullIfLiteral()));
             }
         }
@@ -140,7 +148,7 @@ final class ParameterTypeResolver {
         } else if (clause.has(0, "(")) {
             visitRow(clause, selected);
         } else if (clause.has(0, "NATURAL")) {
-            visitNaturalJoin();
+            recordNaturalJoinColumns();
         } else {
             for (Expression part : clause.from(1).split(",")) {
                 visitPartOfClause(clause, part);
@@ -152,13 +160,21 @@ final class ParameterTypeResolver {
      * A natural join compares the columns that have the same name, and any column name in the statement may be one of
      * those.
      */
-    private void visitNaturalJoin() throws SQLException {
+    private void recordNaturalJoinColumns() throws SQLException {
         for (int at = 0; at < whole.size(); at++) {
             Expression name = whole.part(at, at + 1);
             if (catalog.column(name).isPresent()) {
-                visit(name, types.forComparison(List.of(name)));
+                recordJoinColumn(name, types.forComparison(List.of(name)));
             }
         }
+    }
+
+    /**
+     * Records what a join expects of a column, because a subquery may fill a column of that name from a parameter.
+     * Visiting a bare name ends in {@code derived.addUse}.
+     */
+    private void recordJoinColumn(Expression name, MySqlParameter expected) throws SQLException {
+        visit(name, expected);
     }
 
     /** Visits one of the parts that commas separate after the clause's keyword. */
@@ -168,7 +184,7 @@ final class ParameterTypeResolver {
             visitAssignment(part.part(0, equals), part.from(equals + 1));
         } else if (clause.has(0, "USING") && part.has(0, "(") && part.has(part.size() - 1, ")")) {
             for (Expression name : OperandTypes.columns(part)) {
-                visit(name, types.forEquality(List.of(name)));
+                recordJoinColumn(name, comparisons.forEquality(List.of(name)));
             }
         } else {
             if (clause.has(0, "FROM", "JOIN", "STRAIGHT_JOIN", "UPDATE", "USING")) {
@@ -260,23 +276,25 @@ final class ParameterTypeResolver {
     /**
      * Visits the operands of a comparison. Rows, as in {@code (a, b) = (:a, :b)}, are compared column by column.
      *
-     * @param equality false if the comparison orders its operands, as {@code <} and BETWEEN do. The types differ,
-     *     because 7 may be sent as the text 7 to be equal to a text, but the text 10 is less than the text 9.
+     * @param equality false if the comparison orders its operands, as {@code <} and BETWEEN do
      */
     private void visitComparison(List<Expression> operands, boolean equality) throws SQLException {
         int width = operands.stream()
                 .mapToInt(each -> OperandTypes.columns(each).size())
                 .max()
                 .orElse(1);
-        if (width == 1) {
-            MySqlParameter expected = equality ? types.forEquality(operands) : types.forOrderedExpression(operands);
+        if (width != 1) {
+            visitComparedRows(operands, width, equality);
+        } else if (equality) {
+            visitAll(operands, comparisons.forEquality(operands));
+        } else {
             for (Expression operand : operands) {
-                boolean isOrderedParameter =
-                        !equality && operand.bareParameter().isPresent();
-                visit(operand, isOrderedParameter ? types.forOrderedParameter(operands) : expected);
+                visit(operand, comparisons.forOrder(operand, operands));
             }
-            return;
         }
+    }
+
+    private void visitComparedRows(List<Expression> operands, int width, boolean equality) throws SQLException {
         List<MySqlParameter> columns = new ArrayList<>();
         for (int i = 0; i < width; i++) {
             int index = i;
@@ -284,7 +302,7 @@ final class ParameterTypeResolver {
                     .flatMap(each ->
                             OperandTypes.columns(each).stream().skip(index).limit(1))
                     .toList();
-            columns.add(equality ? types.forEquality(column) : types.forOrderedExpression(column));
+            columns.add(equality ? comparisons.forEquality(column) : comparisons.forOrderAsShown(column));
         }
         for (Expression operand : operands) {
             visitRow(operand, columns);
@@ -321,7 +339,7 @@ final class ParameterTypeResolver {
         if (mayBeColumnName) {
             derived.addUse(part.last().name(), expected);
         }
-        MySqlParameter inner = insideOf(part, expected);
+        MySqlParameter inner = ArgumentTypes.forUnknownForm(part, expected);
         for (int at = 0; at < part.size(); at = part.after(at)) {
             if (inner.becomesInteger() && part.tokens().get(at).isName()) {
                 derived.addIntegerUse(part.tokens().get(at).name());
@@ -331,20 +349,6 @@ final class ParameterTypeResolver {
                 visit(part.part(called ? at - 1 : at, part.after(at)), inner);
             }
         }
-    }
-
-    /**
-     * Returns the type for the operands of an unknown form. A predicate such as LIKE stores no operand, and bitwise
-     * operators round their operands.
-     */
-    private static MySqlParameter insideOf(Expression form, MySqlParameter expected) {
-        if (form.contains("COLLATE")) {
-            return BuiltInFunctionTypes.STRING;
-        }
-        if (form.contains("IS", "LIKE", "REGEXP", "RLIKE", "MEMBER")) {
-            return UNKNOWN;
-        }
-        return form.contains("|", "&", "^") ? MySqlParameter.TOWARDS_INTEGER : expected.throughUnknownForm();
     }
 
     /**
@@ -426,18 +430,11 @@ final class ParameterTypeResolver {
 
     /** NULLIF tests its arguments for equality, and returns the first one if they differ. */
     private void visitNullIf(Expression first, Expression last, MySqlParameter expected) throws SQLException {
-        MySqlParameter equal = types.forEquality(List.of(first, last));
-        MySqlParameter kept =
+        MySqlParameter compared = comparisons.forEquality(List.of(first, last));
+        MySqlParameter returned =
                 types.forAlternatives(List.of(first, last), expected).through(Use.INDIRECT);
-        if (last.isLiteral()) {
-            kept = kept.withNullIfLiteral(last.tokens().get(0).source());
-        } else if (equal.type().family() == MySqlType.Family.TEXT && kept.use() != Use.TOWARDS_JSON) {
-            // The number 0 would equal any text that is no number, so numbers are sent as digits, except on their way
-            // into JSON.
-            kept = kept.withNullIfText();
-        }
-        visit(first, kept);
-        visit(last, equal);
+        visit(first, ArgumentTypes.forFirstOfNullIf(returned, compared, last));
+        visit(last, compared);
     }
 
     /**
@@ -450,15 +447,11 @@ final class ParameterTypeResolver {
         for (int i = 0; i < arguments.size(); i++) {
             Optional<MySqlParameter> known =
                     procedure ? Optional.empty() : BuiltInFunctionTypes.argument(call.name(), i);
-            boolean hasParameter = arguments.get(i).tokens().stream().anyMatch(Token::isParameter);
             // BatchSafeFunctions lists built-in functions, which need no look-up in the catalog.
             boolean mayBeStoredRoutine = known.isEmpty() && (procedure || !BatchSafeFunctions.contains(call.name()));
             List<MySqlType> declared = mayBeStoredRoutine ? catalog.parameters(call.name(), procedure) : List.of();
             if (i < declared.size()) {
-                MySqlParameter expected = new MySqlParameter(declared.get(i), Use.INDIRECT);
-                // An argument without a parameter may be a subquery's column that carries one. Of the declared type,
-                // only the danger of rounding to an integer is handed on to it.
-                visit(arguments.get(i), hasParameter ? expected : expected.throughUnknownForm());
+                visit(arguments.get(i), ArgumentTypes.forStoredRoutine(arguments.get(i), declared.get(i)));
             } else {
                 visit(arguments.get(i), known.orElse(otherwise));
             }
