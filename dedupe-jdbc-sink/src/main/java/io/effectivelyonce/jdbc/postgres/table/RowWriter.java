@@ -30,19 +30,12 @@ import java.util.stream.Collectors;
  * of the events.
  *
  * <p>Writes have the same <em>form</em> if they have the same kind, table and columns, and only those can share a
- * statement. The writes of one row always keep their order. For different rows, three questions are decided in turn:
- *
- * <ol>
- *   <li>{@link #write} decides the order between tables. Only here do foreign keys matter, because a table that refers
- *       to itself is written row by row anyway.
- *   <li>{@link #writeTable} decides the order within one table, and which rows share a statement.
- *   <li>{@link #writeAsOne} chooses a kind of statement that doesn't visibly change that order.
- * </ol>
+ * statement. The writes of one row always keep their order. For different rows, {@link #write} decides the order
+ * between tables, and {@link #writeTable} the order within one table.
  *
  * <p>A <em>step</em> is a planned write with the key of its row. A table is <em>captured</em> if change data capture
  * may read it. An <em>ordered default</em> is one whose value depends on the order of the inserts, as a sequence's
- * does. <em>Appending</em> triggers only insert into other tables, such as an audit table. Wherever {@code locked} is
- * true, the rows were read and locked before, so each write must affect exactly one row.
+ * does. <em>Appending</em> triggers only insert into other tables, such as an audit table.
  */
 final class RowWriter {
     /** Fewer rows than this aren't worth a separate round trip. */
@@ -52,7 +45,10 @@ final class RowWriter {
     private final Function<TableDefinition, RowBatching> batching;
     private final RowSqlBuilder sql;
 
-    /** Decides from earlier attempts whether a batch may assume that its rows exist; see {@link #writeAndCheck}. */
+    /**
+     * Decides from earlier attempts whether a batch may assume that its rows exist; see
+     * {@link #writeInRoundsSkippingOverwritten}.
+     */
     private final OptimisticWrites assumeRowsExist = new OptimisticWrites();
 
     /** For each table, the COPY statement for the columns that were last inserted into it. */
@@ -70,8 +66,11 @@ final class RowWriter {
     }
 
     /**
-     * Performs the planned writes, which may be for several tables.
+     * Performs the planned writes, which may be for several tables. Only here do foreign keys matter, because a table
+     * that refers to itself is written row by row anyway.
      *
+     * @param locked whether the rows were read and locked before, or are to be treated so. Each write must then affect
+     *     exactly one row, which the methods below check if {@code checksRowCount} is true.
      * @throws DatabaseException a conflict, if a write of a locked row affected no row
      */
     void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
@@ -80,7 +79,7 @@ final class RowWriter {
                 .distinct()
                 .map(batching)
                 .toList();
-        boolean allTablesKeepOrder = RowBatching.keepOrderBetween(tables);
+        boolean allTablesKeepOrder = anyKeepsOrderOrSharesDefault(tables);
         Map<String, List<WritePlanner.Step>> anyOrder = new LinkedHashMap<>();
         List<WritePlanner.Step> inEventOrder = new ArrayList<>();
         for (WritePlanner.Step step : steps) {
@@ -118,6 +117,11 @@ final class RowWriter {
         }
     }
 
+    /** Returns whether one of the tables {@link #keepsOrder}, or two take defaults from one sequence or the clock. */
+    private static boolean anyKeepsOrderOrSharesDefault(List<RowBatching> tables) {
+        return RowBatching.keepOrderBetween(tables);
+    }
+
     private static boolean needsOrderBetweenTables(TableDefinition table, boolean allTablesKeepOrder) {
         return allTablesKeepOrder || table.hasForeignKeys() || table.captured();
     }
@@ -134,12 +138,34 @@ final class RowWriter {
         return table.captured() || keepsOrder(table);
     }
 
+    /** Returns whether even the order of the events isn't enough, as for a table with a foreign key to itself. */
+    private boolean needsStatementPerRow(TableDefinition table) {
+        return batching.apply(table).rowByRow().isPresent();
+    }
+
+    /** Returns whether the server can check an upsert's values without updating the row, so that it may be skipped. */
+    private boolean maySkipOverwritten(TableDefinition table) {
+        return batching.apply(table).skipsOverwritten();
+    }
+
+    /**
+     * Writes the steps of one table in the first of four ways that applies. Take the upserts a1 b1 a2 a3 c1 of the rows
+     * a, b and c, where brackets enclose what may share a statement if there are enough rows:
+     *
+     * <pre>
+     * writeOneByOne                     a1 b1 a2 a3 c1             in the order of the events
+     * writeAdjacentTogether             [a1 b1] [a2] [a3 c1]       in the order of the events
+     * writeInRoundsSkippingOverwritten  [a1 b1 c1] [a3]            in order for each row; a2 is only checked
+     * writeInRounds                     [a1 b1 c1] [a2] [a3]       in order for each row
+     * </pre>
+     */
     private void writeTable(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
         TableDefinition table = steps.get(0).write().definition();
         target = "table " + table.sql();
-        if (batching.apply(table).rowByRow().isPresent()) {
+        if (needsStatementPerRow(table)) {
             // A trigger, a rule or row security may change the count of affected rows, which then can't be checked.
-            oneByOne(steps.stream().map(WritePlanner.Step::write).toList(), locked && table.countsRows());
+            boolean checksRowCount = locked && table.countsRows();
+            writeOneByOne(steps.stream().map(WritePlanner.Step::write).toList(), checksRowCount);
             return;
         }
         boolean usesOrderedDefault =
@@ -148,18 +174,24 @@ final class RowWriter {
         boolean mayNumberRowAgain = usesOrderedDefault
                 && steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE);
         if (needsOrderWithinTable(table) || mayNumberRowAgain) {
-            writeInOrder(steps, locked);
+            writeAdjacentTogether(steps, /* checksRowCount= */ locked);
             return;
         }
-        // Different texts can name one row, so the server compares the keys, unless the rows were found when they were
-        // locked.
-        List<WritePlanner.Step> withComparableKeys =
-                locked ? steps : KeyComparison.withComparableKeys(connection, steps);
-        if (batching.apply(table).skipsOverwritten()) {
-            writeAndCheck(OverwrittenUpserts.among(withComparableKeys), usesOrderedDefault, locked);
+        // Rows that were found when they were locked need no comparison of their keys.
+        List<WritePlanner.Step> withComparableKeys = locked ? steps : compareKeysUnlessOneForm(steps);
+        if (maySkipOverwritten(table)) {
+            writeInRoundsSkippingOverwritten(OverwrittenUpserts.among(withComparableKeys), usesOrderedDefault, locked);
         } else {
-            writeInAnyOrder(withComparableKeys, usesOrderedDefault, locked);
+            writeInRounds(withComparableKeys, usesOrderedDefault, /* checksRowCount= */ locked);
         }
+    }
+
+    /**
+     * Lets the server find keys such as 1.0 and 1.00 that name the same row. If all writes have one form, this is
+     * normally skipped: the first round is then one statement, and the server refuses an upsert that names a row twice.
+     */
+    private List<WritePlanner.Step> compareKeysUnlessOneForm(List<WritePlanner.Step> steps) throws SQLException {
+        return KeyComparison.withComparableKeys(connection, steps);
     }
 
     /**
@@ -170,13 +202,14 @@ final class RowWriter {
      * its rows. That works only if the rows exist. Otherwise the transaction is repeated, and {@link #assumeRowsExist}
      * chooses the other order for a while.
      */
-    private void writeAndCheck(OverwrittenUpserts upserts, boolean usesOrderedDefault, boolean locked)
+    private void writeInRoundsSkippingOverwritten(
+            OverwrittenUpserts upserts, boolean usesOrderedDefault, boolean locked)
             throws SQLException, DatabaseException {
         if (!locked && assumeRowsExist.isDue(upserts.overwritten().size())) {
             assumeRowsExist.run(() -> checkOverwritten(upserts.overwritten()));
-            writeInAnyOrder(upserts.written(), usesOrderedDefault, locked);
+            writeInRounds(upserts.written(), usesOrderedDefault, /* checksRowCount= */ locked);
         } else {
-            writeInAnyOrder(upserts.written(), usesOrderedDefault, locked);
+            writeInRounds(upserts.written(), usesOrderedDefault, /* checksRowCount= */ locked);
             checkOverwritten(upserts.overwritten());
         }
     }
@@ -198,55 +231,55 @@ final class RowWriter {
      *
      * @param usesOrderedDefault whether new rows take numbers from a sequence
      */
-    private void writeInAnyOrder(List<WritePlanner.Step> steps, boolean usesOrderedDefault, boolean locked)
+    private void writeInRounds(List<WritePlanner.Step> steps, boolean usesOrderedDefault, boolean checksRowCount)
             throws SQLException, DatabaseException {
         List<List<WritePlanner.Step>> rounds = DistinctKeyBatches.of(steps, RowWriter::rowKeyOrNull);
         int round = 0;
         if (usesOrderedDefault) {
             // Only the first write of each key has to keep its order, because only a new row takes a number from a
             // sequence.
-            writeInOrder(rounds.get(0), locked);
+            writeAdjacentTogether(rounds.get(0), checksRowCount);
             round = 1;
         }
         // Rounds only get smaller, so once a later round is too small, the rest is written one by one.
         while (round < rounds.size() && (round == 0 || rounds.get(round).size() >= MIN_COMBINED_ROWS)) {
-            writeRound(rounds.get(round), locked);
+            writeRound(rounds.get(round), checksRowCount);
             round++;
         }
-        oneByOne(
+        writeOneByOne(
                 rounds.subList(round, rounds.size()).stream()
                         .flatMap(List::stream)
                         .map(WritePlanner.Step::write)
                         .toList(),
-                locked);
+                checksRowCount);
     }
 
     /**
      * Combines only adjacent writes with the same kind and columns, so that the server sees the rows in the order of
      * the events.
      */
-    private void writeInOrder(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
+    private void writeAdjacentTogether(List<WritePlanner.Step> steps, boolean checksRowCount)
+            throws SQLException, DatabaseException {
         List<RowWrite> single = new ArrayList<>();
         for (List<WritePlanner.Step> run :
                 DistinctKeyBatches.inOrder(steps, WritePlanner.Step::hasFormOf, RowWriter::rowKeyOrNull)) {
             List<RowWrite> writes = run.stream().map(WritePlanner.Step::write).toList();
-            if (isShortPartOfBatch(writes.size(), steps.size())) {
+            if (isTooShortToCombine(writes.size(), steps.size())) {
                 single.addAll(writes);
             } else {
-                oneByOne(single, locked);
+                writeOneByOne(single, checksRowCount);
                 single.clear();
-                writeAsOne(writes, locked);
+                writeSameForm(writes, checksRowCount);
             }
         }
-        oneByOne(single, locked);
+        writeOneByOne(single, checksRowCount);
     }
 
     /**
-     * Returns true for a run of 3 among 20 writes, but false for 3 among 3. If all writes have one form, nobody may
-     * have checked whether two keys such as 1.0 and 1.00 name the same row. They must then share a statement, because
-     * the server refuses an upsert that names a row twice.
+     * Returns true for a run of 3 among 20 writes, but false for 3 among 3. A run that has all the writes is always
+     * combined, because {@link #compareKeysUnlessOneForm} relies on such a first round being one statement.
      */
-    private static boolean isShortPartOfBatch(int runSize, int batchSize) {
+    private static boolean isTooShortToCombine(int runSize, int batchSize) {
         return runSize < Math.min(MIN_COMBINED_ROWS, batchSize);
     }
 
@@ -258,12 +291,13 @@ final class RowWriter {
     /**
      * Writes different rows with one statement for each form. Plain inserts keep their order, and the rest is sorted.
      */
-    private void writeRound(List<WritePlanner.Step> round, boolean locked) throws SQLException, DatabaseException {
+    private void writeRound(List<WritePlanner.Step> round, boolean checksRowCount)
+            throws SQLException, DatabaseException {
         Map<Form, List<RowWrite>> byForm = new LinkedHashMap<>();
         round.forEach(step -> byForm.computeIfAbsent(step.write().form(), first -> new ArrayList<>())
                 .add(step.write()));
         for (List<RowWrite> writes : byForm.values()) {
-            writeAsOne(writes.get(0).kind() == Kind.INSERT ? writes : sorted(writes), locked);
+            writeSameForm(writes.get(0).kind() == Kind.INSERT ? writes : sorted(writes), checksRowCount);
         }
     }
 
@@ -275,7 +309,7 @@ final class RowWriter {
         target = "table " + steps.get(0).write().definition().sql();
         List<RowWrite> inserts =
                 steps.stream().map(step -> step.write().asInsert()).toList();
-        writeAsOne(inserts.get(0).definition().captured() ? inserts : sorted(inserts), /* locked= */ false);
+        writeSameForm(inserts.get(0).definition().captured() ? inserts : sorted(inserts), /* checksRowCount= */ false);
     }
 
     /** Discards the prepared COPY statements, because the tables may have been altered. */
@@ -292,12 +326,13 @@ final class RowWriter {
         return copyStatements.get(table).statement();
     }
 
-    private void writeAsOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
+    /** Writes different rows of one form with one statement or COPY, unless that would visibly change their order. */
+    private void writeSameForm(List<RowWrite> writes, boolean checksRowCount) throws SQLException, DatabaseException {
         RowWrite first = writes.get(0);
         TableDefinition table = first.definition();
         if (needsOrderWithinTable(table) && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
             // In a multi-row UPDATE or DELETE, the join plan would decide the order of the writes.
-            executeOneStatementPerRow(writes, locked);
+            executeOneStatementPerRow(writes, checksRowCount);
             return;
         }
         boolean copyWouldVisiblyReorder = wouldCopyVisiblyReorder(table);
@@ -311,7 +346,7 @@ final class RowWriter {
             return;
         }
         int affected = Sql.execute(connection, text, SqlFragments.arguments(connection, writes, RowWrite::textValues));
-        checkAffected(locked, first, writes.size(), affected);
+        checkAffected(checksRowCount, first, writes.size(), affected);
     }
 
     /** COPY buffers the rows of each partition, so change data capture and triggers would see them in another order. */
@@ -330,14 +365,14 @@ final class RowWriter {
     }
 
     /** Runs one statement for each write, in the given order. Adjacent writes of one form share a round trip. */
-    private void oneByOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
+    private void writeOneByOne(List<RowWrite> writes, boolean checksRowCount) throws SQLException, DatabaseException {
         for (List<RowWrite> run : DistinctKeyBatches.inOrder(
                 writes, (one, next) -> one.form().equals(next.form()), /* key= */ write -> null)) {
-            executeOneStatementPerRow(run, locked);
+            executeOneStatementPerRow(run, checksRowCount);
         }
     }
 
-    private void executeOneStatementPerRow(List<RowWrite> writes, boolean locked)
+    private void executeOneStatementPerRow(List<RowWrite> writes, boolean checksRowCount)
             throws SQLException, DatabaseException {
         RowWrite first = writes.get(0);
         try (PreparedStatement statement = connection.prepareStatement(sql.of(first))) {
@@ -346,13 +381,14 @@ final class RowWriter {
                 statement.addBatch();
             }
             for (int affected : statement.executeBatch()) {
-                checkAffected(locked, first, 1, affected);
+                checkAffected(checksRowCount, first, 1, affected);
             }
         }
     }
 
-    private void checkAffected(boolean locked, RowWrite write, int expected, int affected) throws DatabaseException {
-        boolean mustAffectEveryRow = locked && write.setsAnyColumn();
+    private void checkAffected(boolean checksRowCount, RowWrite write, int expected, int affected)
+            throws DatabaseException {
+        boolean mustAffectEveryRow = checksRowCount && write.setsAnyColumn();
         if (mustAffectEveryRow && affected != expected) {
             throw new RepeatException(RepeatReason.ROW_CHANGED, target);
         }
