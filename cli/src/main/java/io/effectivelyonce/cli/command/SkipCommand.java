@@ -34,11 +34,13 @@ import picocli.CommandLine.Option;
  * CLI first writes those itself. An earlier record that can't be written is an obstacle, and must be skipped first.
  *
  * <p>A task <i>resumes</i> at the offset that Kafka has committed, or at the one that the sink has stored in its
- * database if that is lower. Where Kafka has no usable offset, {@code auto.offset.reset} decides. The <i>plan</i> says
- * what the other records would do when the tasks read them from there, and an unsafe plan needs --force.
+ * database if that is lower. Where it has no offset that the partition still contains, {@code auto.offset.reset}
+ * decides. The <i>plan</i> says what the other records would do when the tasks read them from there, and an unsafe plan
+ * needs --force.
  *
  * <p>For example, a task has failed at 41, Kafka has committed 38, and the restored database has 35. The task would
  * resume at 35, so the CLI stops the connector, writes what the target lacks of 35 to 40, and moves the offset to 42.
+ * If both offsets are 42 already, as after an interrupted skip, it only resumes the connector.
  *
  * <p>Only {@link #carryOut} changes anything. Fields and methods that aren't declared here come from
  * {@link AbstractRepairCommand}, whose {@code steps} run the sink's task on this machine.
@@ -85,24 +87,29 @@ final class SkipCommand extends AbstractRepairCommand {
         List<RecordPosition> failedRecords = FailedRecords.of(sink, kafkaOffsets, partitionRanges);
         RecordEvidence record = chooseAndPrintRecord(evidence, failedRecords);
         RecordPosition position = record.position();
+
         // An earlier run may have moved the offset. If the sink also runs, no task restarts, and nothing is read again.
-        boolean needsNoRestart =
+        boolean isRunningPastRecord =
                 isCommittedInKafka(position) && !sink.connector().isStandingStill();
         SinkOffsets resumeOffsets =
-                needsNoRestart ? kafkaOffsets : loweredToStoredOffsets(kafkaOffsets, partitionRanges);
-        List<OffsetRange> readAfterRestart = needsNoRestart ? List.of() : partitionRanges;
+                isRunningPastRecord ? kafkaOffsets : loweredToStoredOffsets(kafkaOffsets, partitionRanges);
+        List<OffsetRange> readAfterRestart = isRunningPastRecord ? List.of() : partitionRanges;
 
-        // Unlike isCommittedInKafka, this is false if a restarted task would go back to the offset in the database.
-        boolean resumesPastRecord = resumeOffsets.of(position) == ReadState.COMMITTED_PAST;
-        SinkOffsets plannedOffsets = resumeOffsets;
+        // This alone decides whether the offset must be moved, or the connector only resumed.
+        boolean resumesPastRecord = isPast(resumeOffsets, position);
         if (!resumesPastRecord) {
-            plannedOffsets = checkSkipAndApplyOffsetReset(
+            resumeOffsets = checkSkipAndApplyOffsetReset(
                     record, failedRecords, resumeOffsets, rangeOf(position, partitionRanges));
         }
-        ReplayPlan plan = printPlanUnlessBlocked(evidence.withOffsets(plannedOffsets), position, readAfterRestart);
+        ReplayPlan plan = printPlanUnlessBlocked(evidence.withOffsets(resumeOffsets), position, readAfterRestart);
+        return skipIfConfirmed(record, plan, partitionRanges, resumesPastRecord);
+    }
 
+    /** Returns the exit code. */
+    private int skipIfConfirmed(
+            RecordEvidence record, ReplayPlan plan, List<OffsetRange> partitionRanges, boolean resumesPastRecord) {
         if (givenRecord.isEmpty()) {
-            return printCommandToSkip(position, plan);
+            return printCommandToSkip(record.position(), plan);
         }
         requireSafe(plan);
         String action = resumesPastRecord
@@ -116,7 +123,11 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     private boolean isCommittedInKafka(RecordPosition position) {
-        return kafkaOffsets.of(position) == ReadState.COMMITTED_PAST;
+        return isPast(kafkaOffsets, position);
+    }
+
+    private static boolean isPast(SinkOffsets offsets, RecordPosition position) {
+        return offsets.of(position) == ReadState.COMMITTED_PAST;
     }
 
     private void refuseIfTopicsCollide() {
@@ -183,10 +194,7 @@ final class SkipCommand extends AbstractRepairCommand {
         return record;
     }
 
-    /**
-     * Checks that the record may be skipped. Returns the given offsets, unless {@code auto.offset.reset} makes the task
-     * begin elsewhere than at the start of the topic; the task is then assumed to begin at the record.
-     */
+    /** Refuses if the record must not be skipped, and otherwise returns the offsets at which the plan begins. */
     private SinkOffsets checkSkipAndApplyOffsetReset(
             RecordEvidence record,
             List<RecordPosition> failedRecords,
@@ -196,7 +204,7 @@ final class SkipCommand extends AbstractRepairCommand {
         if (!blocksSkipOfFailedRecord(record, failedRecords)) {
             requireAmong(failedRecords, position);
         }
-        SinkOffsets assumed = offsets.usesOffsetReset(partitionRange)
+        SinkOffsets assumed = hasNoUsableOffset(offsets, partitionRange)
                 ? assumeOffsetAfterReset(offsets, partitionRange, position, failedRecords.contains(position))
                 : offsets;
         if (failedRecords.isEmpty() && !force) {
@@ -205,13 +213,57 @@ final class SkipCommand extends AbstractRepairCommand {
         return assumed;
     }
 
+    /** Returns whether the partition has no offset, or one outside of its range, so that auto.offset.reset applies. */
+    private static boolean hasNoUsableOffset(SinkOffsets offsets, OffsetRange partitionRange) {
+        return offsets.usesOffsetReset(partitionRange);
+    }
+
+    /**
+     * Returns whether the partition has no usable offset, and {@code auto.offset.reset} isn't {@code earliest}. The CLI
+     * then can't know which earlier records the task was meant to read, so it plans and writes none.
+     */
+    private static boolean resetsToOtherThanEarliest(SinkOffsets offsets, OffsetRange partitionRange) {
+        return offsets.skipsRecords(partitionRange);
+    }
+
+    /** With {@code earliest}, this returns the offsets unchanged, and otherwise they begin at the record. */
+    private SinkOffsets assumeOffsetAfterReset(
+            SinkOffsets offsets, OffsetRange partitionRange, RecordPosition position, boolean failedThere) {
+        if (sink.offsetReset().isEmpty()) {
+            throw CommandException.usage(connector + " has no offset in " + position.partition()
+                    + ", so the worker's auto.offset.reset says where it begins; give --worker-config");
+        }
+        if (!resetsToOtherThanEarliest(offsets, partitionRange)) {
+            return offsets;
+        }
+        String situation = connector + " has no offset in " + position.partition() + ", and auto.offset.reset is "
+                + offsets.reset();
+        if (!failedThere && !force) {
+            throw CommandException.refused("nothing was changed: " + situation
+                    + ", so it may never read this record. To let it read all that follow, add --force");
+        }
+        report.message(
+                situation + ", so no earlier record is written. For those that came since its start, use replay.");
+        return offsets.committedAt(position);
+    }
+
+    /** Returns the start that {@link #assumeOffsetAfterReset} has planned with, but from the offsets after the stop. */
+    private static long firstOffsetToWrite(SinkOffsets offsets, OffsetRange partitionRange, RecordPosition skipped) {
+        return resetsToOtherThanEarliest(offsets, partitionRange) ? skipped.offset() : offsets.start(partitionRange);
+    }
+
     /**
      * Returns whether the record precedes a failed one, and would stop the task too. A converter can fail on a later
      * record of a batch before the task has seen the record that it would reject.
      */
     private boolean blocksSkipOfFailedRecord(RecordEvidence record, List<RecordPosition> failedRecords) {
         return failedRecords.stream().anyMatch(failed -> isBefore(record.position(), failed))
-                && EarlierRecord.of(record, sink.settings()).isRejectedByWorker();
+                && isObstacleOnWorkerToo(record);
+    }
+
+    /** Returns true for every obstacle except an unreadable record, which the worker may be able to read. */
+    private boolean isObstacleOnWorkerToo(RecordEvidence record) {
+        return EarlierRecord.of(record, sink.settings()).isRejectedByWorker();
     }
 
     private static boolean isBefore(RecordPosition one, RecordPosition other) {
@@ -263,49 +315,24 @@ final class SkipCommand extends AbstractRepairCommand {
      */
     private EarlierRecord stepFor(RecordEvidence record) {
         EarlierRecord step = EarlierRecord.of(record, sink.settings());
-        // If the worker has dropped the record and would do so again, only the database's offset has stayed behind.
+        boolean isUnreadableHere = step == EarlierRecord.UNREADABLE;
+        // Such a record is no obstacle if the worker has dropped it, and only the database's offset has stayed behind.
         // The plan still asks for --force, in case the record is unreadable only on this machine.
-        boolean wasDropped = step == EarlierRecord.UNREADABLE
-                && workerWouldTolerateUnreadable(record)
-                && isCommittedInKafka(record.position());
+        boolean wasDropped = isUnreadableHere && workerWouldDropAgain(record) && isCommittedInKafka(record.position());
         return wasDropped ? EarlierRecord.NOTHING_TO_WRITE : step;
     }
 
     /**
-     * A record that this machine can't read has this effect if it isn't waiting for its first reading, the sink
-     * tolerates errors, and the record has neither a dead letter nor a decision.
+     * Returns true for an unreadable record if the sink has read it before and tolerates errors, and the record has
+     * neither a dead letter nor an operator's decision.
      */
-    private static boolean workerWouldTolerateUnreadable(RecordEvidence record) {
+    private static boolean workerWouldDropAgain(RecordEvidence record) {
         return ReplayEffect.of(record) == ReplayEffect.UNREADABLE;
     }
 
     private CommandException blockedBy(RecordEvidence earlier, String obstacle) {
         return CommandException.refused("the earlier record " + earlier.position() + " can't be written either: "
                 + obstacle + ": effectively-once skip " + connector + " --record " + earlier.position());
-    }
-
-    /**
-     * A task without a committed offset began where {@code auto.offset.reset} says. Unless that is the start of the
-     * topic, the CLI can't know which earlier records the task was meant to read, so it assumes none.
-     */
-    private SinkOffsets assumeOffsetAfterReset(
-            SinkOffsets offsets, OffsetRange partitionRange, RecordPosition position, boolean failedThere) {
-        if (sink.offsetReset().isEmpty()) {
-            throw CommandException.usage(connector + " has no offset in " + position.partition()
-                    + ", so the worker's auto.offset.reset says where it begins; give --worker-config");
-        }
-        if (!offsets.skipsRecords(partitionRange)) {
-            return offsets;
-        }
-        String situation = connector + " has no offset in " + position.partition() + ", and auto.offset.reset is "
-                + offsets.reset();
-        if (!failedThere && !force) {
-            throw CommandException.refused("nothing was changed: " + situation
-                    + ", so it may never read this record. To let it read all that follow, add --force");
-        }
-        report.message(
-                situation + ", so no earlier record is written. For those that came since its start, use replay.");
-        return offsets.committedAt(position);
     }
 
     /** Returns the ranges that the sink will read when it resumes, without the skipped record. */
@@ -355,14 +382,13 @@ final class SkipCommand extends AbstractRepairCommand {
         RecordPosition position = record.position();
         // The offsets are read again, because the tasks may have committed until they stopped.
         SinkEvidence stopped = new SinkEvidence(sink);
-        SinkOffsets offsetsAtStop = loweredToStoredOffsets(stopped.offsets(), partitionRanges);
-        if (offsetsAtStop.of(position) == ReadState.COMMITTED_PAST) {
+        SinkOffsets resumeOffsets = loweredToStoredOffsets(stopped.offsets(), partitionRanges);
+        if (isPast(resumeOffsets, position)) {
             return;
         }
-        SinkEvidence evidence = stopped.withOffsets(offsetsAtStop);
+        SinkEvidence evidence = stopped.withOffsets(resumeOffsets);
         OffsetRange partitionRange = rangeOf(position, partitionRanges);
-        long first =
-                offsetsAtStop.skipsRecords(partitionRange) ? position.offset() : offsetsAtStop.start(partitionRange);
+        long first = firstOffsetToWrite(resumeOffsets, partitionRange, position);
         for (long from = first; from < position.offset(); from += WRITTEN_AT_ONCE) {
             List<ConsumerRecord<byte[], byte[]>> earlier = new ArrayList<>();
             OffsetRange part =
