@@ -91,11 +91,11 @@ public record Judgement(RecordState state, String why, Gap gap) {
      */
     private static Optional<Judgement> byClaimOrVersion(RecordEvidence record) {
         // Both look for a dismissal at the time of the claim. The second also allows for clocks that differ.
-        Optional<Decision> certainDismissal = record.dismissalOfClaim();
+        Optional<Decision> certainDismissal = ClaimDismissal.certain(record);
         if (certainDismissal.isPresent()) {
             return is(RecordState.DISMISSED, certainDismissal.get().toString());
         }
-        Optional<Decision> possibleDismissal = record.dismissalWithin(RecordEvidence.CLOCK_SKEW);
+        Optional<Decision> possibleDismissal = ClaimDismissal.possible(record);
         if (possibleDismissal.isPresent()) {
             return is(
                     RecordState.CANNOT_KNOW, "its claim may stand for the record that was " + possibleDismissal.get());
@@ -115,12 +115,15 @@ public record Judgement(RecordState state, String why, Gap gap) {
     /** The dead letter says that the service may have carried out the request, and the target doesn't deny it. */
     private static Optional<Judgement> byDeadLetterWithDoubt(RecordEvidence record) {
         Optional<String> reason = reasonOfCurrentDeadLetter(record);
-        return reason.isPresent() && record.mayBeDelivered() ? inDoubt(record, reason.get()) : Optional.empty();
+        return reason.isPresent() && record.history().mayBeDelivered()
+                ? inDoubt(record, reason.get())
+                : Optional.empty();
     }
 
     /** The CLI began to write the record and didn't finish, and the target can't show how far it got. */
     private static Optional<Judgement> byInterruptedWrite(RecordEvidence record) {
-        return record.unresolvedWrite()
+        return record.history()
+                .unresolvedWrite()
                 .flatMap(write -> is(RecordState.CANNOT_KNOW, write + "; run that command again"));
     }
 
@@ -130,7 +133,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
 
     /** A dead letter stops counting once a write, a dismissal or a replay with an unknown result has followed it. */
     private static Optional<String> reasonOfCurrentDeadLetter(RecordEvidence record) {
-        return record.isRejected() ? record.rejection().map(Rejection::reason) : Optional.empty();
+        return record.history().isRejected() ? record.rejection().map(Rejection::reason) : Optional.empty();
     }
 
     /**
@@ -139,7 +142,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
      */
     private static Optional<Judgement> byReplayWithoutTrace(RecordEvidence record) {
         Optional<Decision> replay = record.last(Decision::finished).filter(last -> last.kind() == Kind.REPLAYED);
-        if (replay.isPresent() && !record.targetCovers(replay.get())) {
+        if (replay.isPresent() && !record.history().targetCovers(replay.get())) {
             return is(
                     RecordState.CANNOT_KNOW,
                     "it was " + replay.get() + ", and " + record.target().reason());
@@ -192,7 +195,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
      */
     private static Judgement ofCommittedPast(RecordEvidence record) {
         String shown = record.target().reason();
-        Optional<Decision> skip = record.skipWithoutEffect();
+        Optional<Decision> skip = record.history().skipWithoutEffect();
         if (skip.isPresent()) {
             return new Judgement(RecordState.NOT_APPLIED, skip.get().toString(), Gap.MISSING);
         }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.evidence;
 
+import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.evidence.Candidate.Among;
 import io.effectivelyonce.cli.evidence.LaterRecord.Order;
 import io.effectivelyonce.cli.kafka.OffsetRange;
@@ -105,7 +106,7 @@ final class LaterRecordSearch {
         if (!overwrites && !rowLacksVersion) {
             return false;
         }
-        // RepairAdvice warns of writing such a record before the sink has committed past it. That doesn't apply if the
+        // WriteRisk warns of writing such a record before the sink has committed past it. That doesn't apply if the
         // row merely lacks a version: the record gives it one, so that earlier records can't undo it.
         record.context().overwrites = overwrites;
         Set<Object> overwritten =
@@ -161,12 +162,23 @@ final class LaterRecordSearch {
         return finished;
     }
 
+    /**
+     * Our sink remembers the deletes that it has made, so an absent row shows that no later record has written or
+     * deleted the row, unless another sink was running. A converter's error doesn't show which sink that was, and is
+     * taken for ours.
+     */
+    private static boolean rememberedDeletesRuleOutUndoing(RecordEvidence record) {
+        boolean wasRejectedByAnotherSink =
+                record.rejection().filter(Rejection::isByAnotherSink).isPresent();
+        return !record.context().overwrites && record.rowIsAbsent() && !wasRejectedByAnotherSink;
+    }
+
     private void search(List<OffsetRange> ranges) {
         Map<TopicPartition, Long> starts = OffsetRange.starts(ranges);
         for (Candidate each : candidates) {
             long firstKept = starts.getOrDefault(each.partition(), Long.MAX_VALUE);
             boolean followingRecordsExpired = each.offset() + 1 < firstKept;
-            if (followingRecordsExpired && each.record().mayUndoRemovedRecord()) {
+            if (followingRecordsExpired && !rememberedDeletesRuleOutUndoing(each.record())) {
                 each.recordAsLater(LaterRecord.EXPIRED);
             }
         }

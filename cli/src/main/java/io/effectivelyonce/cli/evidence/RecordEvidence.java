@@ -10,43 +10,21 @@ import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.SinkOffsets.ReadState;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
  * The evidence about one record in one sink: what the target shows, the record's dead letter, the operators' decisions
- * about it, and whether its offset is committed. {@link Judgement}, {@link ReplayEffect} and {@link RepairAdvice} draw
- * the conclusions.
+ * about it, and whether its offset is committed. This class only answers single questions. {@link Judgement} weighs the
+ * answers against each other, and returns the record's {@link #state}.
  *
- * <p>A claim is the row in which a sink stores the id of an applied event, under the sink's consumer name. A dismissal
- * writes a claim too, but has no effect. The CLI stores each decision before it acts, and again as finished afterwards,
- * so an unfinished decision was interrupted. A decision that {@code lacksDetails} was stored by version 0.2.0, without
- * an event id, a consumer name or the time of a claim.
- *
- * <p>The kinds of decision that <em>write</em> the record to the target are {@code REDRIVEN}, {@code CORRECTED} and
- * {@code REAPPLIED}, which may first remove the claim. {@code SKIPPED} moves the sink past the record, and
- * {@code REPLAYED} makes the sink read it again.
- *
- * <p>The target's {@link Finding} is one of these:
- *
- * <ul>
- *   <li>The record would be dropped: the target has the event ({@code APPLIED}), its version with other contents
- *       ({@code OTHER_CONTENT}) or a newer version ({@code SUPERSEDED}), or lacks the document that the record deletes
- *       ({@code DELETED}).
- *   <li>The effect is lacking: the target itself shows that ({@code ABSENT}), the event has no claim
- *       ({@code NOT_APPLIED}), the document is missing but may have been deleted ({@code ABSENT_OR_DELETED}), or it has
- *       the same version with other contents, which the record would replace ({@code REPLACEABLE}).
- *   <li>A request was sent, and its result is unknown ({@code IN_DOUBT}).
- *   <li>The target can't tell: the record is older than all claims ({@code UNCOVERED}) or too old for the sink
- *       ({@code TOO_OLD}, {@code STOPS_TASK}), or the sink records nothing ({@code REPEATABLE}, {@code OVERWRITES},
- *       {@code UNPROTECTED}).
- *   <li>The sink can't read the record ({@code INVALID}), or filters it out ({@code FILTERED}).
- * </ul>
+ * <p>A <em>claim</em> is the row in which a sink stores the id of an applied event, under the sink's consumer name. A
+ * <em>decision</em> is an operator's write, dismissal, skip or replay of the record. The CLI stores it before it acts,
+ * and again as finished afterwards, so an unfinished decision was interrupted. A dismissal writes a claim too, but has
+ * no effect.
  *
  * @param inKafka is empty if only the id of the event is left, because Kafka has removed its record. The methods that
  *     need it then throw
@@ -56,6 +34,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * @param rejection the summary of the record's dead letters, if it has any
  * @param readState where the record stands in relation to the sink's committed offset. {@code STARTING} means that the
  *     sink reads from the beginning and has committed nothing, and {@code EXPIRED} that Kafka has removed the record
+ * @param context what other records and earlier configurations add to the evidence
  */
 public record RecordEvidence(
         SinkEvidence sink,
@@ -66,48 +45,7 @@ public record RecordEvidence(
         List<Decision> decisions,
         Optional<Rejection> rejection,
         ReadState readState,
-        Context context) {
-
-    /**
-     * What other records and earlier configurations add to a record's evidence. A command sets only the fields that it
-     * needs, so the record's state can change until the command has run its comparisons and searches. The search for a
-     * later record reads {@link #unversionedRow}, and so must run after that is set.
-     */
-    static final class Context {
-        /** This is set at creation if an earlier configuration explains why the target lacks the effect. */
-        Optional<Judgement> byConfigHistory = Optional.empty();
-
-        /** {@link SharedIdComparison} sets this if an earlier record has the same event id. */
-        Optional<Judgement> bySharedId = Optional.empty();
-
-        /** {@link SharedIdComparison} sets this if that earlier record can have made the claim. */
-        boolean comparedWithFirst;
-
-        /** {@link SharedVersionComparison} sets this if an earlier change of the row has the same version. */
-        Optional<Judgement> bySharedVersion = Optional.empty();
-
-        /**
-         * {@link UnversionedRow} sets this before a repair, if the sink compares versions but none protects the
-         * record's row: the row has no version ({@code OVERWRITTEN}), or is absent with no remembered delete
-         * ({@code INSERTED}).
-         */
-        Optional<UnversionedRow> unversionedRow = Optional.empty();
-
-        /** {@link LaterRecordSearch} sets this for a record whose order among the records of its key matters. */
-        boolean overwrites;
-
-        /** {@link LaterRecordSearch} sets this to the later record that this record would undo. */
-        Optional<LaterRecord> later = Optional.empty();
-    }
-
-    /** The database's clock may differ this much from the clock of the operator who dismissed a record. */
-    static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
-
-    /** A claim that follows a dismissal within this time is taken to be that dismissal's. */
-    private static final Duration SAME_MOMENT = Duration.ofSeconds(2);
-
-    /** An interrupted dismissal may have written its claim up to this long after the decision was stored. */
-    private static final Duration LONGEST_DISMISSAL = CLOCK_SKEW.multipliedBy(10);
+        RecordContext context) {
 
     /** Collects the evidence for a record, with the value that an operator has given it in place of the topic's. */
     static RecordEvidence of(SinkEvidence sink, InspectedRecord original, Optional<byte[]> correction) {
@@ -121,7 +59,7 @@ public record RecordEvidence(
         Optional<String> fingerprint =
                 needsFingerprint ? Optional.of(DeadLetter.fingerprint(original.raw())) : Optional.empty();
         Optional<String> id = original.id().or(corrected::id);
-        Context context = new Context();
+        RecordContext context = new RecordContext();
         context.byConfigHistory = sink.source().configHistory().judge(original, sink.offsets());
         if (sink.offsets().of(original.position()) == ReadState.COMMITTED_PAST
                 && fingerprint.flatMap(sink.queue()::rejection).isEmpty()) {
@@ -199,14 +137,20 @@ public record RecordEvidence(
      */
     boolean isUnread() {
         // If the sink's table has rows, but only younger ones than the record, the sink has run and lost its offsets.
-        boolean hasRunBefore = shows(Finding.UNCOVERED) && target.at().isPresent();
+        boolean hasRunBefore = isOlderThanAllClaims() && target.at().isPresent();
         return readState == ReadState.UNCOMMITTED || (readState == ReadState.STARTING && !hasRunBefore);
     }
 
     // What the target shows.
 
+    /** Tests what the target alone shows. The record's {@link #state} also weighs the rest of the evidence. */
     boolean shows(Finding finding) {
         return target.finding() == finding;
+    }
+
+    /** Returns whether the sink's table lacks the event id, and has no row that is as old as the record. */
+    boolean isOlderThanAllClaims() {
+        return shows(Finding.UNCOVERED);
     }
 
     /** Returns whether the sink's table has a claim or a completed delivery for the event. */
@@ -231,12 +175,7 @@ public record RecordEvidence(
 
     /** Returns whether the sink would drop the record as a duplicate or as stale if the CLI wrote it now. */
     public boolean wouldBeDropped() {
-        return hasEventOrItsVersion(target.finding()) || shows(Finding.DELETED);
-    }
-
-    /** A newer version counts too, so the findings are APPLIED, OTHER_CONTENT and SUPERSEDED. */
-    private static boolean hasEventOrItsVersion(Finding finding) {
-        return finding.isDone();
+        return Findings.dropsRecord(target.finding());
     }
 
     /** Returns the error with which the sink would reject {@link #recordToWrite} as invalid. */
@@ -246,50 +185,30 @@ public record RecordEvidence(
 
     /** Returns whether the target would take the record although a later one has written or deleted its document. */
     boolean mayPassVersionCheck() {
-        return shows(Finding.ABSENT_OR_DELETED) || shows(Finding.REPLACEABLE);
+        return Findings.mayPassVersionCheck(target.finding());
     }
 
     /** Returns whether the record's row has no version, or was deleted by a later record that has left none. */
     boolean lacksVersionInTarget() {
-        return rowHasNoVersion() || (rowIsAbsent() && context.later.isPresent());
+        boolean rowHasNoVersion = context.unversionedRow.equals(Optional.of(UnversionedRow.OVERWRITTEN));
+        return rowHasNoVersion || (rowIsAbsent() && context.later.isPresent());
     }
 
-    private boolean rowHasNoVersion() {
-        return context.unversionedRow.equals(Optional.of(UnversionedRow.OVERWRITTEN));
-    }
-
-    private boolean rowIsAbsent() {
+    /** Returns whether the sink compares versions, but has neither the record's row nor a remembered delete of it. */
+    boolean rowIsAbsent() {
         return context.unversionedRow.equals(Optional.of(UnversionedRow.INSERTED));
-    }
-
-    /**
-     * Returns whether the record may undo a later one that Kafka has removed. Our sink remembers the deletes that it
-     * has made, so an absent row counts only if another sink has rejected the record. A converter's error doesn't show
-     * which sink was running, and is taken for ours.
-     */
-    boolean mayUndoRemovedRecord() {
-        boolean wasRejectedByAnotherSink =
-                rejection.filter(Rejection::isByAnotherSink).isPresent();
-        return context.overwrites || !rowIsAbsent() || wasRejectedByAnotherSink;
     }
 
     /** Returns whether the target would show nothing even if the record had had its effect. */
     boolean targetIsSilent() {
-        return switch (target.finding()) {
-            // The target has the event, a version of its row or document, or an attempt to send it.
-            case APPLIED, OTHER_CONTENT, REPLACEABLE, SUPERSEDED, IN_DOUBT -> false;
-            // The target was searched for the claim or the document, and lacks it.
-            case NOT_APPLIED, ABSENT, ABSENT_OR_DELETED, DELETED -> false;
-            // The sink doesn't write the record, so only a claim could show an earlier effect.
-            case INVALID, FILTERED -> consumerName().isEmpty();
-            // The record is older than all claims, or too old for the sink.
-            case UNCOVERED, TOO_OLD, STOPS_TASK -> true;
-            // The sink records nothing.
-            case REPEATABLE, OVERWRITES, UNPROTECTED -> true;
-        };
+        return Findings.hidesEffect(target.finding(), this::consumerName);
     }
 
     // What the decisions and the dead letter show.
+
+    RecordHistory history() {
+        return new RecordHistory(this);
+    }
 
     Optional<Decision> last(Predicate<Decision> condition) {
         return decisions.stream().filter(condition).reduce((first, second) -> second);
@@ -314,56 +233,6 @@ public record RecordEvidence(
     }
 
     /**
-     * Returns whether the target would show an effect that followed the decision. It would not after a change of the
-     * ids or consumer.
-     */
-    boolean targetCovers(Decision decision) {
-        return !targetIsSilent() && (decision.lacksDetails() || hasIdAndConsumerOf(decision));
-    }
-
-    private boolean hasIdAndConsumerOf(Decision decision) {
-        return decision.eventId().equals(id) && decision.consumerName().equals(consumerName());
-    }
-
-    /**
-     * Returns whether the record had another event id when it was rejected or written. It may have had its effect under
-     * that id.
-     */
-    boolean hadAnotherId() {
-        if (consumerName().isEmpty()) {
-            return false;
-        }
-        // A dead letter's message gives an id only up to its first ": ", so the beginnings are compared.
-        String today = id.orElseThrow() + ": ";
-        boolean wasRejectedUnderAnotherId = rejection
-                .flatMap(Rejection::eventId)
-                .filter(then -> !today.startsWith(then + ": "))
-                .isPresent();
-        return wasRejectedUnderAnotherId || hasDecision(this::wroteUnderAnotherId);
-    }
-
-    private boolean wroteUnderAnotherId(Decision decision) {
-        return decision.kind().writes()
-                && !decision.lacksDetails()
-                && !decision.eventId().equals(id);
-    }
-
-    /**
-     * Returns an interrupted write whose result is unknown, because the target records nothing or the CLI had removed
-     * the claim.
-     */
-    Optional<Decision> unresolvedWrite() {
-        return last(decision -> decision.kind().writes() || decision.isFinishedWriteOrDismissal())
-                .filter(write -> !write.finished())
-                .filter(write -> !targetCovers(write) || mayHaveRemovedClaim(write));
-    }
-
-    /** If {@code reapply} has removed the claim, a missing claim doesn't show that the event has had no effect. */
-    private static boolean mayHaveRemovedClaim(Decision write) {
-        return write.kind() == Kind.REAPPLIED && (write.claimedAt().isPresent() || write.lacksDetails());
-    }
-
-    /**
      * Returns an interrupted dismissal that no other decision has followed. A skip doesn't count, because it changes no
      * claim.
      */
@@ -373,84 +242,10 @@ public record RecordEvidence(
     }
 
     /**
-     * Returns whether the record's dead letter is newer than every write, every dismissal, and every replay whose
-     * result is unknown.
-     */
-    boolean isRejected() {
-        return rejection.isPresent()
-                && decisions.stream()
-                        .filter(this::mayOutdateDeadLetter)
-                        .allMatch(each -> each.precedes(rejection.get()));
-    }
-
-    private boolean mayOutdateDeadLetter(Decision decision) {
-        return decision.kind() == Kind.REPLAYED ? !targetCovers(decision) : decision.isFinishedWriteOrDismissal();
-    }
-
-    /**
-     * Returns whether a dead letter says that the service may have carried out the request, and the delivery table
-     * doesn't deny it.
-     */
-    boolean mayBeDelivered() {
-        boolean tableDeniesEffect = shows(Finding.ABSENT);
-        return switch (rejection.map(Rejection::doubt).orElse(Rejection.Doubt.NONE)) {
-            case NONE -> false;
-            case UNCLEAR_RESPONSE -> !tableDeniesEffect;
-            // The service knows the idempotency key, so a rejected attempt may follow a request that has left no row.
-            case KNOWN_KEY -> !tableDeniesEffect || target.rejected();
-        };
-    }
-
-    /**
-     * Returns the skip that certainly left the record without an effect, because the target would show one or the
-     * record is invalid.
-     */
-    Optional<Decision> skipWithoutEffect() {
-        if (lastWriteOrDismissal().isPresent()) {
-            return Optional.empty();
-        }
-        return last(decision -> decision.kind() == Kind.SKIPPED).filter(this::showsNoEffectAfter);
-    }
-
-    /**
-     * The skip itself says that the sink didn't write the record, so a missing claim is enough here, even if the record
-     * is older than all claims ({@code UNCOVERED}). But the event id and the consumer name must still be those of the
-     * skip.
-     */
-    private boolean showsNoEffectAfter(Decision skip) {
-        boolean lacksClaim = shows(Finding.NOT_APPLIED) || shows(Finding.UNCOVERED);
-        return shows(Finding.INVALID) || shows(Finding.ABSENT) || (lacksClaim && hasIdAndConsumerOf(skip));
-    }
-
-    /**
      * Returns the dismissal that wrote the event's claim, if the claim stands for a dismissal and not for an effect.
      */
     public Optional<Decision> dismissalOfClaim() {
-        // Once the record has expired, a dismissal without an event id may be about another event.
-        return dismissalWithin(SAME_MOMENT)
-                .filter(decision -> readState != ReadState.EXPIRED || !decision.lacksDetails());
-    }
-
-    /**
-     * Returns the dismissal that may have written the event's claim. A finished dismissal stores the exact time of its
-     * claim. Of an interrupted dismissal, or one by version 0.2.0, only the decision's time is known, which the claim
-     * may follow by the tolerance.
-     */
-    Optional<Decision> dismissalWithin(Duration tolerance) {
-        return Stream.concat(interruptedDismissal().stream(), dismissal().stream())
-                .filter(dismissal -> isClaimed() && mayHaveWrittenClaim(dismissal, tolerance))
-                .findFirst();
-    }
-
-    private boolean mayHaveWrittenClaim(Decision dismissal, Duration tolerance) {
-        if (!dismissal.lacksDetails() && !dismissal.consumerName().equals(consumerName())) {
-            return false;
-        }
-        if (dismissal.finished() && !dismissal.lacksDetails()) {
-            return dismissal.claimedAt().equals(target.at());
-        }
-        Instant latest = dismissal.at().plus(dismissal.finished() ? tolerance : LONGEST_DISMISSAL);
-        return target.at().filter(latest::isBefore).isEmpty();
+        return ClaimDismissal.certain(this);
     }
 
     // The conclusions. Each method below runs Judgement, which may therefore call only the methods above.
@@ -487,8 +282,8 @@ public record RecordEvidence(
 
     /** Returns when the target recorded the event, or else when an operator dismissed or wrote the record. */
     public Optional<Instant> at() {
-        // With UNCOVERED, the target's time is that of the table's first row, and not that of this event.
-        if (target.at().isPresent() && !shows(Finding.UNCOVERED)) {
+        // If the record is older than all claims, the target's time is that of the table's first row.
+        if (target.at().isPresent() && !isOlderThanAllClaims()) {
             return target.at();
         }
         Optional<Decision> decision = lastWriteOrDismissal();
@@ -505,9 +300,14 @@ public record RecordEvidence(
 
     /** Returns whether the record's state depends on whether a later record has deleted or replaced its document. */
     boolean dependsOnLaterRecord() {
-        return mayPassVersionCheck()
-                && (state() == RecordState.NOT_APPLIED
-                        || (shows(Finding.REPLACEABLE) && state() == RecordState.NOT_READ_YET));
+        return mayPassVersionCheck() && (state() == RecordState.NOT_APPLIED || waitsToReplaceSameVersion());
+    }
+
+    /**
+     * The target has the record's version with other contents, which the sink will replace when it reads the record.
+     */
+    private boolean waitsToReplaceSameVersion() {
+        return shows(Finding.REPLACEABLE) && state() == RecordState.NOT_READ_YET;
     }
 
     /**
@@ -516,7 +316,7 @@ public record RecordEvidence(
      */
     boolean certainlyHadNoEffect() {
         return state().hadNoEffect()
-                && (shows(Finding.INVALID) || (!targetIsSilent() && !hadAnotherId()))
+                && (shows(Finding.INVALID) || (!targetIsSilent() && !history().hadAnotherId()))
                 && !hasDecision(decision -> decision.kind().writes());
     }
 
@@ -527,9 +327,7 @@ public record RecordEvidence(
     public boolean isOutdatedByReplay() {
         Finding finding = asRead().finding();
         boolean hasDeadLetterOrDecision = rejection.isPresent() || !decisions.isEmpty();
-        boolean replayWouldIgnoreIt =
-                hasEventOrItsVersion(finding) || finding == Finding.INVALID || finding == Finding.FILTERED;
-        return hasDeadLetterOrDecision && !replayWouldIgnoreIt && !state().isDone();
+        return hasDeadLetterOrDecision && !Findings.isIgnoredByReplay(finding) && !state().isDone();
     }
 
     /**

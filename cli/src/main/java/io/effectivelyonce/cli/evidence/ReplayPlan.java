@@ -20,7 +20,7 @@ public final class ReplayPlan {
     /** @param isLeftOpen accepts the open dead letters that the repair moves the offset past without writing them */
     void add(RecordEvidence record, Predicate<RecordEvidence> isLeftOpen) {
         ReplayEffect effect = ReplayEffect.of(record);
-        if (effect.trustsOtherVersions(record)) {
+        if (ReplayRules.trustsOtherVersions(effect, record)) {
             effect = ReplayEffect.OVERWRITE;
         }
         if (effect.verdict == ReplayEffect.Verdict.SAFE && isLeftOpen.test(record)) {
@@ -28,7 +28,7 @@ public final class ReplayPlan {
         }
         states.merge(record.state(), 1L, Long::sum);
         count(effect, record);
-        if (effect != ReplayEffect.UNDO && ReplayEffect.undoesLater(record)) {
+        if (effect != ReplayEffect.UNDO && LateWrite.undoesLater(record)) {
             count(ReplayEffect.UNDO, record);
         }
     }

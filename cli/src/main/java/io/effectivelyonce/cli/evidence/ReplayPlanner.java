@@ -49,8 +49,8 @@ final class ReplayPlanner {
     }
 
     private boolean getsFirstEffectFromReplay(RecordEvidence record) {
-        return ReplayEffect.isWrittenLate(record)
-                && ReplayEffect.isCertainlyFirst(record)
+        return LateWrite.isWrittenLate(record)
+                && LateWrite.isCertainlyFirst(record)
                 && ranges.stream().anyMatch(range -> range.contains(record.position()));
     }
 
@@ -60,8 +60,8 @@ final class ReplayPlanner {
      * shows that the sink's ids have changed, so the sink applies that record again too.
      */
     private static boolean addIfLaterRecordMatters(RecordEvidence record, LaterRecordSearch search) {
-        if (ReplayEffect.isWrittenLate(record)) {
-            return search.add(record, ReplayEffect.isCertainlyFirst(record) ? Among.ALL : Among.CLAIMED);
+        if (LateWrite.isWrittenLate(record)) {
+            return search.add(record, LateWrite.isCertainlyFirst(record) ? Among.ALL : Among.CLAIMED);
         }
         return record.dependsOnLaterRecord() && search.add(record, Among.ALL);
     }

@@ -5,7 +5,6 @@ import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.evidence.Candidate.Among;
-import io.effectivelyonce.cli.evidence.RecordEvidence.Context;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
@@ -159,7 +158,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         stored.flatMap(Evidence::at)
                 .ifPresent(at -> decisions.all().stream()
                         .filter(old -> old.lacksDetails() && old.kind() == Decision.Kind.DISMISSED)
-                        .filter(old -> Duration.between(old.at(), at).abs().compareTo(RecordEvidence.CLOCK_SKEW) <= 0)
+                        .filter(old -> Duration.between(old.at(), at).abs().compareTo(ClaimDismissal.CLOCK_SKEW) <= 0)
                         .forEach(related::add));
         related.addAll(decisions.about(fingerprint, id));
         if (stored.isEmpty() && related.isEmpty()) {
@@ -178,7 +177,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
                 related,
                 /* rejection= */ Optional.empty(),
                 ReadState.EXPIRED,
-                new Context()));
+                new RecordContext()));
     }
 
     /**

@@ -1,0 +1,55 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.sink.inspect.Finding;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Sorts the findings, which say what a sink's target shows of a record, into the groups that several rules share. */
+final class Findings {
+    private Findings() {}
+
+    /** The target has the event, its version or a newer one, or lacks the document that the record deletes. */
+    static boolean dropsRecord(Finding finding) {
+        return finding.isDone() || finding == Finding.DELETED;
+    }
+
+    /** The target has the event, its version or a newer one, or the sink can't read the record or filters it out. */
+    static boolean isIgnoredByReplay(Finding finding) {
+        return finding.isDone() || finding == Finding.INVALID || finding == Finding.FILTERED;
+    }
+
+    /** The document may have been deleted, or has the record's version with other contents, which it would replace. */
+    static boolean mayPassVersionCheck(Finding finding) {
+        return finding == Finding.ABSENT_OR_DELETED || finding == Finding.REPLACEABLE;
+    }
+
+    /** The sink's table lacks the event id, whether or not the table reaches back to the record's time. */
+    static boolean lacksClaim(Finding finding) {
+        return finding == Finding.NOT_APPLIED || finding == Finding.UNCOVERED;
+    }
+
+    /** The sink has nothing to prevent a second effect, or the record is too old for it to recognise a duplicate. */
+    static boolean cannotRecogniseDuplicate(Finding finding) {
+        return finding == Finding.UNPROTECTED || finding == Finding.TOO_OLD || finding == Finding.STOPS_TASK;
+    }
+
+    /**
+     * The target would show the same even if the record had had its effect.
+     *
+     * @param consumerName is present if the sink would store the event's id as a claim
+     */
+    static boolean hidesEffect(Finding finding, Supplier<Optional<String>> consumerName) {
+        return switch (finding) {
+            // The target has the event, a version of its row or document, or an attempt to send it.
+            case APPLIED, OTHER_CONTENT, REPLACEABLE, SUPERSEDED, IN_DOUBT -> false;
+            // The target was searched for the claim or the document, and lacks it.
+            case NOT_APPLIED, ABSENT, ABSENT_OR_DELETED, DELETED -> false;
+            // The sink doesn't write the record, so only a claim could show an earlier effect.
+            case INVALID, FILTERED -> consumerName.get().isEmpty();
+            // The record is older than all claims, or too old for the sink.
+            case UNCOVERED, TOO_OLD, STOPS_TASK -> true;
+            // The sink records nothing.
+            case REPEATABLE, OVERWRITES, UNPROTECTED -> true;
+        };
+    }
+}

@@ -1,0 +1,34 @@
+package io.effectivelyonce.cli.evidence;
+
+import java.util.Optional;
+
+/**
+ * What other records and earlier configurations add to a record's evidence. A command sets only the fields that it
+ * needs, so the record's state can change until the command has run its comparisons and searches. The search for a
+ * later record reads {@link #unversionedRow}, and so must run after that is set.
+ */
+final class RecordContext {
+    /** This is set at creation if an earlier configuration explains why the target lacks the effect. */
+    Optional<Judgement> byConfigHistory = Optional.empty();
+
+    /** {@link SharedIdComparison} sets this if an earlier record has the same event id. */
+    Optional<Judgement> bySharedId = Optional.empty();
+
+    /** {@link SharedIdComparison} sets this if that earlier record can have made the claim. */
+    boolean comparedWithFirst;
+
+    /** {@link SharedVersionComparison} sets this if an earlier change of the row has the same version. */
+    Optional<Judgement> bySharedVersion = Optional.empty();
+
+    /**
+     * {@link UnversionedRow} sets this before a repair, if the sink compares versions but none protects the record's
+     * row: the row has no version ({@code OVERWRITTEN}), or is absent with no remembered delete ({@code INSERTED}).
+     */
+    Optional<UnversionedRow> unversionedRow = Optional.empty();
+
+    /** {@link LaterRecordSearch} sets this for a record whose order among the records of its key matters. */
+    boolean overwrites;
+
+    /** {@link LaterRecordSearch} sets this to the later record that this record would undo. */
+    Optional<LaterRecord> later = Optional.empty();
+}
