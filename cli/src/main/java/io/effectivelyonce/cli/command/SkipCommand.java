@@ -34,9 +34,9 @@ import picocli.CommandLine.Option;
  * CLI first writes those itself. An earlier record that can't be written is an obstacle, and must be skipped first.
  *
  * <p>A task <i>resumes</i> at the offset that Kafka has committed, or at the one that the sink has stored in its
- * database if that is lower. Where it has no offset that the partition still contains, {@code auto.offset.reset}
- * decides. The <i>plan</i> says what the other records would do when the tasks read them from there, and an unsafe plan
- * needs --force.
+ * database if that is lower. If the task has no offset, or one that is out of range, {@code auto.offset.reset} decides.
+ * The <i>plan</i> says what the other records would do when the tasks read them from there, and an unsafe plan needs
+ * --force.
  *
  * <p>For example, a task has failed at 41, Kafka has committed 38, and the restored database has 35. The task would
  * resume at 35, so the CLI stops the connector, writes what the target lacks of 35 to 40, and moves the offset to 42.
@@ -95,7 +95,7 @@ final class SkipCommand extends AbstractRepairCommand {
                 isRunningPastRecord ? kafkaOffsets : loweredToStoredOffsets(kafkaOffsets, partitionRanges);
         List<OffsetRange> readAfterRestart = isRunningPastRecord ? List.of() : partitionRanges;
 
-        // This alone decides whether the offset must be moved, or the connector only resumed.
+        // If this is true, the connector is only resumed. Otherwise it is stopped, and its offsets are read again.
         boolean resumesPastRecord = isPast(resumeOffsets, position);
         if (!resumesPastRecord) {
             resumeOffsets = checkSkipAndApplyOffsetReset(

@@ -60,7 +60,7 @@ final class RecordCounter {
             copiedTables.rememberChangedKey(record.raw());
             return;
         }
-        // A record whose document has a higher version is counted there, after a search for the record of that version.
+        // SupersededRecords counts a record whose document has a higher version, after a search for the newer record.
         if (superseded.intercept(record)) {
             return;
         }

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 /**
  * Checks the records that a sink has received or handled in a period, and all older records that have no final outcome.
  *
- * <p>This class reads the records, and {@link RecordCounter} grades each of them. {@code tally.fail} and the grade
- * WRONG fail the run, whereas {@code tally.leaveOut} only reports what wasn't checked.
+ * <p>This class reads the records, and {@link RecordCounter} grades each of them. {@code tally.fail} and the grades
+ * WRONG and UNKNOWN fail the run, whereas {@code tally.leaveOut} only reports what wasn't checked.
  */
 final class SinkCheck {
     private final Verification verification;
