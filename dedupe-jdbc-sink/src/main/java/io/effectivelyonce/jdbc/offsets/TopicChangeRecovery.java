@@ -277,10 +277,10 @@ final class TopicChangeRecovery {
         if (hadExceededLimit) {
             return Optional.empty();
         }
-        boolean nowExceedsLimit = !mayScan(partition);
         Instant resumeAt = Instant.ofEpochMilli(resumeAt(stored));
         boolean fromBeginning = policy.seeksBeginning() && !hasReadAll;
-        String action = nowExceedsLimit ? LIMIT_REACHED : describeScan(fromBeginning, hasReadAll, resumeAt);
+        // The count now includes this suspicion, which may be the one that exceeds the limit.
+        String action = !mayScan(partition) ? LIMIT_REACHED : describeScan(fromBeginning, hasReadAll, resumeAt);
         LOG.warn(
                 "{}: the stored offset {} may belong to another Kafka cluster or to an earlier topic, because {}. {}."
                         + " Check the result with effectively-once verify.",
@@ -288,7 +288,7 @@ final class TopicChangeRecovery {
                 furthestStoredOffset(stored),
                 reason,
                 action);
-        if (nowExceedsLimit) {
+        if (!mayScan(partition)) {
             return Optional.empty();
         }
         long seekTo = fromBeginning ? 0 : skipAtMostUntil;

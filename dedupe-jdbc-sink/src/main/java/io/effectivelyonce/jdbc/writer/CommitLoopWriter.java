@@ -275,14 +275,15 @@ final class CommitLoopWriter {
             OffsetUpdates offsets,
             Message message,
             Attempt attempt) {
+        boolean wasRecovering = isRecovering();
         int[] needed = commitsNeeded(records, message.fresh());
         int commits;
         try {
             commits = runLoop(session, records, offsets, message, needed, attempt);
         } catch (DatabaseException e) {
-            return afterLoopFailure(records, message, e);
+            return afterLoopFailure(records, message, e, wasRecovering);
         }
-        return confirmReachedRecords(records, offsets, message, needed, commits);
+        return confirmReachedRecords(records, offsets, message, needed, commits, wasRecovering);
     }
 
     /**
@@ -290,8 +291,7 @@ final class CommitLoopWriter {
      * conflict or an outage.
      */
     private TransactionResult afterLoopFailure(
-            List<PendingRecord<JdbcEvent>> records, Message message, DatabaseException error) {
-        boolean wasRecovering = isRecovering();
+            List<PendingRecord<JdbcEvent>> records, Message message, DatabaseException error, boolean wasRecovering) {
         if (!wasRecovering) {
             beginRecovery(records, message);
         }
@@ -304,8 +304,12 @@ final class CommitLoopWriter {
     }
 
     private Committed confirmReachedRecords(
-            List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, Message message, int[] needed, int commits) {
-        boolean wasRecovering = isRecovering();
+            List<PendingRecord<JdbcEvent>> records,
+            OffsetUpdates offsets,
+            Message message,
+            int[] needed,
+            int commits,
+            boolean wasRecovering) {
         int confirmed =
                 (int) Arrays.stream(needed).filter(each -> each <= commits).count();
         removeFromRecovery(records.subList(0, confirmed));
