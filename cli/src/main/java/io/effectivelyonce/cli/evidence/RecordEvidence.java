@@ -34,7 +34,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * @param rejection the summary of the record's dead letters, if it has any
  * @param readState where the record stands in relation to the sink's committed offset. {@code STARTING} means that the
  *     sink reads from the beginning and has committed nothing, and {@code EXPIRED} that Kafka has removed the record
- * @param context what other records and earlier configurations add to the evidence
+ * @param context what other records add to the evidence. {@link #of} leaves that out, and a command then fills in what
+ *     it needs, by comparing the records of an id or a version, and by searching for later records. Before that, each
+ *     method answers as if there were no other record
  */
 public record RecordEvidence(
         SinkEvidence sink,
@@ -65,17 +67,9 @@ public record RecordEvidence(
                 && fingerprint.flatMap(sink.queue()::rejection).isEmpty()) {
             sink.source().configHistory().warnIfUnreadable(original.evidence().finding());
         }
-        // The original's evidence is kept for asRead(), which a replay needs. The other rules use the corrected one's.
-        InspectedRecord inKafka = new InspectedRecord(
-                original.raw(),
-                id,
-                original.evidence(),
-                original.unreadable(),
-                corrected.content(),
-                corrected.filtered());
         return new RecordEvidence(
                 sink,
-                Optional.of(inKafka),
+                Optional.of(withCorrectedContent(original, corrected, id)),
                 id,
                 correction,
                 /* target= */ corrected.evidence(),
@@ -85,7 +79,23 @@ public record RecordEvidence(
                 context);
     }
 
-    /** Returns the record with the value that it has in its topic. */
+    /**
+     * A replay reads the topic's record, so its bytes, its evidence and the reason why it is unreadable stay the
+     * original's. Comparisons with other records concern what is written, so the hash of the content, and whether the
+     * sink filters the record, are the corrected record's.
+     */
+    private static InspectedRecord withCorrectedContent(
+            InspectedRecord original, InspectedRecord corrected, Optional<String> id) {
+        return new InspectedRecord(
+                original.raw(),
+                id,
+                original.evidence(),
+                original.unreadable(),
+                corrected.content(),
+                corrected.filtered());
+    }
+
+    /** Returns the record with the bytes that it has in its topic; see {@link #withCorrectedContent}. */
     public InspectedRecord inspected() {
         return inKafka.orElseThrow();
     }
@@ -316,8 +326,13 @@ public record RecordEvidence(
      */
     boolean certainlyHadNoEffect() {
         return state().hadNoEffect()
-                && (shows(Finding.INVALID) || (!targetIsSilent() && !history().hadAnotherId()))
+                && (shows(Finding.INVALID) || targetWouldShowEffect())
                 && !hasDecision(decision -> decision.kind().writes());
+    }
+
+    /** An effect would go unseen if the target records none, or if the record had another event id at that time. */
+    private boolean targetWouldShowEffect() {
+        return !targetIsSilent() && !history().hadAnotherId();
     }
 
     /**
