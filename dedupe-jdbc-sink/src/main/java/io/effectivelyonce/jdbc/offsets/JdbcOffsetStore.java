@@ -42,11 +42,14 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *       record that contradicts it suggests another topic of the same name: a recreated one, or one on another cluster.
  * </ul>
  *
+ * <p>A task can have several writers. Only the first stores offsets, and each of the others raises its own counter row.
+ *
  * <p>A transaction has these steps. For steps 2 and 3, the writer calls the methods of the same names on the
  * {@link OffsetUpdates} from step 1, which hand over to this class.
  *
  * <ol>
- *   <li>{@link #updatesFor} plans the rows of the offsets table to write and check.
+ *   <li>{@link #updatesFor} plans the rows of the offsets table to write and check. The other writers call
+ *       {@link #countersFor} instead, and a trial calls {@link #checksFor}. Each plan adds the {@link #requiredRows}.
  *   <li>{@link #verify} checks what the transaction has found in them. If they belong to another topic of the same
  *       name, the writer lowers them in a separate transaction and calls {@link #lowered}.
  *   <li>{@link #ensureLossWouldShow} checks that the transaction raises a row.
@@ -221,13 +224,17 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 continue;
             }
             if (!ofPartition.isEmpty() || partition.hasAdvanced()) {
+                // safeAfter is the offset below which every record has its outcome once these are committed.
+                // write() plans that offset, a counter row if the offset may not rise, and checks of the other rows.
                 updates.addAll(
                         partition.rows().write(ofPartition, partition.records().safeAfter(ofPartition)));
+                // The checkpoint for that offset is the last record read below it, with the newest timestamp so far.
                 ReadPosition position = partition.records().positionAfter(ofPartition);
                 if (TopicChangeRecovery.mayReplaceCheckpoint(partition, position)) {
                     newCheckpoints.put(partition.name(), position);
                 }
             } else if (checkIsDue) {
+                // This only reads the partition's row, and the counter rows that this assignment has committed.
                 updates.addAll(partition.rows().check());
             }
         }
@@ -239,15 +246,16 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Returns the rows of the offsets table that a trial transaction with these records must check. Such a transaction
-     * is never committed.
+     * Returns the rows of the offsets table that a trial transaction with these records must check. A writer tries out
+     * in such a transaction whether a record could be written, and never commits it.
      */
     public synchronized OffsetUpdates checksFor(List<PendingRecord<E>> records) {
         return forPartitionsOf(records, ConfirmedRows::check);
     }
 
     /**
-     * Returns the counter rows that a transaction with these records must raise if another writer stores the offsets.
+     * Plans a transaction of a writer other than the first. For each partition of these records, it raises that
+     * writer's counter row and only checks the other rows.
      */
     public synchronized OffsetUpdates countersFor(List<PendingRecord<E>> records, int writer) {
         return forPartitionsOf(records, rows -> rows.raise(OffsetUpdate.counterOf(writer)));
@@ -273,15 +281,17 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Returns the established rows that a transaction for these assignments must find. A row that isn't established yet
-     * can be lost by a failover. If there is one, the established rows of all the task's partitions are returned,
-     * because they are missing too only if the table was emptied.
+     * Returns the rows without which a transaction is refused, because the table must have been emptied. The
+     * constructor of {@link OffsetUpdates} calls this method.
+     *
+     * <p>These are usually the rows of the given assignments. If one of them isn't established yet, a failover could
+     * explain its absence, so the established rows of all the task's partitions are required instead.
      */
     synchronized List<TopicPartition> requiredRows(List<PartitionAssignment> assignments) {
         boolean allEstablished =
                 assignments.stream().map(PartitionAssignment::partition).allMatch(seen::isEstablished);
-        Collection<PartitionAssignment> asked = allEstablished ? assignments : partitions.keySet();
-        return asked.stream()
+        Collection<PartitionAssignment> candidates = allEstablished ? assignments : partitions.keySet();
+        return candidates.stream()
                 .map(PartitionAssignment::partition)
                 .filter(seen::isEstablished)
                 .toList();
@@ -320,6 +330,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         } else {
             seen.missed(partition.name());
         }
+        // The reason is LOST_COMMITS if the row has less than this task has committed, OTHER_TASK if another task has
+        // raised a counter row, and GAP if the task has begun above the stored offset, which proves no loss yet.
         Optional<Rewind> rewind = lostCommits.checkRow(partition, update, updates);
         if (rewind.isPresent()) {
             StoredCheckpoint stored = updates.storedCheckpoint(partition.name());
@@ -332,8 +344,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Requests the rewind. After lost commits it may be extended, for example from the stored offset 100 to the
-     * checkpoint's record at 99, which shows {@link #checkFirstRecord} whether the topic is still the same.
+     * Requests the rewind, which ends the assignment. Only a rewind for LOST_COMMITS may be extended, for example from
+     * the stored offset 100 to the checkpoint's record at 99, which shows {@link #checkFirstRecord} whether the topic
+     * is still the same.
      *
      * @param firstWithoutOutcome the first record that may be neither written, dropped nor a dead letter yet. An
      *     extended rewind skips the records below the stored offset, so it is used only if this isn't one of them.
@@ -343,19 +356,25 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         assignment.requestRewind(topicChanges.extendToCheckpointRecord(rewind, stored, firstWithoutOutcome));
     }
 
-    /** The task's thread calls this method with the first record that arrives after a rewind. */
+    /**
+     * The task's thread calls this method with the first record that arrives after a rewind. A GAP rewind may then lead
+     * to a rewind for a loss, and an extended rewind for a loss to one for another topic of the same name.
+     */
     @Override
     public synchronized void checkFirstRecord(PartitionAssignment assignment, SinkRecord record) {
+        // This rewind has begun the assignment. If the task was at 120 and the table had 100, origin() is 120 and
+        // stored() is 100.
         Rewind rewindDone = assignment.begunBy().orElseThrow();
         long wentBackFrom = rewindDone.origin();
         long offset = record.originalKafkaOffset();
         if (offset >= wentBackFrom) {
             return; // Kafka has no record between the offset to which the task went back and where it was.
         }
+        // Both cases below go back to a rewind from verifyRow, which has put this entry. No entry is ever removed.
         StoredCheckpoint stored = checkpointsAtRewind.get(assignment.partition());
         if (rewindDone.reason() == Reason.GAP) {
             // The task began at 120, say, and went back to the stored offset 100 only to look for records in between.
-            // This record proves a loss. The task rewinds again, because only a rewind for a loss can be extended.
+            // This record proves a loss. The task rewinds again, so that requestRewind can extend that rewind.
             Rewind loss = LostCommitDetector.loss(assignment.partition(), wentBackFrom, rewindDone.stored());
             requestRewind(assignment, loss, stored, /* firstWithoutOutcome= */ offset);
         } else if (TopicChangeRecovery.goesToCheckpointRecord(rewindDone)) {

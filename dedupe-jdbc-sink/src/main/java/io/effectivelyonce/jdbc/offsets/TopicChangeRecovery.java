@@ -51,8 +51,14 @@ import org.slf4j.LoggerFactory;
  *       that the next transaction has something to compare.
  * </ul>
  *
- * <p>A partition's <em>watermark</em> is the offset below which every record has its outcome. The task can go back to
- * the oldest record only if {@code auto.offset.reset} is earliest ({@code policy.seeksBeginning()}).
+ * <p>A rewind has four offsets. The task seeks to {@code newOffset()}, and skips records at most until
+ * {@code scan().until()}. Without the rewind it would have continued at {@code origin()}. A stored offset that is later
+ * found below {@code stored()} means a further loss of commits. {@code Rewind.toStored} seeks to {@code stored()} and
+ * skips nothing; {@code withScan} replaces only the new offset and the scan.
+ *
+ * <p>A {@link PartitionOffsetState} and its {@code checkpointState()} last for one assignment, so each rewind resets
+ * them. A partition's <em>watermark</em> is the offset below which every record has its outcome. The task can go back
+ * to the oldest record only if {@code auto.offset.reset} is earliest ({@code policy.seeksBeginning()}).
  */
 final class TopicChangeRecovery {
 
@@ -113,6 +119,7 @@ final class TopicChangeRecovery {
         partition.checkpointState().recordFound(stored);
         // There is a second, weaker checkpoint if an operator or an earlier release has raised only the offset.
         if (stored.checkpoints().stream().anyMatch(partition::contradicts)) {
+            // This is the offset that the assignment has committed, or else the one at which it began.
             long committedByTask = partition.rows().reached();
             requestRewindToScan(
                     partition,
@@ -134,11 +141,12 @@ final class TopicChangeRecovery {
         if (partition.assignment().isRewindRequested()) {
             return Decision.REPEAT;
         }
+        // The stored offset is lowered to the offset at which this assignment began, and the checkpoint is cleared.
         updates.planLowering(partition.assignment(), partition.begin());
         return Decision.LOWER_ROWS;
     }
 
-    /** Records that the transaction which LOWER_ROWS asked for was committed. */
+    /** Records that the transaction which LOWER_ROWS asked for was committed. An assignment needs only one. */
     static void recordRowsLowered(PartitionOffsetState<?> partition) {
         partition.checkpointState().rowsLowered = true;
     }
@@ -147,6 +155,7 @@ final class TopicChangeRecovery {
     private static Decision keepIfContradicted(PartitionOffsetState<?> partition, StoredCheckpoint stored) {
         for (OffsetCheckpoint checkpoint : stored.checkpoints()) {
             if (checkpoint.to() > partition.checkpointState().keptUpTo && partition.contradicts(checkpoint)) {
+                // This offset is -1 in a new assignment, and only rises.
                 partition.checkpointState().keptUpTo = checkpoint.to();
                 return Decision.REPEAT;
             }
@@ -159,7 +168,12 @@ final class TopicChangeRecovery {
         return position.offset() > partition.checkpointState().keptUpTo;
     }
 
-    /** Requests nothing if the partition has had its {@link #MAX_SCANS}. */
+    /**
+     * Requests nothing if the partition has had its {@link #MAX_SCANS}.
+     *
+     * @param skipAtMostUntil how far the task had come before the suspicion, which a repeated scan takes over from the
+     *     previous one. It is limited to the watermark, because a record without an outcome must not be skipped.
+     */
     private void requestRewindToScan(
             PartitionOffsetState<?> partition, StoredCheckpoint stored, long skipAtMostUntil, String reason) {
         boolean hasReadAll = hasReadAllRecords(partition);
@@ -211,6 +225,7 @@ final class TopicChangeRecovery {
         if (found.offset() != checkpointOffset(stored)
                 || stored.checkpoint().isContradictedBy(found.offset(), found.newest())) {
             long storedOffsetAtRewind = assignment.begunBy().orElseThrow().stored();
+            // The database has lost the records from the stored offset on, and this record has no outcome yet.
             long skipAtMostUntil = Math.min(storedOffsetAtRewind, record.originalKafkaOffset());
             String reason = "Kafka doesn't have the last record that the sink has read before that offset";
             planScan(assignment.partition(), stored, skipAtMostUntil, /* hasReadAll= */ false, reason)
@@ -223,6 +238,7 @@ final class TopicChangeRecovery {
      */
     boolean awaitsRecords(PartitionOffsetState<?> partition) {
         PartitionAssignment assignment = partition.assignment();
+        // The task's thread has last reported these offsets. Their begin() is the same as partition.begin().
         AssignmentOffsets taskOffsets = partition.records().taskOffsets();
         boolean hasReadNothing = taskOffsets.read().equals(ReadPosition.NONE);
         return hasReadNothing
@@ -249,10 +265,13 @@ final class TopicChangeRecovery {
      * checkpoint.
      */
     void polledNothing(PartitionOffsetState<?> partition, long nanoTime) {
+        // The idle time begins at the first empty poll, and is cleared whenever the task reports the partition's
+        // offsets.
         long idleSince = partition.checkpointState().idleSince.orElse(nanoTime);
         partition.checkpointState().idleSince = OptionalLong.of(idleSince);
         if (nanoTime - idleSince >= WAIT_FOR_RECORDS.toNanos()) {
             long watermark = partition.watermark();
+            // At the watermark 80, the task reads 75 to 79 without writing them, and continues at 80.
             Rewind rewind = Rewind.toStored(Reason.NO_RECORDS, /* stored= */ watermark, /* origin= */ watermark)
                     .withScan(/* from= */ Math.max(0, watermark - LAST_OFFSETS), Scan.upTo(watermark));
             partition.assignment().requestRewind(rewind);
@@ -263,6 +282,9 @@ final class TopicChangeRecovery {
      * Counts a suspicion, and plans its scan. Suspicions 1 to 3 are logged and cause a scan, the fourth is only logged,
      * and later ones are ignored.
      *
+     * <p>The scan begins at offset 0, unless the task has read all records or can't go back to the oldest one. Then it
+     * begins at {@code skipAtMostUntil} and skips nothing, but still leads to step 3, which lowers the stored offset.
+     *
      * @param skipAtMostUntil the offset from which all records must be written in any case
      * @param hasReadAll whether the database already has the outcomes of all records below that offset
      */
@@ -272,14 +294,15 @@ final class TopicChangeRecovery {
             long skipAtMostUntil,
             boolean hasReadAll,
             String reason) {
-        boolean hadExceededLimit = !mayScan(partition);
-        recordSuspicion(partition, /* addToCount= */ hadExceededLimit ? 0 : 1);
-        if (hadExceededLimit) {
+        boolean wasAlreadyOverLimit = !mayScan(partition);
+        // An ignored suspicion isn't counted, but its time is kept, so that the count isn't forgotten.
+        recordSuspicion(partition, /* addToCount= */ wasAlreadyOverLimit ? 0 : 1);
+        if (wasAlreadyOverLimit) {
             return Optional.empty();
         }
         Instant resumeAt = Instant.ofEpochMilli(resumeAt(stored));
         boolean fromBeginning = policy.seeksBeginning() && !hasReadAll;
-        // The count now includes this suspicion, which may be the one that exceeds the limit.
+        // The count now includes this suspicion, so from here on mayScan is false only for the fourth one.
         String action = !mayScan(partition) ? LIMIT_REACHED : describeScan(fromBeginning, hasReadAll, resumeAt);
         LOG.warn(
                 "{}: the stored offset {} may belong to another Kafka cluster or to an earlier topic, because {}. {}."
@@ -311,7 +334,7 @@ final class TopicChangeRecovery {
 
     /** Returns a rewind that skips records from {@code seekTo} on, until it reaches the scan's offset or time. */
     private static Rewind scanRewind(StoredCheckpoint stored, long seekTo, Scan scan) {
-        // A later transaction that finds a lower stored offset than this takes it for a further loss of commits.
+        // Step 3 may lower the stored offset as far as seekTo, which must not look like a further loss of commits.
         long lowestExpectedOffset = Math.min(seekTo, storedOffset(stored));
         long taskWouldContinueAt = scan.until();
         return Rewind.toStored(Reason.ANOTHER_TOPIC, lowestExpectedOffset, taskWouldContinueAt)
@@ -342,7 +365,7 @@ final class TopicChangeRecovery {
         return stored.offset().next();
     }
 
-    /** This is 99 in the example, and negative without a checkpoint. */
+    /** This is 99 in the example, and -1 without a checkpoint. */
     private static long checkpointOffset(StoredCheckpoint stored) {
         return stored.checkpoint().to();
     }
@@ -352,6 +375,7 @@ final class TopicChangeRecovery {
         return stored.highestOffset();
     }
 
+    /** The row {@code until()} holds the checkpoint's offset plus one, so this equals {@code checkpointOffset >= 0}. */
     private static boolean hasCheckpoint(StoredCheckpoint stored) {
         return stored.until().next() > 0;
     }
