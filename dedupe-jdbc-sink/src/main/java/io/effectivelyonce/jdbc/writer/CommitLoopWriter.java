@@ -38,6 +38,14 @@ import java.util.Optional;
  *       whether B is invalid.
  * </ol>
  *
+ * <p>A recovery ends in one of three ways:
+ *
+ * <ul>
+ *   <li>All its records are confirmed.
+ *   <li>A record has to be written alone, because it wasn't committed, like B, or because the recovery has failed too.
+ *   <li>The caller continues with other records, such as after a rebalance.
+ * </ul>
+ *
  * <p>The claims, which are the stored ids of applied events, show which events a failed message has committed. A sink
  * without claims learns that from its {@link LoopCounters}, which each event's transaction raises. A record is
  * <em>fresh</em> if its event has yet to be committed.
@@ -88,7 +96,6 @@ final class CommitLoopWriter {
                 record -> resultsOfFailedMessage.put(record, failed.results().get(record)));
     }
 
-    /** The recovery ends when its last record is confirmed. */
     private void removeFromRecovery(List<PendingRecord<JdbcEvent>> confirmed) {
         confirmed.forEach(resultsOfFailedMessage::remove);
     }
@@ -127,9 +134,14 @@ final class CommitLoopWriter {
     }
 
     /**
-     * Sends one message. If it succeeds, the result covers only the records that the loop has reached, and the offsets
-     * are lowered to match those records. In any other result, {@link Repeat} asks the caller for another attempt,
-     * {@link RecordFailed} says that one of the records is invalid, and {@link FailurePolicy} judges a database error.
+     * Sends one message. If it succeeds, the result covers only the records that the loop has reached. After a
+     * {@link Repeat} the caller makes another attempt, and after an outage it pauses first. If one of several records
+     * is invalid, the caller splits them until that record is alone. A single record then leaves the loop, because the
+     * caller would reject it, and only an ordinary transaction may decide that.
+     *
+     * @param offsets the offsets that are planned for all the records. They are used in this order: {@code claim} reads
+     *     the stored offsets into them, {@code checkResults} compares both, {@code bounds} tells the loop what to
+     *     store, and {@code stopBefore} lowers them to what it has stored.
      */
     TransactionResult write(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, Attempt attempt) {
@@ -174,6 +186,8 @@ final class CommitLoopWriter {
      * @param fresh the records that still have to be committed, in order
      * @param events the writes of the leading fresh records
      * @param results the results of all records. The result of a fresh record applies only once its event is committed.
+     *     For a fresh record, DUPLICATE means a <em>tie</em>: its row already has its version. For any other record,
+     *     DUPLICATE means that its claim or the loop counters show an earlier commit.
      */
     private record Message(
             List<PendingRecord<JdbcEvent>> fresh,
@@ -188,7 +202,7 @@ final class CommitLoopWriter {
         Message message = beginTransactionAndLookUpClaims(session, records, offsets, attempt);
         if (!isRecovering()) {
             addEvents(session, message);
-            // The loop may stop before it has raised an offset, so checkResults must not count on that change.
+            // This must precede checkResults, which would count on an offset that the loop may never raise.
             offsets.mayStopEarly();
             transactions.checkResults(message.results().values(), offsets);
         } else {
@@ -255,7 +269,7 @@ final class CommitLoopWriter {
 
     /**
      * A record that the failed message has committed now looks like a DUPLICATE. It gets back the result that it had in
-     * that message, such as APPLIED.
+     * that message, such as APPLIED. No tie is affected, because in a recovery the fresh records have no results.
      */
     private void restoreResultsOfFailedMessage(Message message) {
         message.results()
@@ -318,7 +332,7 @@ final class CommitLoopWriter {
             endRecoveryAndWriteAloneNext(records.get(confirmed));
         }
         messageSize = nextMessageSize(confirmed, records.size());
-        // The planned offsets are reduced to those that the loop has stored.
+        // This comes before afterCommit and the caller, which take these offsets for the stored ones.
         offsets.stopBefore(records.subList(confirmed, records.size()));
         List<WriteResult<JdbcEvent>> results = records.subList(0, confirmed).stream()
                 .map(message.results()::get)
@@ -330,7 +344,8 @@ final class CommitLoopWriter {
     /**
      * Commits the open transaction, runs the loop, and returns how many events the loop has committed. Nothing is sent
      * if a partition was revoked, and a rebalance waits for the commits. The bounds keep the stored offsets from
-     * passing a record that the loop doesn't reach. A loop that takes a turn waits for the other writers that take
+     * passing a record that the loop doesn't reach. So a recovery's message, which has no events, stores offsets only
+     * up to the first fresh record of each partition. A loop that takes a turn waits for the other writers that take
      * turns.
      */
     private int runLoop(
@@ -349,10 +364,7 @@ final class CommitLoopWriter {
                         .commitEach(message.events(), offsets.bounds(records, needed), attempt.takesTurn()));
     }
 
-    /**
-     * A tie is a newly claimed event with the version that its row already has. Without claims, a tie can't be
-     * distinguished from a redelivery, so none is counted.
-     */
+    /** Without claims, a tie can't be distinguished from a redelivery, so none is counted. */
     private int countTies(Message message, int commits) {
         return (int) message.fresh().subList(0, hasClaims() ? commits : 0).stream()
                 .filter(record -> hasOutcome(message.results().get(record), Outcome.DUPLICATE))

@@ -31,15 +31,21 @@ import org.slf4j.LoggerFactory;
  * missing parent, a child that still refers to the record's row, or a row that still has the record's unique value.
  * Kafka keeps no order between different keys, so the record that changes the other row may still arrive.
  *
- * <p>A record that has a version, and that has its whole row or deletes it, <em>waits alone</em>: later records may
- * overtake it. Any other waiting record blocks its partition.
+ * <p>A record <em>waits alone</em> if it has a version and replaces or deletes its whole row: later records may
+ * overtake it. Any other waiting record blocks its partition. A record that waits alone may still omit a value, such as
+ * a large one that is unchanged. If it omits none, it is <em>self-contained</em>: it needs no earlier change of its
+ * row.
  *
  * <p>A wait has two timeouts. The configured <em>idle timeout</em> starts again when something is written, and the
  * <em>total timeout</em>, which is 60 times as long, doesn't. An outage restarts both.
  *
- * <p>A copy is unblocked in two ways. The record's <em>outdated row</em>, the stored row that it would replace, is
- * removed, which frees its unique values. Or a partition that is paused because too many of its records wait is
- * <em>read ahead</em>: those records are dropped from memory to make room for later ones, and are read again
+ * <p>When waiting records fill half of its limits, the task pauses their partitions. {@link #needsLaterRecords} only
+ * asks the task for higher limits.
+ *
+ * <p>The tables are a <em>copy</em> if the configuration declares them a copy of another database, in which only a
+ * record's version decides whether it is written. Only a copy is unblocked, in two ways. The record's <em>outdated
+ * row</em>, the stored row that it would replace, is removed, which frees its unique values. Or a paused partition is
+ * <em>read ahead</em>: its waiting records are dropped from memory to make room for later ones, and are read again
  * afterwards. Only the first is held, so that no offset beyond it is committed.
  *
  * <p>A <em>part</em> is the records of one transaction. Only the writer's thread may call a method, unless its comment
@@ -67,7 +73,7 @@ final class RowDependencyWait {
     private final InstantSource clock;
     private final SessionProvider sessions;
     private final Backoff backoff;
-    /** The waiting records. A retry takes them all out, and one that is set aside again keeps the start of its wait. */
+
     private final WaitingRecords records;
     /** Most waits end within this time, when the other row's partition catches up. */
     private final Duration tenthOfIdleTimeout;
@@ -122,9 +128,9 @@ final class RowDependencyWait {
     }
 
     /**
-     * Begins a batch, and returns the records to write now: of a partition that is being read ahead, only those that
-     * determine their whole row. The batch is remembered until {@link #publish}, so that a change which omits a column
-     * can take the value from a waiting change of its row.
+     * Begins a batch, and returns the records to write now: of a partition that is being read ahead, only the
+     * self-contained ones. The batch is remembered until {@link #publish}, so that a change which omits a column can
+     * take the value from a waiting change of its row.
      */
     List<PendingRecord<JdbcEvent>> beginBatch(List<PendingRecord<JdbcEvent>> batch) {
         records.beginBatch(batch);
@@ -153,8 +159,9 @@ final class RowDependencyWait {
     }
 
     /**
-     * Returns whether the task should read on, because the awaited change may follow in the same partition. Any thread
-     * may call this method.
+     * Returns whether a wait has lasted so long that the awaited change may follow in the same partition. The task then
+     * lets waiting records use half of its own limits, instead of half of its share of memory, before it pauses their
+     * partition. Any thread may call this method.
      */
     boolean needsLaterRecords() {
         return needsLaterRecords;
@@ -201,9 +208,7 @@ final class RowDependencyWait {
     /** Sets the record aside to wait, and lists its outdated row for removal if that may free a unique value. */
     private void setAside(PendingRecord<JdbcEvent> record, WaitReason reason) {
         records.add(record);
-        if (reason.uniqueValue()
-                && hasWaitedEnoughToRemoveOutdatedRow(record)
-                && hasVersionAndDeterminesWholeRow(record)) {
+        if (reason.uniqueValue() && hasWaitedEnoughToRemoveOutdatedRow(record) && isSelfContained(record)) {
             outdatedRows.put(WaitingRecords.row(record).rowId(), record);
         }
         if (warning.isDue("")) {
@@ -218,11 +223,8 @@ final class RowDependencyWait {
         }
     }
 
-    /**
-     * This is stricter than waiting alone: the record must also need no value from an earlier change of its row. Both
-     * tests require a version, and every record with a version has a {@link WaitingRecords#row}.
-     */
-    private static boolean hasVersionAndDeterminesWholeRow(PendingRecord<JdbcEvent> record) {
+    /** A self-contained record waits alone, and every record that waits alone has a {@link WaitingRecords#row}. */
+    private static boolean isSelfContained(PendingRecord<JdbcEvent> record) {
         return record.event().change().replacesEarlierChanges();
     }
 
@@ -305,6 +307,9 @@ final class RowDependencyWait {
     /**
      * Returns the waiting records, divided into the transactions of a retry. The first record of each partition gets a
      * separate transaction, because it is the most likely to fail.
+     *
+     * <p>Until {@link #endRetry}, these records count as <em>retried</em> instead of waiting, and block no partition.
+     * One that is set aside again waits again, and keeps the start of its wait.
      */
     List<List<PendingRecord<JdbcEvent>>> beginRetry() {
         Optional<String> token = sessions.current().flatMap(WriteSession::changeToken);
@@ -325,6 +330,9 @@ final class RowDependencyWait {
     }
 
     /**
+     * Forgets which records were retried, so that only those which were set aside again remain, and plans the next
+     * retry.
+     *
      * @param took the duration of the retry. After a retry without success, the writer pauses for longer than that, so
      *     that new records get most of its time.
      */
@@ -340,10 +348,7 @@ final class RowDependencyWait {
         publish();
     }
 
-    /**
-     * If the tables are a copy, removes outdated rows, or else reads ahead. Returns whether that has changed anything,
-     * so that the next retry needn't wait.
-     */
+    /** Returns whether anything has changed, so that the next retry needn't wait. */
     private boolean tryToUnblockCopy() {
         return config.isCopy() && (removeOutdatedRows() || makeRoomByReadingAhead());
     }
