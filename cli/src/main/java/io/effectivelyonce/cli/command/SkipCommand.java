@@ -35,12 +35,15 @@ import picocli.CommandLine.Option;
  *
  * <p>A task <i>resumes</i> at the offset that Kafka has committed, or at the one that the sink has stored in its
  * database if that is lower. If the task has no offset, or one that is out of range, {@code auto.offset.reset} decides.
- * The <i>plan</i> says what the other records would do when the tasks read them from there, and an unsafe plan needs
- * --force.
+ * The <i>plan</i> says what the other records would do when the tasks read them from there.
  *
  * <p>For example, a task has failed at 41, Kafka has committed 38, and the restored database has 35. The task would
  * resume at 35, so the CLI stops the connector, writes what the target lacks of 35 to 40, and moves the offset to 42.
  * If both offsets are 42 already, as after an interrupted skip, it only resumes the connector.
+ *
+ * <p>--force lifts three refusals: {@link #requireSafe}, {@link #refuseIfOffsetMayBeReused}, and that of a record which
+ * the task may never read ({@link #assumeOffsetAfterReset}). It doesn't lift {@link #refuseIfTopicsCollide},
+ * {@link #requireAmong}, or the refusal for an obstacle ({@link #blockedBy}).
  *
  * <p>Only {@link #carryOut} changes anything. Fields and methods that aren't declared here come from
  * {@link AbstractRepairCommand}, whose {@code steps} run the sink's task on this machine.
@@ -95,17 +98,19 @@ final class SkipCommand extends AbstractRepairCommand {
                 isRunningPastRecord ? kafkaOffsets : loweredToStoredOffsets(kafkaOffsets, partitionRanges);
         List<OffsetRange> readAfterRestart = isRunningPastRecord ? List.of() : partitionRanges;
 
-        // If this is true, the connector is only resumed. Otherwise it is stopped, and its offsets are read again.
+        // Unlike isRunningPastRecord, this also holds for a stopped or failed sink whose offsets are past the record.
+        // The connector is then only resumed.
         boolean resumesPastRecord = isPast(resumeOffsets, position);
+        // These offsets serve only the plan. The writing begins at the offsets that are read again after the stop.
+        SinkOffsets plannedOffsets = resumeOffsets;
         if (!resumesPastRecord) {
-            resumeOffsets = checkSkipAndApplyOffsetReset(
+            plannedOffsets = checkSkipAndApplyOffsetReset(
                     record, failedRecords, resumeOffsets, rangeOf(position, partitionRanges));
         }
-        ReplayPlan plan = printPlanUnlessBlocked(evidence.withOffsets(resumeOffsets), position, readAfterRestart);
+        ReplayPlan plan = printPlanUnlessBlocked(evidence.withOffsets(plannedOffsets), position, readAfterRestart);
         return skipIfConfirmed(record, plan, partitionRanges, resumesPastRecord);
     }
 
-    /** Returns the exit code. */
     private int skipIfConfirmed(
             RecordEvidence record, ReplayPlan plan, List<OffsetRange> partitionRanges, boolean resumesPastRecord) {
         if (givenRecord.isEmpty()) {
@@ -261,7 +266,7 @@ final class SkipCommand extends AbstractRepairCommand {
                 && isObstacleOnWorkerToo(record);
     }
 
-    /** Returns true for every obstacle except an unreadable record, which the worker may be able to read. */
+    /** Returns true for every obstacle of {@link #stepFor} except an unreadable record, as the worker may read that. */
     private boolean isObstacleOnWorkerToo(RecordEvidence record) {
         return EarlierRecord.of(record, sink.settings()).isRejectedByWorker();
     }
@@ -291,7 +296,7 @@ final class SkipCommand extends AbstractRepairCommand {
     private ReplayPlan printPlanUnlessBlocked(
             SinkEvidence planned, RecordPosition position, List<OffsetRange> readAfterRestart) {
         AtomicReference<RecordEvidence> obstacle = new AtomicReference<>();
-        // An earlier record with an open dead letter is not written, so its dead letter stays open.
+        // This only labels records in the plan: stepFor leaves out every record with a dead letter, so it stays open.
         Predicate<RecordEvidence> isLeftOpen = each -> isBefore(each.position(), position) && each.isOpen();
         Consumer<RecordEvidence> keepFirstObstacle = each -> {
             // The obstacle with the lowest offset is named, and records may arrive out of order.
@@ -312,19 +317,20 @@ final class SkipCommand extends AbstractRepairCommand {
 
     /**
      * Returns what the skip does with an earlier record: write it, leave it out, or refuse because it is an obstacle.
+     * Both the plan's search for obstacles and {@link #write} decide by this method.
      */
     private EarlierRecord stepFor(RecordEvidence record) {
         EarlierRecord step = EarlierRecord.of(record, sink.settings());
         boolean isUnreadableHere = step == EarlierRecord.UNREADABLE;
-        // Such a record is no obstacle if the worker has dropped it, and only the database's offset has stayed behind.
-        // The plan still asks for --force, in case the record is unreadable only on this machine.
+        // This holds only if Kafka's offset lies beyond the partition's end, so that committed records are read again.
+        // If only the database's offset has stayed behind, the record counts as unread, and remains an obstacle.
         boolean wasDropped = isUnreadableHere && workerWouldDropAgain(record) && isCommittedInKafka(record.position());
         return wasDropped ? EarlierRecord.NOTHING_TO_WRITE : step;
     }
 
     /**
-     * Returns true for an unreadable record if the sink has read it before and tolerates errors, and the record has
-     * neither a dead letter nor an operator's decision.
+     * Returns true for an unreadable record if it doesn't count as unread at the offsets where the task resumes, the
+     * sink tolerates errors, and the record has neither a dead letter nor an operator's decision.
      */
     private static boolean workerWouldDropAgain(RecordEvidence record) {
         return ReplayEffect.of(record) == ReplayEffect.UNREADABLE;

@@ -65,10 +65,18 @@ final class Deliveries<R extends Request> {
     private static final String REVOKED = "its partition was revoked";
 
     private final DeliveryQueue<R> queue = new DeliveryQueue<>();
+
+    /** Decides from the results of all records whether all requests pause, and whether there is an outage. */
     private final ReceiverHealth health;
+
     private final RequestLimits limits;
+
+    /** Decides from a record's own {@code delivery.failures()} whether that record is rejected. */
     private final RetryPolicy policy;
+
+    /** The failed records that will be retried. It logs them, and throws when the task's time for retries is over. */
     private final FailingRecords<R> failing;
+
     private final UnknownRequests unknownRequests;
     private final EventAttempts attempts;
     private final DuplicateFinder<R> duplicates;
@@ -207,7 +215,11 @@ final class Deliveries<R extends Request> {
     private void onPrepareFailed(Delivery<R> delivery, AttemptResult failure, long began) {
         preparing = false;
         health.failed(delivery, failure, began, nanos.getAsLong());
+        // This counts towards record.max.attempts. Without a request, there is no response for failures().add to judge.
         delivery.failures().countAttempt(failure);
+        // noAttemptLeft is empty while decideUnknown must decide about a doubt. It uses the time only to see whether
+        // the
+        // receiver still knows the idempotency key of the request in doubt.
         if (policy.noAttemptLeft(delivery, began).isPresent()) {
             claimOnlyToReject(delivery);
         } else {
@@ -218,7 +230,9 @@ final class Deliveries<R extends Request> {
 
     /**
      * Claims the event of a record that has no attempt left, because only the store can say whether it is a duplicate.
-     * If it isn't one, {@link #onGiven} stores the rejection instead of sending the request.
+     * If it isn't one, {@link #onGiven} asks {@code noAttemptLeft} again and stores the rejection. A claim doesn't
+     * change the count of failed attempts, so the answer differs only if there is now a doubt for
+     * {@link #decideUnknown}.
      */
     private void claimOnlyToReject(Delivery<R> delivery) {
         claim(delivery);
@@ -275,6 +289,7 @@ final class Deliveries<R extends Request> {
     }
 
     private void onGiven(Delivery<R> delivery, ClaimResponse.Given given, long asked) {
+        // This takes over the store's doubt and attempt number, and resets hasSentRequest() for this turn.
         delivery.beginAttempt(unfinished.get(delivery), given, asked, nanos.getAsLong());
         Optional<RecordException> exhausted = policy.noAttemptLeft(delivery, asked);
         if (exhausted.isPresent()) {
@@ -404,7 +419,11 @@ final class Deliveries<R extends Request> {
         }
     }
 
-    /** A failed question to {@code sender.reconcile} is a failure too, but uses up none of the record's attempts. */
+    /**
+     * {@code add} counts towards the limit on refusals and {@code record.retry.timeout.ms}, unless an outage explains
+     * the failure. {@code countAttempt} counts towards {@code record.max.attempts}, which a question to
+     * {@code sender.reconcile} doesn't use up.
+     */
     private void countFailureOfRecord(Delivery<R> delivery, AttemptResult result, long sent, long now) {
         delivery.failures().add(result, health, sent, now);
         if (delivery.hasSentRequest()) {
@@ -458,13 +477,13 @@ final class Deliveries<R extends Request> {
     }
 
     /**
-     * The store numbers an event's claims, and a higher number tells other tasks of a new request in doubt. So if claim
-     * 2 has only found request 1 in doubt and has sent nothing, the delivery and the store both go back to number 1.
-     * Otherwise two tasks that ask {@code sender.reconcile} about one event would keep restarting each other's wait
-     * before the receiver's "no" is trusted.
+     * Each claim raises the event's attempt number, which other tasks take for a new request in doubt. So a claim that
+     * has only found an earlier request in doubt, and has sent nothing, takes its number back. Otherwise two tasks that
+     * ask {@code sender.reconcile} about one event would keep restarting each other's wait before a "no" is trusted.
      */
     private void uncountClaimThatOnlyFoundDoubt(Delivery<R> delivery) {
         if (delivery.takeBackNumberIfOnlyFoundDoubt()) {
+            // The delivery has lowered its copy of the number. notSent() makes the store lower its own with the result.
             unfinished.put(delivery, unfinished.get(delivery).notSent());
         }
     }
