@@ -199,7 +199,7 @@ public final class StartedSinkTask<E> {
             assignmentFor(record).ifPresent(assignment -> take(assignment, record, entries));
         }
         if (LOG.isDebugEnabled() && !records.isEmpty()) {
-            LOG.debug("Passing {} to the writer, of {} polled", BatchSummary.of(entries), records.size());
+            LOG.debug("Handing {} to the writer, of {} polled", BatchSummary.of(entries), records.size());
         }
         return entries;
     }

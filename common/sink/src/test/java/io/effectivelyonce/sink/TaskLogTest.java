@@ -45,7 +45,7 @@ class TaskLogTest {
         assertThat(log.text())
                 .containsSubsequence(
                         "Record orders-0@2: filtered",
-                        "Passing 2 records [orders-0@0..1] to the writer, of 3 polled",
+                        "Handing 2 records [orders-0@0..1] to the writer, of 3 polled",
                         "Pausing [orders-0]: the task is full",
                         "Record orders-0@0: applied",
                         "Resuming [orders-0]",
