@@ -581,6 +581,9 @@ class StoppedOutboxIT {
 
         runFromRunbook(topic, "kafka-get-offsets.sh --bootstrap-server .*?> quarantined.json");
         String repair = outbox.setup == POLLING_SAMPLE ? "update outbox set .*?;" : "begin;.*?commit;";
+        if (outbox.setup != POLLING_SAMPLE) {
+            outbox.database.run(DeployedOutbox.excerpt(RUNBOOK, "create table repaired .*?;"));
+        }
         outbox.database.run(DeployedOutbox.excerpt(RUNBOOK, repair));
         assertThat(outbox.awaitPublished("order")).hasSize(601);
 
