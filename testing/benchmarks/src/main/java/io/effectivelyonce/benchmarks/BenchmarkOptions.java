@@ -32,7 +32,7 @@ public final class BenchmarkOptions {
             names = "--against",
             paramLabel = "ZIP",
             description =
-                    "In jdbc, es and http, also measures this archive of another version, in turns with the checkout's.")
+                    "In jdbc, es, http, smtp and source, also measures this archive of another version, in turns with the checkout's.")
     private Path against;
 
     @Option(

@@ -2,10 +2,12 @@ package io.effectivelyonce.benchmarks.latency;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.benchmarks.Build;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.connect.ConnectRest;
 import io.effectivelyonce.localstack.database.Database;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,18 +33,27 @@ final class MeasuredSource {
               commit;
             end loop; end $$""";
 
+    /** The name of the database, the topic and the connector. */
     private final String name;
+
+    private final String candidate;
     private final LocalStack stack;
     private final ConnectRest rest;
     private final Database shop;
     private int next;
 
-    /** Registers the sample for the database, and sends a second of events, so that Debezium is past its snapshot. */
-    MeasuredSource(LocalStack stack, Database shop, Path sample, Map<String, String> options) throws Exception {
-        this.name = shop.name();
+    /**
+     * Creates a database with the tables, and registers the sample for it on the build's worker. It then sends a second
+     * of events, so that Debezium is past its snapshot.
+     */
+    MeasuredSource(LocalStack stack, Build build, String kind, String tables, Path sample, Map<String, String> options)
+            throws Exception {
+        this.name = kind + "_" + build.index();
+        this.candidate = build.name(kind);
         this.stack = stack;
-        this.rest = stack.connect().rest();
-        this.shop = shop;
+        this.rest = stack.workers().get(build.index()).rest();
+        this.shop = stack.postgres().database(name);
+        shop.run(tables);
         ObjectMapper json = new ObjectMapper();
         Map<String, String> config = json.convertValue(
                 json.readTree(sample.toFile()).path("config"), new TypeReference<LinkedHashMap<String, String>>() {});
@@ -57,8 +68,14 @@ final class MeasuredSource {
         rest.stop(name);
     }
 
-    String name() {
-        return name;
+    /** The source's name in the report. */
+    String candidate() {
+        return candidate;
+    }
+
+    /** Frees the disk space of the outbox. */
+    void dropOutbox() throws SQLException {
+        shop.run("drop table outbox");
     }
 
     /**

@@ -1,10 +1,10 @@
 package io.effectivelyonce.benchmarks.latency;
 
 import io.effectivelyonce.benchmarks.BenchmarkOptions;
-import io.effectivelyonce.benchmarks.BundleArchive;
+import io.effectivelyonce.benchmarks.Build;
 import io.effectivelyonce.benchmarks.Report;
 import io.effectivelyonce.localstack.LocalStack;
-import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.LocalStackBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,15 +55,15 @@ public final class SourceBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Path bundle = BundleArchive.in(options.root());
-        try (LocalStack stack = LocalStack.in(options.folder())
-                .postgres()
-                .kafka(kafka -> kafka.jvm("-Xmx1g"))
-                .connect(worker -> worker.jvm("-Xms1g", "-Xmx1g")
-                        .properties(sample("worker.properties"))
-                        .plugin("debezium-postgres")
-                        .plugin(bundle))
-                .start()) {
+        LocalStackBuilder plan = LocalStack.in(options.folder()).postgres().kafka(kafka -> kafka.jvm("-Xmx1g"));
+        for (Build build : options.builds()) {
+            plan.connect(worker -> build.install(
+                    worker.jvm("-Xms1g", "-Xmx1g")
+                            .properties(sample("worker.properties"))
+                            .plugin("debezium-postgres"),
+                    "source"));
+        }
+        try (LocalStack stack = plan.start()) {
             return options.tell(measure(stack));
         }
     }
@@ -71,20 +71,22 @@ public final class SourceBench implements Callable<Integer> {
     private Report measure(LocalStack stack) throws Exception {
         String shop = Files.readString(sample("sql/shop.sql"));
         String polled = shop + Files.readString(sample("polling/outbox.sql"));
-        List<MeasuredSource> sources = List.of(
-                source(stack, "debezium", shop),
-                source(stack, "polling", polled),
-                source(stack, "polling_status", polled + STATUS));
+        Build own = options.builds().get(0);
+        List<MeasuredSource> sources = new ArrayList<>(List.of(source(stack, own, "debezium", shop)));
+        for (Build build : options.builds()) {
+            sources.add(source(stack, build, "polling", polled));
+            sources.add(source(stack, build, "polling_status", polled + STATUS));
+        }
         Report report = new Report("source", options.quick() ? "quick" : "full", drainRates(sources));
         report.ratio("drain_vs_debezium", "polling", "debezium");
         report.ratio("drain_status_vs_debezium", "polling_status", "debezium");
 
         Map<String, List<Double>> delays = delays(sources.subList(0, 2));
         int marked = options.quick() ? 200_000 : 10_000_000;
-        delays.putAll(delays(List.of(
-                source(stack, "marked_0", HISTORY.formatted(0)),
-                source(stack, "marked_" + marked, HISTORY.formatted(marked)))));
-        stack.postgres().database("marked_" + marked).run("drop table outbox");
+        MeasuredSource empty = source(stack, own, "marked_0", HISTORY.formatted(0));
+        MeasuredSource full = source(stack, own, "marked_" + marked, HISTORY.formatted(marked));
+        delays.putAll(delays(List.of(empty, full)));
+        full.dropOutbox();
         report.table("medianDelayMs", delays);
         report.ratio("delay_vs_debezium", Report.ratio(delays.get("polling"), delays.get("debezium")));
         report.ratio("delay_marked_vs_empty", Report.ratio(delays.get("marked_" + marked), delays.get("marked_0")));
@@ -97,8 +99,9 @@ public final class SourceBench implements Callable<Integer> {
         for (int round = 1; round <= rounds(); round++) {
             for (MeasuredSource source : sources) {
                 double delay = source.delay(options.quick() ? 2 : 4);
-                System.out.printf("round %d, %s: %.1f ms%n", round, source.name(), delay);
-                delays.computeIfAbsent(source.name(), name -> new ArrayList<>()).add(delay);
+                System.out.printf("round %d, %s: %.1f ms%n", round, source.candidate(), delay);
+                delays.computeIfAbsent(source.candidate(), name -> new ArrayList<>())
+                        .add(delay);
             }
         }
         return delays;
@@ -115,9 +118,9 @@ public final class SourceBench implements Callable<Integer> {
             for (MeasuredSource source : sources) {
                 double rate = source.drainRate(options.quick() ? 30_000 : 60_000);
                 System.out.printf(
-                        "%s, %s: %,.0f events/s%n", round > 0 ? "round " + round : "warm-up", source.name(), rate);
+                        "%s, %s: %,.0f events/s%n", round > 0 ? "round " + round : "warm-up", source.candidate(), rate);
                 if (round > 0) {
-                    rates.computeIfAbsent(source.name(), name -> new ArrayList<>())
+                    rates.computeIfAbsent(source.candidate(), name -> new ArrayList<>())
                             .add(rate);
                 }
             }
@@ -125,13 +128,13 @@ public final class SourceBench implements Callable<Integer> {
         return rates;
     }
 
-    private MeasuredSource source(LocalStack stack, String name, String tables) throws Exception {
-        System.out.println("preparing " + name);
-        Database shop = stack.postgres().database(name);
-        shop.run(tables);
+    private MeasuredSource source(LocalStack stack, Build build, String name, String tables) throws Exception {
+        System.out.println("preparing " + build.name(name));
         return new MeasuredSource(
                 stack,
-                shop,
+                build,
+                name,
+                tables,
                 sample(name.equals("debezium") ? "source-outbox.json" : "polling/source-outbox.json"),
                 name.endsWith("_status") ? STATUS_OPTIONS : Map.of());
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.benchmarks.smtp;
 
+import io.effectivelyonce.benchmarks.Build;
 import io.effectivelyonce.benchmarks.Mails;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.connect.ConnectRest;
@@ -19,15 +20,15 @@ final class SinkConnector {
     }
 
     /** Sends the mails, and returns the mails per second. */
-    double run(Latency latency, int mails)
+    double run(Build build, Latency latency, int mails)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         String name = "smtp-" + ++runs;
         // The topic has no further mails, which the sink would encode ahead during the measurement.
         stack.kafka().createTopic(name, 1);
         Mails.send(stack.kafka().bootstrapServers(), name, mails);
-        ConnectRest rest = stack.connect().rest();
+        ConnectRest rest = stack.workers().get(build.index()).rest();
         try (Receiver receiver = new Receiver(latency, mails)) {
-            rest.put(name, config(name, receiver));
+            rest.put(name, config(build, name, receiver));
             try {
                 return receiver.await();
             } finally {
@@ -37,7 +38,7 @@ final class SinkConnector {
         }
     }
 
-    private Map<String, String> config(String topic, Receiver receiver) {
+    private Map<String, String> config(Build build, String topic, Receiver receiver) {
         Map<String, String> config = new HashMap<>();
         config.put("connector.class", "io.effectivelyonce.smtp.SmtpSinkConnector");
         config.put("topics", topic);
@@ -54,7 +55,7 @@ final class SinkConnector {
         config.put("delivery.table", "deliveries");
         config.put(
                 "delivery.connection.url",
-                stack.postgres().database("deliveries").jdbcUrl());
+                stack.postgres().database("deliveries_" + build.index()).jdbcUrl());
         config.put("delivery.connection.user", stack.postgres().user());
         config.put("delivery.connection.password", stack.postgres().password());
         return config;

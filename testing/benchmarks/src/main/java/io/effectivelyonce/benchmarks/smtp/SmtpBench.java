@@ -1,8 +1,10 @@
 package io.effectivelyonce.benchmarks.smtp;
 
 import io.effectivelyonce.benchmarks.BenchmarkOptions;
+import io.effectivelyonce.benchmarks.Build;
 import io.effectivelyonce.benchmarks.Report;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.LocalStackBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,11 +37,10 @@ public final class SmtpBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (LocalStack stack = LocalStack.in(options.folder())
-                .postgres()
-                .kafka(kafka -> kafka.jvm("-Xmx1g"))
-                .connect(worker -> options.builds().get(0).install(worker.jvm("-Xms1g", "-Xmx1g"), "smtp"))
-                .start()) {
+        LocalStackBuilder plan = LocalStack.in(options.folder()).postgres().kafka(kafka -> kafka.jvm("-Xmx1g"));
+        options.builds()
+                .forEach(build -> plan.connect(worker -> build.install(worker.jvm("-Xms1g", "-Xmx1g"), "smtp")));
+        try (LocalStack stack = plan.start()) {
             return options.tell(measure(new BareLoop(CONNECTIONS), new SinkConnector(stack)));
         }
     }
@@ -47,7 +48,9 @@ public final class SmtpBench implements Callable<Integer> {
     private Report measure(BareLoop loop, SinkConnector sink) throws Exception {
         int warmUp = options.quick() ? WARM_UP_MAILS / 4 : WARM_UP_MAILS;
         print("warm-up", BARE + Latency.NONE.title(), loop.run(Latency.NONE, warmUp));
-        print("warm-up", OURS + Latency.NONE.title(), sink.run(Latency.NONE, warmUp));
+        for (Build build : options.builds()) {
+            print("warm-up", build.name(OURS + Latency.NONE.title()), sink.run(build, Latency.NONE, warmUp));
+        }
         Map<String, List<Double>> rates = new LinkedHashMap<>();
         for (int round = 1; round <= options.number(options.quick() ? 1 : 3); round++) {
             for (Latency latency : MEASURED) {
@@ -57,7 +60,9 @@ public final class SmtpBench implements Callable<Integer> {
                     note(rates, round, BARE + latency.title(), loop.run(latency, mails));
                 }
                 if (options.takesPart(OURS + latency.title())) {
-                    note(rates, round, OURS + latency.title(), sink.run(latency, mails));
+                    for (Build build : options.builds(round)) {
+                        note(rates, round, build.name(OURS + latency.title()), sink.run(build, latency, mails));
+                    }
                 }
             }
         }
