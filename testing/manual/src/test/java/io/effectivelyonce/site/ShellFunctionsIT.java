@@ -58,13 +58,24 @@ class ShellFunctionsIT {
     }
 
     @Test
-    void refusesReplayOfDocumentsThatAreCreated() throws Exception {
-        String sink = "{'connector.class': 'VersionedElasticsearchSinkConnector', 'write.method': '%s'}";
-
-        assertThat(run("check_replay sink", sink.formatted("create")))
+    void refusesReplayIntoDataStream() throws Exception {
+        assertThat(checkReplay("'write.method': 'create', 'data.stream.type': 'logs'"))
                 .contains("effectively-once replay")
                 .endsWith("exit 1");
-        assertThat(run("check_replay sink", sink.formatted("insert"))).isEqualTo("exit 0");
+        assertThat(checkReplay("'write.method': 'insert', 'data.stream.type': 'NONE'"))
+                .isEqualTo("exit 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"write.method", "index.write.method"})
+    void warnsOfReplayOfCreatedDocuments(String option) throws Exception {
+        assertThat(checkReplay("'" + option + "': 'create'"))
+                .containsOnlyOnce("Warning: if the index is a data stream or an alias")
+                .endsWith("exit 0");
+    }
+
+    private static String checkReplay(String options) throws Exception {
+        return run("check_replay sink", "{'connector.class': 'VersionedElasticsearchSinkConnector', " + options + "}");
     }
 
     @Test
