@@ -165,7 +165,8 @@ public final class ParameterPlace {
     public boolean standsForRows() {
         String list = functionOf(bare);
         int closing = tokenBeforeIn(list);
-        if (!list.matches("(not )?in") || !statement.has(closing, ")")) {
+        boolean isInSubquery = contentOf(opener(bare.from())).contains("SELECT");
+        if (!list.matches("(not )?in") || !statement.has(closing, ")") || isInSubquery) {
             return false;
         }
         int opening = opener(closing);
