@@ -13,8 +13,8 @@ import java.util.Set;
  * executions of neighbouring events, so the last execution before the reader may belong to another event.
  */
 public final class SortedSessionState {
-    private static final Set<String> READERS =
-            Set.of("row_count", "found_rows", "last_insert_id", "currval", "lastval");
+    private static final String LAST_INSERT_ID = "last_insert_id";
+    private static final Set<String> OTHER_READERS = Set.of("row_count", "found_rows", "currval", "lastval");
 
     private SortedSessionState() {}
 
@@ -26,17 +26,31 @@ public final class SortedSessionState {
                 : config.transactionPerEvent() != TransactionPerEvent.ALWAYS;
         List<StatementConfig> statements = sharesTransaction ? config.statements() : List.of();
         StatementConfig sorted = null;
+        StatementConfig sortedThatSetsId = null;
         for (StatementConfig statement : statements) {
             Expression all = statement.sql().expression();
             boolean hasVariable = !isPostgres && all.tokens().stream().anyMatch(token -> token.is("@"));
-            if (sorted != null && (hasVariable || !Collections.disjoint(all.calls(), READERS))) {
-                String option = StatementOptions.orderByOf(sorted.name());
-                return Optional.of("statement '" + statement + "' reads what an earlier statement has left in the"
-                        + " session, but " + option + " also sorts the executions of different events, so it can"
-                        + " read another event's value; remove " + option);
+            if (sorted != null && (hasVariable || !Collections.disjoint(all.calls(), OTHER_READERS))) {
+                return Optional.of(message(statement, sorted));
+            }
+            if (sortedThatSetsId != null && all.calls().contains(LAST_INSERT_ID)) {
+                return Optional.of(message(statement, sortedThatSetsId));
             }
             sorted = statement.sorts() ? statement : sorted;
+            sortedThatSetsId = statement.sorts() && maySetLastInsertId(all) ? statement : sortedThatSetsId;
         }
         return Optional.empty();
+    }
+
+    /** An insert by a trigger or a function doesn't count, because the server restores the id when these end. */
+    private static boolean maySetLastInsertId(Expression statement) {
+        return !statement.has(0, "UPDATE", "DELETE") || statement.calls().contains(LAST_INSERT_ID);
+    }
+
+    private static String message(StatementConfig reader, StatementConfig sorted) {
+        String option = StatementOptions.orderByOf(sorted.name());
+        return "statement '" + reader + "' reads what an earlier statement has left in the session, but " + option
+                + " also sorts the executions of different events, so it can read another event's value; remove "
+                + option;
     }
 }

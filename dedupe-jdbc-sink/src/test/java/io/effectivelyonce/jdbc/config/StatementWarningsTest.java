@@ -87,4 +87,23 @@ class StatementWarningsTest {
                         "insert into notes values (" + read + ")"));
         assertThat(log.contains("remove statements.take.order.by")).as(log).isEqualTo(warns);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | update stock set n = n - 1 where id = :id
+            false | delete from stock where id = :id
+            true  | update stock set n = last_insert_id(n + 1) where id = :id
+            true  | insert into stock (sku) values (:id)
+            """)
+    void warnsOfLastInsertIdOnlyIfSortedStatementCanSetIt(boolean warns, String sorted) {
+        String log = logOf(
+                "mysql",
+                Map.of(
+                        "statements", "take,head,line",
+                        "statements.take.sql", sorted,
+                        "statements.take.order.by", "value.id",
+                        "statements.head.sql", "insert into orders (customer) values (:customer)",
+                        "statements.line.sql", "insert into order_lines values (last_insert_id(), :id)"));
+        assertThat(log.contains("remove statements.take.order.by")).as(log).isEqualTo(warns);
+    }
 }
