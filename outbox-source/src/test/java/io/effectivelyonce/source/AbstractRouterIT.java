@@ -112,6 +112,7 @@ abstract class AbstractRouterIT extends SourceFixture {
                 ".predicate=suffix",
                 ".predicate=prefixed .negate=true",
                 ".predicate=tombstone .negate=true",
+                ".predicate=tombstone .negate=true transforms=rename,outbox",
                 ".predicate=prefixed transforms=rename,outbox",
                 ".predicate=prefixed .route.by.field=to transforms=outbox,second",
                 ".table.include.list=other,.*\\.OUTBOX_EVENT",

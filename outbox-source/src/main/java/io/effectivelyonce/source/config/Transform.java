@@ -79,7 +79,9 @@ public record Transform(String name, Map<String, String> options, Map<String, St
         Optional<Boolean> holds = switch (typeIn(predicate)) {
             case "TopicNameMatches" ->
                 topic.flatMap(text -> matcher(predicate, "pattern", text)).map(Matcher::matches);
-            case "RecordIsTombstone", "HasHeaderKey" -> earlier.isEmpty() ? Optional.of(false) : Optional.empty();
+            case "RecordIsTombstone" ->
+                earlier.stream().noneMatch(Transform::isUnknown) ? Optional.of(false) : Optional.empty();
+            case "HasHeaderKey" -> earlier.isEmpty() ? Optional.of(false) : Optional.empty();
             default -> Optional.empty();
         };
         if (holds.isEmpty()) {
