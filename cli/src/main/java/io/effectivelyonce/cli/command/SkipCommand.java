@@ -3,7 +3,6 @@ package io.effectivelyonce.cli.command;
 import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RepairAdvice;
-import io.effectivelyonce.cli.evidence.ReplayEffect;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
@@ -76,6 +75,9 @@ final class SkipCommand extends AbstractRepairCommand {
     /** The offsets that Kafka had when the command began. */
     private SinkOffsets kafkaOffsets;
 
+    /** A machine that can't read the skipped value may lack a converter's server, and so fail at valid records too. */
+    private boolean readsSkippedValue;
+
     @Override
     boolean stopsConnector() {
         return true;
@@ -90,6 +92,8 @@ final class SkipCommand extends AbstractRepairCommand {
         List<RecordPosition> failedRecords = FailedRecords.of(sink, kafkaOffsets, partitionRanges);
         RecordEvidence record = chooseAndPrintRecord(evidence, failedRecords);
         RecordPosition position = record.position();
+        readsSkippedValue =
+                record.raw().value() != null && record.inspected().unreadable().isEmpty();
 
         // An earlier run may have moved the offset. If the sink also runs, no task restarts, and nothing is read again.
         boolean isRunningPastRecord =
@@ -321,19 +325,17 @@ final class SkipCommand extends AbstractRepairCommand {
      */
     private EarlierRecord stepFor(RecordEvidence record) {
         EarlierRecord step = EarlierRecord.of(record, sink.settings());
-        boolean isUnreadableHere = step == EarlierRecord.UNREADABLE;
-        // This holds only if Kafka's offset lies beyond the partition's end, so that committed records are read again.
-        // If only the database's offset has stayed behind, the record counts as unread, and remains an obstacle.
-        boolean wasDropped = isUnreadableHere && workerWouldDropAgain(record) && isCommittedInKafka(record.position());
-        return wasDropped ? EarlierRecord.NOTHING_TO_WRITE : step;
+        return step == EarlierRecord.UNREADABLE && wasDroppedByWorker(record) ? EarlierRecord.NOTHING_TO_WRITE : step;
     }
 
     /**
-     * Returns true for an unreadable record if it doesn't count as unread at the offsets where the task resumes, the
-     * sink tolerates errors, and the record has neither a dead letter nor an operator's decision.
+     * Returns whether Connect has dropped a record that this machine can't read. After a restore of the database, the
+     * task would read that record once more, and Connect would drop it again.
      */
-    private static boolean workerWouldDropAgain(RecordEvidence record) {
-        return ReplayEffect.of(record) == ReplayEffect.UNREADABLE;
+    private boolean wasDroppedByWorker(RecordEvidence unreadable) {
+        return readsSkippedValue
+                && sink.settings().is("errors.tolerance", "all")
+                && isCommittedInKafka(unreadable.position());
     }
 
     private CommandException blockedBy(RecordEvidence earlier, String obstacle) {

@@ -64,6 +64,33 @@ class SkipIT extends AbstractCommandIT {
         assertThat(amounts()).containsExactly("1", "2", "3");
     }
 
+    /** A restore has put the offset in the database before that record. */
+    @Test
+    void leavesOutUnreadableRecordThatTheWorkerHasDropped() throws Exception {
+        jdbcSink();
+        set("errors.tolerance=all", "errors.log.enable=true");
+        set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=restored_NAME");
+        pay(1);
+        send("dropped", "no JSON");
+        pay(2);
+        deploy();
+        awaitOffset(3);
+        connect().stop(name);
+        sql("delete from NAME where amount = 2; delete from restored_NAME where event_id = 'NAME-k2'");
+        sql("update processed_offsets set next_offset = 1 where consumer = 'NAME' and topic = 'NAME'");
+        pay(3, 4);
+        String otherConverter = stack.file(Files.readString(Path.of(stack.plainWorkerConfig()))
+                + "\nvalue.converter=org.apache.kafka.connect.converters.IntegerConverter\n");
+
+        stack.run("skip " + name + " --record " + name + ":0:3 --force", otherConverter)
+                .exits(1)
+                .prints("this machine can't read it");
+        run("skip NAME --record NAME:0:3 --execute").exits(0);
+
+        awaitOffset(5);
+        assertThat(amounts()).containsExactly("1", "2", "4");
+    }
+
     @Test
     void leavesEarlierDeadLetterOpen() throws Exception {
         jdbcSink();
