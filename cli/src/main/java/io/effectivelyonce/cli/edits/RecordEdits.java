@@ -241,19 +241,35 @@ record RecordEdits(Sink before, Sink after) {
 
     /**
      * Returns whether the target knows the last record of each partition, not counting those that leave no trace:
-     * filtered records, applied deletes and records with a dead letter.
+     * filtered records, records with a dead letter, applied deletes, and the earlier records of their documents. A
+     * partition that has only such records doesn't count, because the old server wouldn't show them either.
      */
     private boolean knowsEndOfEachPartition(List<InspectedRecord> records) {
         Predicate<InspectedRecord> hasDeadLetter = readDeadLetters();
         Map<TopicPartition, Boolean> knowsEnd = new HashMap<>();
         for (InspectedRecord record : records) {
-            TopicPartition partition = record.position().partition();
-            boolean leftNoTrace = record.isDropped() || record.isAppliedDelete() || hasDeadLetter.test(record);
-            // The records are in offset order, so the last one decides. One without a trace keeps the answer so far.
-            boolean knewEndSoFar = knowsEnd.getOrDefault(partition, false);
-            knowsEnd.put(partition, record.isKnownToTarget() || (leftNoTrace && knewEndSoFar));
+            // The records are in offset order, so the last one that counts decides.
+            if (record.isKnownToTarget()) {
+                knowsEnd.put(record.position().partition(), true);
+            } else if (!record.isDropped() && !hasDeadLetter.test(record) && !isDeleted(record, records)) {
+                knowsEnd.put(record.position().partition(), false);
+            }
         }
         return !knowsEnd.containsValue(false);
+    }
+
+    /** Returns whether the record, or a later one of its document, is an applied delete. */
+    private boolean isDeleted(InspectedRecord record, List<InspectedRecord> records) {
+        RecordPosition position = record.position();
+        return records.stream()
+                .filter(InspectedRecord::isAppliedDelete)
+                .filter(delete -> delete.position().partition().equals(position.partition()))
+                .filter(delete -> delete.position().offset() >= position.offset())
+                .anyMatch(delete -> documentOf(delete).equals(documentOf(record)));
+    }
+
+    private Optional<?> documentOf(InspectedRecord record) {
+        return after.records().writeSet(record.raw()).map(WriteSet::touches);
     }
 
     /** Reads the sink's dead letter queue, and returns the test of whether a record has a dead letter there. */

@@ -119,19 +119,45 @@ class EditsIT extends AbstractCommandIT {
     }
 
     @Test
+    void passesFailoverIfPartitionHasOnlyFilteredRecords() throws Exception {
+        jdbcSink();
+        String filtered = name + ".filtered";
+        stack.servers.kafka().createTopic(filtered, 1);
+        stack.producer
+                .send(new ProducerRecord<>(filtered, "{\"type\":\"Placed\"}"))
+                .get();
+        send("k", "{\"type\":\"Paid\",\"amount\":1}");
+        commit(group(), filtered, 1);
+        try (TcpProxy oldServer = new TcpProxy(stack.servers.postgres().port())) {
+            set("topics=NAME,NAME.filtered", "when.from=value.type", "when.in=Paid");
+            set("connection.url=" + stack.servers.postgres().jdbcUrl(oldServer.port(), stack.database.name()));
+            deploy();
+            awaitOffset(1);
+
+            oldServer.disconnect();
+            assertHarmless("connection.url=" + stack.database.jdbcUrl());
+        }
+    }
+
+    @Test
     void passesFailoverOfIndexAfterDelete() throws Exception {
         searchSink();
         String direct = config.get("connection.url");
         try (TcpProxy oldServer = new TcpProxy(URI.create(direct).getPort())) {
             set("version.from=offset", "connection.url=http://127.0.0.1:" + oldServer.port());
-            send("a", "{\"v\":1}");
             send("b", "{\"v\":1}");
+            send("a", "{\"v\":1}");
             send("a", null);
             deploy();
             awaitOffset(3);
 
             oldServer.disconnect();
             assertHarmless("connection.url=" + direct);
+
+            connect().stop(name);
+            send("a", "{\"v\":2}");
+            commit(group(), name, 4);
+            assertNamed(changed("connection.url=" + direct), "the old server doesn't answer");
         }
     }
 
