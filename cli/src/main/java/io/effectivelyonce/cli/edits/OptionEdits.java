@@ -37,10 +37,12 @@ public final class OptionEdits {
         return before.connector().kind() == ConnectorKind.JDBC_SINK
                 && (before.traits().idTable().isEmpty()
                         || after.traits().idTable().isEmpty())
-                && !before.traits()
-                        .address()
-                        .schema()
-                        .equals(after.traits().address().schema());
+                && !searchPath(after).startsWith(searchPath(before));
+    }
+
+    /** Ends with a comma, so that a path begins with another one if it only adds schemas that are searched later. */
+    private static String searchPath(Sink sink) {
+        return sink.traits().address().schema() + ",";
     }
 
     private void check(EditRule rule, SinkTraits before, SinkTraits after) {

@@ -78,6 +78,7 @@ class OptionEditsTest {
             table      |                                  | pk.fields=id                           | OTHER_KEY
             table      |                                  | pk.fields=id,shop                      | OTHER_DELETES
             table      | dedupe.mode=none                 | connection.currentSchema=app           | OTHER_DATABASE
+            table      | dedupe.mode=none                 | connection.currentSchema=app,public    | OTHER_DATABASE
             table      | dedupe.mode=none | connection.url=jdbc:postgresql://db/shop?currentSchema=app | OTHER_DATABASE
             table      |                                  | dedupe.mode=none connection.currentSchema=app | OTHER_DATABASE
             table      |                                  | pk.mode=record_header                  | OTHER_KEY
@@ -132,6 +133,7 @@ class OptionEditsTest {
             table      | delete.mode=soft                 | pk.fields=id,shop
             table      |                                  | delete.enabled=false
             table      | dedupe.mode=none                 | connection.currentSchema=public
+            table      | dedupe.mode=none                 | connection.currentSchema=public,extensions
             table      |                                  | table.name.format=public."orders" quote.sql.identifiers=never
             table      |                                  | dedupe.mode=none
             table      | version.from= version.column=    | version.from=offset version.column=version
