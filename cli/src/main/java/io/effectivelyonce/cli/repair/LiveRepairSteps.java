@@ -69,11 +69,15 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     /** A table of event ids closes dead letters by itself, so only its address decides for a sink that has one. */
     private boolean isRehearsal() {
         Sink deployed = sink.cluster().deployedSink(sink.name());
-        if (sink.inspector().table().isEmpty()) {
-            return !sink.hasSameTarget(deployed);
-        }
-        if (!sink.claimsAddress().equals(deployed.claimsAddress())) {
+        boolean isRehearsal = sink.inspector().table().isEmpty()
+                ? !sink.hasSameTarget(deployed)
+                : !sink.claimsAddress().equals(deployed.claimsAddress());
+        if (isRehearsal) {
             return true;
+        }
+        for (String option : deployed.unresolvedTargetOptions()) {
+            report.warn(option + " of the running " + sink.name() + " has no value here, so the file is taken to name"
+                    + " the same target, and the events will count as done. For a rehearsal, give the CLI that value");
         }
         if (!sink.hasSameTarget(deployed)) {
             report.warn("the file names another target than the running " + sink.name() + ", but the same table of"

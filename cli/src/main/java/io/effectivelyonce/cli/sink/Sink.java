@@ -231,9 +231,20 @@ public final class Sink implements AutoCloseable {
                 : TableAddress.of(this, "connection.", "dedupe.table.name");
     }
 
-    /** Returns whether the options of both sinks name the same tables, indices, service or mail server. */
+    /**
+     * Returns whether the options of both sinks name the same tables, indices, service or mail server, apart from
+     * {@link #unresolvedTargetOptions} of the other sink.
+     */
     public boolean hasSameTarget(Sink other) {
-        return differences(other, TARGET_OPTIONS).isEmpty() && tablesAddress().equals(other.tablesAddress());
+        return other.unresolvedTargetOptions().containsAll(differences(other, TARGET_OPTIONS))
+                && tablesAddress().equals(other.tablesAddress());
+    }
+
+    /** Returns the options that name the index, service or mail server by a reference that has no value here. */
+    public List<String> unresolvedTargetOptions() {
+        return TARGET_OPTIONS.stream()
+                .filter(key -> CommandException.fails(() -> option(key)))
+                .toList();
     }
 
     private TableAddress tablesAddress() {

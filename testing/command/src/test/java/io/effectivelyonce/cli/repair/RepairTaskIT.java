@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.cli.AbstractOffsetsIT;
 import io.effectivelyonce.cli.Service;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -141,6 +143,36 @@ class RepairTaskIT extends AbstractOffsetsIT {
 
             assertThat(stub.received).hasSize(1);
             run("dead-letters list NAME").exits(1).prints("open: 1");
+        }
+    }
+
+    /** The operator's file spells out the address that the running connector takes from a secret. */
+    @Test
+    void closesDeadLetterIfRunningAddressIsSecret() throws Exception {
+        try (Service service = new Service(422)) {
+            Path secret = Path.of(stack.file("url=" + service.url()));
+            set(
+                    "connector.class=IdempotentHttpSinkConnector",
+                    "http.api.url=${file:" + secret + ":url}",
+                    "event.id.from=header.id",
+                    "event.id.type=text",
+                    "idempotency.key.header=Idempotency-Key",
+                    "response.rules=reject:422",
+                    "connection.validate=false");
+            useQueue();
+            pay(1);
+            deploy();
+            awaitOffset(1);
+            service.status = 200;
+            Files.writeString(secret, "");
+            set("http.api.url=" + service.url());
+
+            run("dead-letters redrive " + configFile() + " --all --execute")
+                    .exits(0)
+                    .prints("is taken to name the same target")
+                    .hides("counts as a rehearsal");
+
+            run("dead-letters list " + configFile()).exits(0);
         }
     }
 
