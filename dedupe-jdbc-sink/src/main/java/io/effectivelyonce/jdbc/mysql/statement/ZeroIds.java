@@ -13,12 +13,12 @@ import java.util.Optional;
 
 /**
  * Finds a 0 that an INSERT gives to an auto_increment column. Other clients get a new number for it, but the sink's
- * sessions store it, because table mode must be able to copy a row with the id 0.
+ * sessions store it, because table mode must be able to copy a row with the id 0. The keyword DEFAULT gives 0 too.
  */
 public final class ZeroIds {
     /** Follows the statement's name in the log. */
-    static final String OF_LITERAL = "it gives 0 to an auto_increment column. The sink stores that 0 instead of a new"
-            + " number, so all events meet in one row. Write null in its place.";
+    static final String OF_LITERAL = "it gives 0 or default to an auto_increment column. The sink stores 0 instead of a"
+            + " new number, so all events meet in one row. Write null in its place.";
 
     /** These are the expressions that the statement gives to the column, one for each row. */
     private final List<Expression> values;
@@ -73,7 +73,7 @@ public final class ZeroIds {
 
     private static boolean canBeLiteral(Expression value) {
         if (value.size() == 1) {
-            return value.has(0, "0", "'0'");
+            return value.has(0, "0", "'0'", "DEFAULT");
         }
         return MySqlSyntax.call(value)
                 .filter(call -> call.name().matches("coalesce|ifnull"))
