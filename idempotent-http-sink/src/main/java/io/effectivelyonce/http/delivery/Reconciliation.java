@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Asks the receiver, at {@code reconcile.url}, whether it has processed a request whose result is unknown.
@@ -27,6 +28,8 @@ import java.util.function.Consumer;
  */
 final class Reconciliation {
     static final String CAUSE = "reconcile";
+
+    private static final Pattern JSON_START = Pattern.compile("\\s*[{\\[]");
 
     private final ReceiverClient client;
 
@@ -181,11 +184,13 @@ final class Reconciliation {
         if (!onlyStatusSaysYes) {
             return false;
         }
+        // JSON is no HTML page, but it can quote one, as a provider's answer quotes the mail that it has sent.
+        ResponseRules rules = JSON_START.matcher(body).lookingAt() ? textRules.withoutMarkup() : textRules;
         // The missing part of the body may have had a rule's text.
-        if (ReceiverClient.hasBrokenOff(response) && textRules.lacksTextOfFirstRule(status, body)) {
+        if (ReceiverClient.hasBrokenOff(response) && rules.lacksTextOfFirstRule(status, body)) {
             return true;
         }
-        ResponseMeaning meaning = textRules.meaning(status, body).orElse(ResponseMeaning.SUCCESS);
+        ResponseMeaning meaning = rules.meaning(status, body).orElse(ResponseMeaning.SUCCESS);
         return meaning != ResponseMeaning.SUCCESS && meaning != ResponseMeaning.REJECT;
     }
 

@@ -219,9 +219,9 @@ abstract class AbstractUnknownOutcomesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void takesNoMaintenancePageForAnAnswer(boolean stalls) {
-        Reply page = Reply.ok().saying("<html>Back soon</html>");
+    @CsvSource({"<html>Back soon</html>, false", "<html>Back soon</html>, true", "{\"error\":\"busy\"}, false"})
+    void takesNoMaintenancePageForAnAnswer(String text, boolean stalls) {
+        Reply page = Reply.ok().saying(text);
         Map<String, String> options = Map.of(
                 "reconcile.url",
                 receiver.url() + "?text=${value}",
@@ -230,7 +230,7 @@ abstract class AbstractUnknownOutcomesIT {
                 "http.request.timeout.ms",
                 stalls ? "1500" : "30000",
                 "response.rules",
-                "retry:200:<html");
+                "retry:200:<html|retry:200:busy");
 
         try (LogCapture log = new LogCapture();
                 SinkTaskHarness task = start("reconcile", options)) {
@@ -244,6 +244,21 @@ abstract class AbstractUnknownOutcomesIT {
 
             assertThat(receiver.done()).containsExactly("first", "second");
             assertThat(log.text()).containsPattern("responds with status 200.*reconcile.delivered.text");
+        }
+    }
+
+    @Test
+    void takesJsonThatQuotesHtmlForAnAnswer() {
+        replyOnce(Reply.done(500));
+        receiver.answeringQuestions(usual -> usual.saying("{\"html\":\"<html>Hello</html>\"}"));
+        Map<String, String> options =
+                Map.of("reconcile.url", receiver.url() + "?text=${value}", "response.rules", "retry:200:<html");
+
+        try (SinkTaskHarness task = start("reconcile", options)) {
+            task.write(mails.mail("a", "first"));
+
+            assertThat(task.count(Outcome.APPLIED)).isOne();
+            assertThat(receiver.done()).containsExactly("first");
         }
     }
 

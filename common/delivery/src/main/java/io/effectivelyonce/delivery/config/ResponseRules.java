@@ -64,6 +64,12 @@ public record ResponseRules(List<Rule> rules, StatusCodes success, StatusCodes r
                 rules.stream().filter(rule -> !rule.text().isEmpty()).toList(), success, retry);
     }
 
+    /** Leaves out the rules whose text begins a tag, such as {@code <html}. */
+    public ResponseRules withoutMarkup() {
+        return new ResponseRules(
+                rules.stream().filter(rule -> !rule.text().startsWith("<")).toList(), success, retry);
+    }
+
     /** Whether any rule depends on the body of the response. */
     public boolean dependOnBody() {
         return rules.stream().anyMatch(rule -> !rule.text().isEmpty());
