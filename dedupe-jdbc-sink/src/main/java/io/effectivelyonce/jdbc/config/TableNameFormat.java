@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Maps topics to tables, with a name that may contain {@code ${topic}} or {@code ${topic.table}}. Dots separate schema
@@ -22,8 +20,6 @@ import org.slf4j.LoggerFactory;
  * topics that it has mapped, in order to refuse a second topic for a shortened name.
  */
 public final class TableNameFormat {
-    private static final Logger LOG = LoggerFactory.getLogger(TableNameFormat.class);
-
     private static final String TOPIC = "${topic}";
     private static final int SCHEMA_AND_TABLE = 2;
 
@@ -133,6 +129,21 @@ public final class TableNameFormat {
         }
     }
 
+    /**
+     * Returns the format's first part if it was read as the database, although it could be a schema too. In the
+     * database {@code shop}, the format {@code shop.${topic}} gives {@code public.orders} for the topic
+     * {@code db.public.orders}. Another reading would move the tables of running sinks.
+     */
+    public Optional<String> partReadAsDatabase(TableName table) {
+        return topicOf(table)
+                .filter(topic -> topic.split("\\.").length > SCHEMA_AND_TABLE)
+                .map(this::partsOfFormat)
+                .filter(parts -> parts.size() == SCHEMA_AND_TABLE)
+                .map(parts -> parts.get(0))
+                .filter(first -> database.equals(Optional.of(first))
+                        && !table.parts().get(0).equals(first));
+    }
+
     /** Returns the name of a field's column in the database. */
     public String column(String name) {
         return withConfiguredCase(name);
@@ -159,9 +170,6 @@ public final class TableNameFormat {
             topicTail = topicTail.substring(dot + 1);
             parts = fillAndSplit(topic, topicTail);
         }
-        if (!topicTail.equals(topic)) {
-            warnIfSchemaIsDropped(topic, parts);
-        }
         TableName asWritten = new TableName(List.copyOf(parts), syntax);
         // PostgreSQL silently truncates a long name.
         TableName table = asWritten.asStored();
@@ -169,29 +177,6 @@ public final class TableNameFormat {
         boolean isShortened = !constant() && !hasWholeTopic;
         reserveTable(topic, table, isShortened);
         return table;
-    }
-
-    /**
-     * Warns of a format such as {@code shop.${topic}} in the database {@code shop}. For the topic
-     * {@code db.public.orders}, its first part is read as the database, so the table is {@code public.orders}.
-     * Correcting that would move the tables of running sinks.
-     */
-    private void warnIfSchemaIsDropped(String topic, List<String> table) {
-        List<String> withoutDots = partsOfFormat(topic);
-        String schema = withoutDots.get(0);
-        if (withoutDots.size() == SCHEMA_AND_TABLE
-                && database.equals(Optional.of(schema))
-                && !table.get(0).equals(schema)) {
-            LOG.warn(
-                    "{} '{}' gives table {} for topic {}, because {} is also the name of the database. If it is meant as a"
-                            + " schema, move the table there and set it to {}.",
-                    TableModeOptions.TABLE_NAME_FORMAT,
-                    format,
-                    String.join(".", table),
-                    topic,
-                    schema,
-                    format.replace(TOPIC, "${topic.table}"));
-        }
     }
 
     /**

@@ -42,6 +42,11 @@ public interface TableCatalog {
         return Optional.empty();
     }
 
+    /** Returns whether the connection's database has this schema. A database of MySQL has none. */
+    default boolean hasSchema(String name) throws SQLException {
+        return false;
+    }
+
     /** Returns false if the role certainly can't add columns to the table. */
     boolean mayAlter(TableName table) throws SQLException;
 

@@ -141,6 +141,7 @@ public final class TableDefinitions {
                 }
                 inexactKeys.warn(requireDefinition(table), change);
                 warnOfHiddenDeletes(requireDefinition(table));
+                warnOfUnusedSchema(table);
             }
         }
     }
@@ -151,6 +152,19 @@ public final class TableDefinitions {
             context.readAndRollBack(() -> context.catalog()
                             .hiddenDeletesWarning(table, config.deletes().get()))
                     .ifPresent(warning -> config.encoder().warnOnce("Table " + table.sql(), warning));
+        }
+    }
+
+    /** Without a schema of the database's name, a format that begins with that name can only mean the database. */
+    private void warnOfUnusedSchema(TableName table) throws SQLException {
+        Optional<String> name = config.tables().partReadAsDatabase(table);
+        if (name.isPresent() && context.readAndRollBack(() -> context.catalog().hasSchema(name.get()))) {
+            config.encoder()
+                    .warnOnceOfEach(
+                            "Table " + table.sql(),
+                            "the sink writes it because " + name.get() + " in " + TableModeOptions.TABLE_NAME_FORMAT
+                                    + " is read as the name of the database. If it is meant as the schema, move the"
+                                    + " table there, and write ${topic.table} for ${topic}. Otherwise remove that name");
         }
     }
 

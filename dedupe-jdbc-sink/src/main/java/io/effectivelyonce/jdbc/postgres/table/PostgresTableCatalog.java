@@ -156,6 +156,12 @@ final class PostgresTableCatalog implements TableCatalog {
     }
 
     @Override
+    public boolean hasSchema(String name) throws SQLException {
+        return Sql.text(connection, "SELECT 1 FROM pg_namespace WHERE nspname = ?", name)
+                .isPresent();
+    }
+
+    @Override
     public boolean mayAlter(TableName table) throws SQLException {
         return Catalog.owns(connection, table);
     }
