@@ -118,6 +118,7 @@ abstract class AbstractRouterIT extends SourceFixture {
                 ".table.include.list=other,.*\\.OUTBOX_EVENT",
                 ".table.include.list=other transforms=outbox,second",
                 "transforms=filter,outbox transforms.filter.predicate=prefixed",
+                "transforms=rename value.converter=JsonConverter",
                 "transforms=debezium",
                 "transforms=rename,debezium",
                 ".type=com.example.OutboxEventRouter .table.field.event.payload=body",
@@ -133,8 +134,7 @@ abstract class AbstractRouterIT extends SourceFixture {
             })
     void acceptsWorkingConnector(String options) throws Exception {
         assertThat(problems(connector(options))).isEmpty();
-        assertThat(notes(connector(options)))
-                .noneMatch(note -> note.contains("transforms.") || note.contains("binary"));
+        assertThat(notes(connector(options))).noneMatch(note -> note.contains("transform") || note.contains("binary"));
         try (SourceHarness source = start(connector(options))) {
             assertThat(source.drain()).containsExactly("a");
         }
@@ -144,10 +144,10 @@ abstract class AbstractRouterIT extends SourceFixture {
     @CsvSource(delimiter = '|', textBlock = """
             .table.fields.additional.placement=bytes:header            | true  | in header.converter loses
             .table.fields.additional.placement=bytes:envelope          | true  | in value.converter loses
-            transforms=rename value.converter=JsonConverter            | true  | No transform turns
-            transforms=rename value.converter=                         | true  | No transform turns
+            transforms=rename value.converter=                         | false | whole change events
             .route.by.field=number                                     | true  | column number is not text
-            .predicate=own .table.field.event.version=version          | true  | no column version
+            .predicate=own .table.field.event.version=version          | false | no column version
+            .predicate=own .table.field.event.payload=body             | true  | no column body
             .table.field.event.payload=bytes value.converter=          | false | names no value.converter
             .table.field.event.payload=bytes transforms=outbox,cast    | false | another transform decodes
             .predicate=own                                             | false | transforms.outbox.predicate

@@ -68,9 +68,11 @@ public final class RouterCheck {
 
     private void reportNoRouter() {
         String obstacles = String.join(". ", routing.obstacles());
-        if (!routing.hasUnknownEarlier()) {
+        if (!routing.hasUnknownEarlier() && obstacles.isEmpty() && publishesChangeEvents()) {
+            warnIfConverterIsUnknown();
+        } else if (!routing.hasUnknownEarlier()) {
             report(
-                    obstacles.isEmpty() && publishesChangeEvents() ? Severity.FAILS_VALIDATION : Severity.FAILS_TASK,
+                    Severity.FAILS_TASK,
                     "No transform turns the rows of " + table.name() + " into events: "
                             + (obstacles.isEmpty()
                                     ? "add io.effectivelyonce.outbox.OutboxEventRouter to transforms"
@@ -90,6 +92,16 @@ public final class RouterCheck {
     private boolean publishesChangeEvents() {
         return !config.transforms().isEmpty()
                 && !config.converters().get("value.converter").matches(STRING_CONVERTER);
+    }
+
+    private void warnIfConverterIsUnknown() {
+        if (config.converters().get("value.converter").isEmpty()) {
+            report(
+                    Severity.WARNING,
+                    "The source publishes whole change events, which are lost if the worker's value.converter is"
+                            + " StringConverter. Add io.effectivelyonce.outbox.OutboxEventRouter to transforms, or"
+                            + " name a value.converter that writes structs");
+        }
     }
 
     private void check(RouterOptions router) {
@@ -132,7 +144,11 @@ public final class RouterCheck {
         String option = router.prefix() + named.option() + ": ";
         Optional<? extends Column> column = table.column(named.name());
         if (column.isEmpty()) {
-            report(Severity.FAILS_TASK, option + OutboxTable.noSuchColumn(table.columns(), named.name()));
+            // A router that lacks only a further column may be left over from another table, and get no row.
+            boolean mayBeUnused = routing.isPredicateUnknown() && !router.reads(named.name());
+            report(
+                    mayBeUnused ? Severity.WARNING : Severity.FAILS_TASK,
+                    option + OutboxTable.noSuchColumn(table.columns(), named.name()));
         } else if (List.of(RouterOptions.ROUTE, RouterOptions.TYPE).contains(named.option())
                 && column.get().schema().type() != Schema.Type.STRING) {
             report(
