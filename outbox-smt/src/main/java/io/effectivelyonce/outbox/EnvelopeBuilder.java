@@ -1,7 +1,7 @@
 package io.effectivelyonce.outbox;
 
 import io.effectivelyonce.outbox.cache.BoundedCache;
-import io.effectivelyonce.outbox.row.BinaryColumnWarning;
+import io.effectivelyonce.outbox.row.BinaryColumnNotice;
 import io.effectivelyonce.outbox.row.ColumnPlacement;
 import io.effectivelyonce.outbox.row.MissingColumnBehavior;
 import io.effectivelyonce.outbox.row.OutboxRow;
@@ -30,7 +30,7 @@ final class EnvelopeBuilder {
     private final MissingColumnBehavior missing;
     private final String versionColumn;
     private final BoundedCache<Shape, Schema> schemas = BoundedCache.ofSchemas();
-    private final BinaryColumnWarning bytes = new BinaryColumnWarning("value.converter");
+    private final BinaryColumnNotice bytes = new BinaryColumnNotice("value.converter");
 
     EnvelopeBuilder(List<ColumnPlacement> placements, MissingColumnBehavior missing, String versionColumn) {
         this.placements = placements;

@@ -27,7 +27,7 @@ import io.effectivelyonce.outbox.message.LogicalMessageOutbox;
 import io.effectivelyonce.outbox.partition.ColumnPartitioner;
 import io.effectivelyonce.outbox.partition.EventPartitioner;
 import io.effectivelyonce.outbox.partition.HashPartitioner;
-import io.effectivelyonce.outbox.row.BinaryColumnWarning;
+import io.effectivelyonce.outbox.row.BinaryColumnNotice;
 import io.effectivelyonce.outbox.row.BinaryIds;
 import io.effectivelyonce.outbox.row.ColumnPlacement;
 import io.effectivelyonce.outbox.row.EventIdReader;
@@ -216,7 +216,7 @@ final class OutboxConfig {
     private List<HeaderWriter> headerParts() {
         List<HeaderWriter> parts = new ArrayList<>();
         parts.add(new ColumnHeaders(
-                placed(ColumnPlacement.Place.HEADER), missing, new BinaryColumnWarning("header.converter")));
+                placed(ColumnPlacement.Place.HEADER), missing, new BinaryColumnNotice("header.converter")));
         String spread = options.getString(OutboxOptions.SPREAD_HEADERS);
         if (spread != null) {
             parts.add(new JsonColumnHeaders(spread, HeaderNameValidator.all(options.values())));

@@ -4,7 +4,7 @@ import io.effectivelyonce.outbox.config.OutboxOptions;
 import io.effectivelyonce.outbox.json.JsonExpansion;
 import io.effectivelyonce.outbox.json.OversizedExpansionException;
 import io.effectivelyonce.outbox.json.UnusableJsonException;
-import io.effectivelyonce.outbox.row.BinaryColumnWarning;
+import io.effectivelyonce.outbox.row.BinaryColumnNotice;
 import io.effectivelyonce.outbox.row.OutboxRow;
 import io.effectivelyonce.outbox.row.RowReference;
 import io.effectivelyonce.outbox.row.TypeDescription;
@@ -18,7 +18,7 @@ final class PayloadConverter {
     private static final Logger LOGGER = LoggerFactory.getLogger(PayloadConverter.class);
 
     private final JsonExpansion expansion;
-    private final BinaryColumnWarning bytes = new BinaryColumnWarning("value.converter");
+    private final BinaryColumnNotice bytes = new BinaryColumnNotice("value.converter");
     private boolean warned;
     private boolean warnedOfRounding;
     private boolean warnedOfNumber;

@@ -47,18 +47,19 @@ class SilentChangesTest {
 
     @ParameterizedTest
     @CsvSource({"payload, type:header", "tenant, tenant:header", "tenant, tenant:envelope"})
-    void warnsOnceOfBytes(String column, String placement) {
+    void notesBytesOnceWithoutWarning(String column, String placement) {
         DebeziumRecords row = DebeziumRecords.row().with(column, Schema.BYTES_SCHEMA, ByteBuffer.allocate(2));
 
         assertThat(logOfTwo(row, PLACEMENT, placement))
-                .containsOnlyOnce("Column " + column + " of table public.outbox");
+                .containsOnlyOnce("Column " + column + " of table public.outbox")
+                .doesNotContain("WARN");
     }
 
     @Test
     void takesDecimalWithoutWarning() {
         DebeziumRecords row = DebeziumRecords.row().with("total", Decimal.schema(0), BigDecimal.ONE);
 
-        assertThat(logOfTwo(row, PLACEMENT, "total:header")).doesNotContain("WARN");
+        assertThat(logOfTwo(row, PLACEMENT, "total:header")).doesNotContain("WARN", "has bytes");
     }
 
     @ParameterizedTest

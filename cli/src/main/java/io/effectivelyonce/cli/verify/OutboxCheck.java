@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ConnectorKind;
+import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.outbox.OutboxTopics;
 import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
@@ -15,6 +16,7 @@ import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.OutboxInspector;
 import io.effectivelyonce.source.OutboxStatus;
+import io.effectivelyonce.source.config.RouterOptions;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.LeftAlone;
 import java.sql.SQLException;
@@ -144,6 +146,9 @@ final class OutboxCheck {
             tally.leaveOut("its rows, because only a predicate tells the outbox from its other tables; set transforms."
                     + transform + "." + INCLUDED + " to the outbox");
         }
+        BinaryColumnCheck bytes = new BinaryColumnCheck(
+                new Settings(connector, run.cluster.worker()), new RouterOptions("", router), tally);
+        readers.forEach(reader -> bytes.check(reader.table));
         return readers;
     }
 

@@ -1,6 +1,6 @@
 package io.effectivelyonce.outbox.header;
 
-import io.effectivelyonce.outbox.row.BinaryColumnWarning;
+import io.effectivelyonce.outbox.row.BinaryColumnNotice;
 import io.effectivelyonce.outbox.row.ColumnPlacement;
 import io.effectivelyonce.outbox.row.MissingColumnBehavior;
 import io.effectivelyonce.outbox.row.OutboxRow;
@@ -9,7 +9,7 @@ import java.util.List;
 import org.apache.kafka.connect.header.Headers;
 
 /** The columns that are placed in headers, with their own types and in the configured order. */
-public record ColumnHeaders(List<ColumnPlacement> placements, MissingColumnBehavior missing, BinaryColumnWarning bytes)
+public record ColumnHeaders(List<ColumnPlacement> placements, MissingColumnBehavior missing, BinaryColumnNotice bytes)
         implements HeaderWriter {
     @Override
     public void write(HeaderContext event, Headers headers) {

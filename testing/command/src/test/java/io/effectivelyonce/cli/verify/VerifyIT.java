@@ -562,6 +562,29 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
+    void findsBytesThatDebeziumsConverterLoses() throws Exception {
+        outbox();
+        sql("alter table NAME add body bytea");
+        String id = UUID.nameUUIDFromBytes(new byte[0]).toString();
+        sql("insert into NAME (id) values ('" + id + "')");
+        send("k", id, "{}");
+        config.putAll(router(debezium()));
+        verify(configFile(), 0, "applied=1");
+
+        set("transforms.outbox.table.field.event.payload=body");
+        run("verify " + configFile()).exits(1).prints("Column body", "in value.converter loses");
+
+        set("value.converter=io.debezium.converters.BinaryDataConverter");
+        verify(configFile(), 0, "applied=1");
+
+        set("transforms.outbox.table.fields.additional.placement=body:header", "header.converter=StringConverter");
+        run("verify " + configFile()).exits(1).prints("in header.converter loses");
+
+        set("binary.handling.mode=base64");
+        verify(configFile(), 0, "applied=1");
+    }
+
+    @Test
     void checksOutboxThatOnlyPredicateChooses() throws Exception {
         outbox();
         sql("create table NAME_lines (number int primary key)");
