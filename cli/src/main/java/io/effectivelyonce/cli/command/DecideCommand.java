@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,13 +33,16 @@ final class DecideCommand extends AbstractRepairCommand {
     @Option(names = "--id", required = true, paramLabel = "ID", description = "The event id. Repeatable.")
     Set<String> ids;
 
+    @Mixin
+    SameTargetOption sameTarget = new SameTargetOption();
+
     @Override
     int repair() {
         boolean done = decision.equals("sent");
         if (!done && !decision.equals("not-done")) {
             throw CommandException.usage("the decision must be sent or not-done");
         }
-        steps.recogniseRehearsal();
+        sameTarget.recogniseRehearsal(steps);
         ids = ids.stream().map(sink.inspector()::storedId).collect(Collectors.toCollection(LinkedHashSet::new));
         RequestsInDoubt requests = ListUnknownCommand.requests(sink);
         List<RequestsInDoubt.Request> all = requests.list();

@@ -21,9 +21,12 @@ final class DismissCommand extends AbstractRepairCommand {
     @Mixin
     DeadLetterSelection selection = new DeadLetterSelection();
 
+    @Mixin
+    SameTargetOption sameTarget = new SameTargetOption();
+
     @Override
     int repair() {
-        steps.recogniseRehearsal();
+        sameTarget.recogniseRehearsal(steps);
         SinkEvidence evidence = selection.readToChange(sink, report);
         List<RecordEvidence> chosen = Stream.concat(selection.of(evidence).stream(), withoutDeadLetter(evidence))
                 .toList();

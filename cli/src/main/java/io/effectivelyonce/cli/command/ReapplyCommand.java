@@ -76,11 +76,13 @@ final class ReapplyCommand extends AbstractWriteCommand {
     @Option(names = "--values", description = VALUES)
     boolean values;
 
+    @Mixin
+    SameTargetOption sameTarget = new SameTargetOption();
+
     @Override
     int repair() {
         search.requireChoice();
-        // A run against another target than the deployed one is a rehearsal, and stores no decisions.
-        steps.recogniseRehearsal();
+        sameTarget.recogniseRehearsal(steps);
         checkRepeatOptions();
         return planAndWrite(findRecords());
     }

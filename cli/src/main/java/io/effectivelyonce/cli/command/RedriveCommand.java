@@ -46,10 +46,12 @@ final class RedriveCommand extends AbstractWriteCommand {
     @Option(names = "--value-file", paramLabel = "FILE", description = "The corrected value of a single dead letter.")
     Optional<Path> valueFile = Optional.empty();
 
+    @Mixin
+    SameTargetOption sameTarget = new SameTargetOption();
+
     @Override
     int repair() {
-        // A rehearsal writes to another target than the running connector's, so it must store no decisions.
-        steps.recogniseRehearsal();
+        sameTarget.recogniseRehearsal(steps);
         Optional<byte[]> value = valueFile.map(ConfigFiles::bytes);
         SinkEvidence evidence = selection.readToChange(sink, report);
         List<RecordEvidence> chosen = selection.of(evidence);

@@ -62,7 +62,8 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
         if (sink.connector().isFromFile() && sink.check("the deployed target", this::isRehearsal, false)) {
             stores = false;
             report.message("The file names another target than the running " + sink.name()
-                    + ". This counts as a rehearsal, so no decision is kept, and its dead letters stay open.");
+                    + ". This counts as a rehearsal, so no decision is kept, and its dead letters stay open."
+                    + " If it is the same target under another address, add --same-target.");
         }
     }
 
@@ -73,7 +74,7 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
                 ? !sink.hasSameTarget(deployed)
                 : !sink.claimsAddress().equals(deployed.claimsAddress());
         if (isRehearsal) {
-            return true;
+            return !new SameTargetProof(sink, deployed).holds();
         }
         for (String option : deployed.unresolvedTargetOptions()) {
             report.warn(option + " of the running " + sink.name() + " has no value here, so the file is taken to name"

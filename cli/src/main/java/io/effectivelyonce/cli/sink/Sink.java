@@ -247,7 +247,8 @@ public final class Sink implements AutoCloseable {
                 .toList();
     }
 
-    private TableAddress tablesAddress() {
+    /** Returns the configured database and name format of the tables that the sink fills. */
+    public TableAddress tablesAddress() {
         return TableAddress.of(this, "connection.", "table.name.format");
     }
 

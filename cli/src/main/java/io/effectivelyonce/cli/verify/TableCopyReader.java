@@ -2,13 +2,11 @@ package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.sink.SinkDatabase;
 import io.effectivelyonce.cli.verify.SqlTable.Column;
 import io.effectivelyonce.cli.verify.SqlTable.TableRow;
-import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
-import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.sink.json.NulBehavior;
@@ -22,7 +20,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.config.ConfigDef;
 
 /** Reads the database table into which the JDBC sink copies a source table. */
 final class TableCopyReader implements CopyReader {
@@ -45,23 +42,13 @@ final class TableCopyReader implements CopyReader {
                 : fields.equals(sourceKey.stream().map(Column::name).collect(Collectors.toSet()));
         FollowedTable.refuseIf(!hasSourceKey, "pk.mode and pk.fields don't name the source's primary key");
         List<String> name = sink.targetOf(followed.routed()).orElseThrow();
-        ConnectionConfig login = login(sink);
+        ConnectionConfig login = SinkDatabase.login(sink);
         this.database = new OnDemandConnection(login);
         this.table = new SqlTable(database, new TableName(name, login.database().identifiers()));
         this.sourceKey = sourceKey;
         this.key = sourceKey.stream().map(this::keyColumn).toList();
         this.version = table.column(sink.option("version.column"));
         this.onNul = sink.settings().is(NulBehavior.OPTION, "replace") ? NulBehavior.REPLACE : NulBehavior.KEEP;
-    }
-
-    private static ConnectionConfig login(Sink sink) {
-        Map<String, String> config = sink.worker().resolve(sink.connector().config());
-        // Only these options are parsed, because the sink accepts spellings of the others that their parsers refuse.
-        ConfigDef options = new ConfigDef();
-        DatabaseOptions.define(new OptionGroup(options, "Connection"), "", "");
-        Map<String, String> driver = DatabaseOptions.driverProperties(
-                config, sink.connector().kind().options().names()::contains);
-        return DatabaseOptions.connection(OptionValues.parse(options, config), driver, "effectively-once");
     }
 
     private Column keyColumn(Column source) {

@@ -122,6 +122,48 @@ class RepairTaskIT extends AbstractOffsetsIT {
     }
 
     @Test
+    void recognisesDatabaseUnderAnotherHostName() throws Exception {
+        jdbcSink();
+        set("dedupe.mode=none");
+        rejectPayment();
+        useOtherHostName("connection.url");
+
+        run("dead-letters redrive " + configFile() + " --all --force --execute")
+                .exits(0)
+                .hides("rehearsal");
+
+        run("dead-letters list NAME").exits(0);
+    }
+
+    @Test
+    void recognisesIndexUnderAnotherHostName() throws Exception {
+        searchSink();
+        useQueue();
+        send("k", "{\"v\": 1}");
+        send("k", "{\"v\": \"none\"}");
+        deploy();
+        awaitOffset(2);
+        useOtherHostName("connection.url");
+
+        set("index.name.format=copy-NAME");
+        run("dead-letters dismiss " + configFile() + " --all --execute")
+                .exits(0)
+                .prints("rehearsal");
+        run("dead-letters list NAME").exits(1);
+
+        set("index.name.format=NAME");
+        run("dead-letters dismiss " + configFile() + " --all --execute")
+                .exits(0)
+                .hides("rehearsal");
+        run("dead-letters list NAME").exits(0);
+    }
+
+    private void useOtherHostName(String option) {
+        assertThat(config.get(option)).contains("127.0.0.1");
+        config.put(option, config.get(option).replace("127.0.0.1", "localhost"));
+    }
+
+    @Test
     void keepsDeadLetterOpenAfterRehearsalOnAStub() throws Exception {
         try (Service service = new Service(422);
                 Service stub = new Service(200)) {
@@ -143,6 +185,11 @@ class RepairTaskIT extends AbstractOffsetsIT {
 
             assertThat(stub.received).hasSize(1);
             run("dead-letters list NAME").exits(1).prints("open: 1");
+
+            run("dead-letters redrive " + configFile() + " --all --execute --same-target")
+                    .exits(0)
+                    .hides("rehearsal");
+            run("dead-letters list NAME").exits(0);
         }
     }
 
