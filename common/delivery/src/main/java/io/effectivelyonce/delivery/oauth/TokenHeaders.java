@@ -1,6 +1,7 @@
 package io.effectivelyonce.delivery.oauth;
 
 import io.effectivelyonce.httpcommon.HeaderSyntax;
+import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,8 +12,7 @@ import java.util.regex.Pattern;
 /** Additional headers for the token server. */
 final class TokenHeaders {
     /** The HTTP client sets these headers itself, and fails at a request that has them. */
-    private static final Set<String> RESERVED =
-            Set.of("connection", "content-length", "expect", "host", "transfer-encoding", "upgrade");
+    private static final Set<String> RESERVED = Set.of("content-length", "transfer-encoding");
 
     private TokenHeaders() {}
 
@@ -33,12 +33,22 @@ final class TokenHeaders {
                         + separator + "Accept:application/json, in ASCII");
             }
             String name = parts[0].trim();
-            if (RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
+            if (RESERVED.contains(name.toLowerCase(Locale.ROOT)) || isRestrictedByJvm(name)) {
                 throw new IllegalArgumentException(
                         "has the header " + name + ", which only the connector itself can set; remove it");
             }
             parsed.add(Map.entry(name, parts[1].trim()));
         }
         return parsed;
+    }
+
+    /** The JDK refuses headers such as Host, unless {@code jdk.httpclient.allowRestrictedHeaders} names them. */
+    private static boolean isRestrictedByJvm(String name) {
+        try {
+            HttpRequest.newBuilder().header(name, "any");
+            return false;
+        } catch (IllegalArgumentException e) {
+            return true;
+        }
     }
 }
