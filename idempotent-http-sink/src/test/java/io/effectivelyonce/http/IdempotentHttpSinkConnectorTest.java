@@ -223,6 +223,19 @@ class IdempotentHttpSinkConnectorTest {
         assertThat(log.contains("set reconcile.delivered.text")).isEqualTo(warns);
     }
 
+    @Test
+    void doesNotWarnOfSearchIfStatus200DoesNotCountAsDelivered() {
+        String log = logWithTable(
+                "behavior.on.unknown",
+                "reconcile",
+                "reconcile.url",
+                "https://api.example.com/mails?reference=${header.id}",
+                "reconcile.delivered.status.codes",
+                "204");
+
+        assertThat(log).doesNotContain("set reconcile.delivered.text");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "behavior.on.null.values, delete, '', true",

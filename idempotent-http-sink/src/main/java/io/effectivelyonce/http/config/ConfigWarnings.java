@@ -8,6 +8,7 @@ import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
 import io.effectivelyonce.http.template.UrlTemplate;
+import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * starts.
  */
 final class ConfigWarnings {
+    private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
 
@@ -132,9 +134,12 @@ final class ConfigWarnings {
         return warnings;
     }
 
-    /** Whether {@code reconcile.url} looks like a search, and only the status of its response counts. */
+    /** Whether {@code reconcile.url} looks like a search, and the status 200 alone counts as delivered. */
     private static boolean searchesWithoutText(HttpSinkConfig config, OptionValues values) {
         if (!values.isSet(TableOptions.RECONCILE_URL) || values.isSet(TableOptions.RECONCILE_TEXT)) {
+            return false;
+        }
+        if (!StatusCodes.parse(values.text(TableOptions.RECONCILE_STATUSES)).contains(OK)) {
             return false;
         }
         UrlTemplate url = UrlTemplate.parse(values.text(TableOptions.RECONCILE_URL));
