@@ -146,7 +146,7 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"${zone}, 1", "${zone ?? UTC}, 0"})
+    @CsvSource({"${zone}, 1", "${zone ?? UTC}, 0", "${zone?}, 0"})
     void warnsOnceOfEmptyZone(String option, int warnings) {
         options.put("template.timezone", option);
         options.put("template.text", within("datetime", "{{at}}").repeat(2));

@@ -130,7 +130,8 @@ public final class FormatOptions {
         if (!text.isEmpty()) {
             return parseZone(text).orElseGet(() -> defaultZone(record));
         }
-        if (!timezone.isLiteral() && !hasLoggedEmptyZone) {
+        // With a question mark, the user has said that records may lack a zone.
+        if (!hasLoggedEmptyZone && timezone.placeholders().anyMatch(each -> !each.isOptional())) {
             hasLoggedEmptyZone = true;
             LOG.warn(
                     "{}: the record has no time zone, so its times are shown in UTC, which can be another day. Add a"
