@@ -15,7 +15,9 @@ import java.util.Set;
  */
 public final class SharedTableWarning {
 
-    /** Reads the topics for which any task of the connector has stored an offset. */
+    /**
+     * Reads the topics for which any task of the connector has stored an offset, including those it no longer reads.
+     */
     public interface WrittenTopics {
         List<String> read() throws SQLException;
     }
@@ -39,6 +41,7 @@ public final class SharedTableWarning {
         for (RowChange change : changes) {
             if (checked.add(change.table())) {
                 List<String> topics = context.readAndRollBack(writtenTopics::read).stream()
+                        .filter(config.topicNames()::isSubscribed)
                         .map(config.topicNames()::of)
                         .flatMap(Optional::stream)
                         .toList();

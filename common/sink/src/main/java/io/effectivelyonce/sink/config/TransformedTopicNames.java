@@ -67,6 +67,12 @@ public final class TransformedTopicNames {
         }
     }
 
+    /** Returns whether the connector's {@code topics} or {@code topics.regex} has this topic. */
+    public boolean isSubscribed(String topic) {
+        String pattern = RawOptions.text(config, "topics.regex");
+        return pattern.isEmpty() ? RawOptions.list(config, "topics").contains(topic) : topic.matches(pattern);
+    }
+
     /** Returns whether the transforms certainly give one name to all topics that {@code topics.regex} can match. */
     public boolean mergesWholePattern() {
         boolean allKnown = routers.stream()

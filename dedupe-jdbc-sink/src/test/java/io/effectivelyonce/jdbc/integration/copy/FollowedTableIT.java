@@ -473,4 +473,15 @@ class FollowedTableIT {
                 .containsOnlyOnce("overwrite each other")
                 .contains(TOPIC);
     }
+
+    @Test
+    void doesNotWarnOfTopicThatIsNoLongerRead() {
+        JdbcSinkProperties setup = follower().without("topics");
+        SinkRecord before = person(1, "Ann", "text");
+        SinkRecord after = SinkRecords.at(new TopicPartition("us.public.people", 0), before);
+        write(setup.set("topics.regex", ".*people"), List.of(before));
+
+        assertThat(LogCapture.during(() -> write(setup.set("topics.regex", "us[.].*"), List.of(after))))
+                .doesNotContain("overwrite each other");
+    }
 }
