@@ -22,6 +22,10 @@ public final class ParameterPlace {
 
     private static final Set<String> EQUALITIES = Set.of("=", "<>", "!=", "<=>");
 
+    private static final String[] TYPES_WITH_FRACTION = {
+        "numeric", "decimal", "real", "double", "float", "float4", "float8"
+    };
+
     /** A parenthesis after one of these words begins no list of arguments. */
     private static final String[] BEFORE_EXPRESSION = {
         "SELECT",
@@ -93,16 +97,21 @@ public final class ParameterPlace {
     }
 
     /**
-     * Returns whether the parameter is anywhere in the left or the right operand of a division. A parameter that is
-     * only compared with a column there, as in the WHERE clause of a subquery, isn't divided.
+     * Returns whether the parameter is anywhere in the left or the right operand of a division that may be one of
+     * integers. It isn't if that operand is cast to a type with fractions, or the other one is a literal such as 2.0.
      */
     public boolean isInDivision() {
-        if (followsColumn(bare) || precedesColumn(bare) || isListedAfterColumn()) {
+        if (onlyChoosesOrRounds()) {
             return false;
         }
-        for (Span span = bare; span != null; span = around(span)) {
-            if (signsBefore(span).matches("/-?") || isDivided(span)) {
-                return true;
+        for (Span span = bare; span != null && !isCastToFraction(span); span = around(span)) {
+            String signs = signsBefore(span);
+            if (signs.matches("/-?")) {
+                return !isFraction(span.from() - signs.length() - 1);
+            }
+            int afterProduct = afterFactors(span);
+            if (statement.has(afterProduct, "/")) {
+                return !isFraction(afterProduct + 1);
             }
         }
         return false;
@@ -312,13 +321,44 @@ public final class ParameterPlace {
                 && !statement.has(index + 1, "(");
     }
 
-    /** Skips the factors that follow the expression, because {@code :a * b / c} divides their product. */
-    private boolean isDivided(Span span) {
+    /**
+     * Returns whether the parameter's value is no part of the number around it, because it is compared, as in the WHERE
+     * clause of a subquery, or is a number of rows or of decimal places.
+     */
+    private boolean onlyChoosesOrRounds() {
+        boolean isCompared = followsColumn(bare)
+                || precedesColumn(bare)
+                || isListedAfterColumn()
+                || (signsBefore(bare).isEmpty() && signsAfter(bare).matches("[<>]=?|=|<>|!="));
+        boolean countsPlaces = functionOf(bare).matches("round|trunc") && statement.has(bare.from() - 1, ",");
+        return isCompared || countsPlaces || statement.has(bare.from() - 1, "LIMIT", "OFFSET");
+    }
+
+    /** The span of a call of CAST includes that word and the type, whereas {@code ::type} follows its span. */
+    private boolean isCastToFraction(Span span) {
+        if (statement.has(span.from(), "CAST")) {
+            Expression arguments = contentOf(span.from() + 1);
+            return arguments.has(arguments.find("AS") + 1, TYPES_WITH_FRACTION);
+        }
+        return statement.has(span.to(), "::") && statement.has(span.to() + 1, TYPES_WITH_FRACTION);
+    }
+
+    /** Returns whether the token is a literal with a decimal point. */
+    private boolean isFraction(int index) {
+        return index >= 0
+                && index < statement.size()
+                && statement.tokens().get(index).source().matches("\\d+\\.\\d*");
+    }
+
+    /**
+     * Returns the index after the factors that follow the expression, because {@code :a * b / c} divides their product.
+     */
+    private int afterFactors(Span span) {
         int next = span.to();
         while (statement.has(next, "*", "%", "::", ".", "(")) {
             next = statement.after(statement.has(next, "(") ? next : next + (statement.has(next + 1, "-") ? 2 : 1));
         }
-        return statement.has(next, "/");
+        return next;
     }
 
     /** Returns the operator directly before the expression, or an empty text if there is none. */
