@@ -86,14 +86,14 @@ final class GuessedValueChecks {
         /** The type to which an expression around the parameter is cast, as in {@code nullif(:at, '')::timestamp}. */
         private final Optional<String> laterCast;
 
-        private final boolean isAppended;
+        private final boolean isAppendedOrEquated;
         private final boolean isOrdered;
         private final boolean equalsParameter;
 
         GuessedText(StatementParameter parameter) {
             this.parameter = parameter;
             this.laterCast = parameter.place().laterCast();
-            this.isAppended = parameter.place().isBeside("||");
+            this.isAppendedOrEquated = parameter.place().isBeside("||", "=", "<>", "!=");
             this.isOrdered = parameter.place().isOrdered();
             this.equalsParameter = parameter.place().equalsParameter();
         }
@@ -120,15 +120,16 @@ final class GuessedValueChecks {
         }
 
         /**
-         * Returns whether the value is a number that would behave differently as a text. A whole number is appended
-         * with the same digits in any type. Headers have their numbers as texts.
+         * Returns whether the value is a number that would behave differently as a text. A whole number has the same
+         * digits in any type, so it can be appended or tested for equality. Headers have their numbers as texts.
          */
         private boolean isNumber(Object value) {
             if (value instanceof String text) {
                 return (isOrdered && NUMBER.matcher(text).matches())
                         || (equalsParameter && FRACTION.matcher(text).matches());
             }
-            return value instanceof Number && !(isAppended && (value instanceof Long || value instanceof Integer));
+            return value instanceof Number
+                    && !(isAppendedOrEquated && (value instanceof Long || value instanceof Integer));
         }
 
         private void warnOfTime() {
