@@ -29,7 +29,7 @@ public final class SortedSessionState {
         StatementConfig sortedThatSetsId = null;
         for (StatementConfig statement : statements) {
             Expression all = statement.sql().expression();
-            boolean hasVariable = !isPostgres && all.tokens().stream().anyMatch(token -> token.is("@"));
+            boolean hasVariable = !isPostgres && hasVariableOfStatements(all);
             if (sorted != null && (hasVariable || !Collections.disjoint(all.calls(), OTHER_READERS))) {
                 return Optional.of(message(statement, sorted));
             }
@@ -40,6 +40,20 @@ public final class SortedSessionState {
             sortedThatSetsId = statement.sorts() && maySetLastInsertId(all) ? statement : sortedThatSetsId;
         }
         return Optional.empty();
+    }
+
+    /** A setting such as {@code @@time_zone} doesn't count, but the two names of the last generated id do. */
+    private static boolean hasVariableOfStatements(Expression statement) {
+        for (int at = 0; at < statement.size(); at++) {
+            boolean isUserVariable =
+                    statement.has(at, "@") && !statement.has(at - 1, "@") && !statement.has(at + 1, "@");
+            boolean isLastId = (statement.has(at - 1, "@") || statement.has(at - 3, "@"))
+                    && statement.has(at, LAST_INSERT_ID, "identity");
+            if (isUserVariable || isLastId) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** An insert by a trigger or a function doesn't count, because the server restores the id when these end. */

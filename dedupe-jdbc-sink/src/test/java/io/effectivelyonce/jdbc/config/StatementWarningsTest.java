@@ -64,6 +64,9 @@ class StatementWarningsTest {
     @CsvSource({
         "mysql, auto, row_count(), id, true",
         "mysql, auto, @total, id, true",
+        "mysql, auto, @@session.time_zone, id, false",
+        "mysql, auto, @@identity, id, true",
+        "mysql, auto, @@session.last_insert_id, id, true",
         "mysql, always, row_count(), id, false",
         "mysql, auto, row_count(), '', false",
         "mysql, auto, now(), id, false",
