@@ -35,7 +35,7 @@ record ColumnMapping(List<String> keyNames, List<String> fieldNames, List<Mapped
         config.versioning().ifPresent(versioning -> reserved.add(versioning.column()));
         config.deletes().flatMap(TableConfig.Deletes::flag).ifPresent(reserved::add);
 
-        warnIfNoneIsListed(config, fields);
+        warnIfNoneIsListed(config, keyNames, fields);
         Set<String> used = new HashSet<>();
         List<MappedField> mappedFields = new ArrayList<>(fields.size());
         for (int i = 0; i < fields.size(); i++) {
@@ -60,8 +60,9 @@ record ColumnMapping(List<String> keyNames, List<String> fieldNames, List<Mapped
         return new ColumnMapping(keyNames, names(fields), mappedFields);
     }
 
-    private static void warnIfNoneIsListed(TableConfig config, List<ColumnValue> fields) {
-        if (!config.fields().isEmpty() && !fields.isEmpty() && Collections.disjoint(config.fields(), names(fields))) {
+    private static void warnIfNoneIsListed(TableConfig config, List<String> keyNames, List<ColumnValue> fields) {
+        boolean listsMoreThanKey = !keyNames.containsAll(config.fields());
+        if (listsMoreThanKey && !fields.isEmpty() && Collections.disjoint(config.fields(), names(fields))) {
             config.encoder()
                     .warnOnce(
                             TableModeOptions.FIELDS_WHITELIST,

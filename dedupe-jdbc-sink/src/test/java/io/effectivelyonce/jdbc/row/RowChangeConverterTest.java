@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.sink.testing.LogCapture;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,5 +59,24 @@ class RowChangeConverterTest {
                 change("lines", "no", Map.of()));
 
         assertThat(RowChange.withoutRepeatedColumns(changes)).isEqualTo(changes);
+    }
+
+    @Test
+    void warnsOfUnusedListUnlessItHasOnlyTheKey() {
+        assertThat(logWithFields("id")).doesNotContain("names no field");
+        assertThat(logWithFields("id,nmae")).contains("names no field");
+    }
+
+    private static String logWithFields(String fields) {
+        RowChangeConverter listing = new RowChangeConverter(JdbcSinkConfig.of(Map.of(
+                        "name", "copy",
+                        "connection.url", "jdbc:postgresql://localhost/shop",
+                        "insert.mode", "upsert",
+                        "pk.mode", "record_key",
+                        "fields.whitelist", fields))
+                .table()
+                .orElseThrow());
+        SinkRecord record = new SinkRecord("orders", 0, null, Map.of("id", 1), null, Map.of("name", "Ann"), 0);
+        return LogCapture.during(() -> listing.read(record));
     }
 }
