@@ -81,8 +81,10 @@ record IndexMove(SearchCluster cluster, String from, String to) {
      */
     void requireNoRoutingByAlias(Optional<JsonNode> changes) {
         JsonNode index = old().getValue();
-        boolean mayHaveSeveralShards = hasSeveralShards(index)
-                || changes.map(JsonNode::toString).orElse("").contains(SHARDS);
+        // A patch can also remove the setting or spell it with dots, and then the number isn't known.
+        JsonNode ofShards =
+                changes.filter(patch -> patch.toString().contains(SHARDS)).orElse(index);
+        boolean mayHaveSeveralShards = ofShards.at("/settings/index/" + SHARDS).asInt() != 1;
         if (index.path("aliases").path(from).has("index_routing") && mayHaveSeveralShards) {
             throw CommandException.refused("nothing was changed: the alias " + from + " routes the documents to one"
                     + " shard, so the sink would update and delete them in other shards of the copy. If its topics"
@@ -92,23 +94,32 @@ record IndexMove(SearchCluster cluster, String from, String to) {
 
     /** Returns whether the old name is an alias whose filter or routing hides documents from the copy. */
     boolean hidesDocuments() {
-        JsonNode index = old().getValue();
-        JsonNode alias = index.path("aliases").path(from);
-        // Routing only chooses among shards, so it hides nothing in an index that has one.
-        return alias.has("filter") || (alias.has("search_routing") && hasSeveralShards(index));
+        Map.Entry<String, JsonNode> old = old();
+        JsonNode alias = old.getValue().path("aliases").path(from);
+        if (!alias.has("filter") && !alias.has("search_routing")) {
+            return false;
+        }
+        try {
+            // The index is counted first, so that a document which arrives in between doesn't count as hidden.
+            return count(old.getKey()) > count(from);
+        } catch (SearchCluster.RefusedException e) {
+            if (e.status() != 403) {
+                throw e;
+            }
+            // A user who may read only the alias can't see what it hides.
+            return true;
+        }
     }
 
-    private static boolean hasSeveralShards(JsonNode index) {
-        return index.at("/settings/index/" + SHARDS).asInt() > 1;
-    }
-
-    /** Refuses to go on if the copy may lack hidden documents, because deleting the old index would lose them. */
+    /**
+     * Refuses to go on if the copy may lack hidden documents, because deleting the old index would lose them. Only the
+     * copy's own count is certain, because it is taken after a refresh, while the sink is stopped.
+     */
     void requireNothingHidden() {
         if (hidesDocuments() || metaOrMissing().has(THROUGH_FILTER)) {
-            throw CommandException.refused(
-                    "nothing was changed: the copy lacks the documents that the filter or routing"
-                            + " of an alias hides, and --remove-old would delete them with " + old().getKey()
-                            + "; leave out --remove-old");
+            throw CommandException.refused(old().getKey()
+                    + " is kept, because the filter or routing of an alias hides some of its documents from the copy;"
+                    + " leave out --remove-old");
         }
     }
 

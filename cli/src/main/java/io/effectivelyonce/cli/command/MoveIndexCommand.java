@@ -103,6 +103,7 @@ final class MoveIndexCommand extends AbstractCommand {
         }
         cluster.connect().resume(connector);
         if (removeOld) {
+            copy.requireNothingHidden();
             copy.requireUnchanged();
             copy.replaceOld();
         }

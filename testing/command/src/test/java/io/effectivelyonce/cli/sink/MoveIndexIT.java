@@ -7,6 +7,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** {@code move-index} deletes no document that its copy lacks, and changes none that it copies. */
@@ -21,12 +22,26 @@ class MoveIndexIT extends AbstractCommandIT {
         send("hidden", "{\"v\":2}");
         deploy();
         awaitOffset(2);
+        get(name + "-1/_refresh");
 
         run(MOVE + " --remove-old").exits(1).prints("leave out --remove-old");
         run(MOVE).exits(0).prints("the documents that it hides are not copied");
         run("move-index NAME --from NAME-1 --to NAME-2 --execute --remove-old")
                 .exits(1)
                 .prints("leave out --remove-old");
+
+        assertThat(get(name + "-1/_doc/hidden")).contains("\"found\":true");
+    }
+
+    @Test
+    void keepsIndexWhoseHiddenDocumentShowsOnlyAfterRefresh() throws Exception {
+        put("NAME-1", "{'settings': {'refresh_interval': -1}, 'aliases': {'NAME': {'filter': {'term': {'v': 1}}}}}");
+        searchSink();
+        send("hidden", "{\"v\":2}");
+        deploy();
+        awaitOffset(1);
+
+        run(MOVE + " --remove-old").exits(1).prints("leave out --remove-old");
 
         assertThat(get(name + "-1/_doc/hidden")).contains("\"found\":true");
     }
@@ -44,6 +59,11 @@ class MoveIndexIT extends AbstractCommandIT {
 
         set("index.name.format=NAME-some");
         deploy();
+        List<String> keys = List.of("b", "c", "d", "e", "f");
+        for (String key : keys) {
+            send(key, "{\"v\":1}");
+        }
+        awaitOffset(1 + keys.size());
         run("move-index NAME --from NAME-some --to NAME-4 --execute --remove-old")
                 .exits(1)
                 .prints("leave out --remove-old");
