@@ -6,6 +6,9 @@
 #     While its target doesn't answer, x keeps its last value. If its task has moved meanwhile, min prefers the better value.
 #   x unless x == last_over_time(x[24h] offset 10m)
 #     The counter x is new or has changed. increase() misses what was counted before the first scrape or during a long gap.
+# A counter that has started again can reach its old value before the next scrape. A third form reports that:
+#   x unless x offset 10m and on (instance) up offset 10m == 1
+#     The worker answered without the counter x, so its task wasn't running there, and all that x has counted is new.
 groups:
   - name: effectively-once
     rules:
@@ -88,9 +91,13 @@ groups:
               unless kafka_connect_plugins_records_total{outcome="rejected"}
                 == last_over_time(kafka_connect_plugins_records_total{outcome="rejected"}[24h] offset 10m)) > 0
             or sum by (connector) (kafka_connect_plugins_records_total{outcome="rejected"} and on (instance) effectively_once:worker_restarted) > 0
+            or sum by (connector) (kafka_connect_plugins_records_total{outcome="rejected"}
+              unless kafka_connect_plugins_records_total{outcome="rejected"} offset 10m and on (instance) up offset 10m == 1) > 0
             or sum by (connector) (kafka_connect_task_error_total_records_skipped
               unless kafka_connect_task_error_total_records_skipped == last_over_time(kafka_connect_task_error_total_records_skipped[24h] offset 10m)) > 0
             or sum by (connector) (kafka_connect_task_error_total_records_skipped and on (instance) effectively_once:worker_restarted) > 0
+            or sum by (connector) (kafka_connect_task_error_total_records_skipped
+              unless kafka_connect_task_error_total_records_skipped offset 10m and on (instance) up offset 10m == 1) > 0
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} rejected records'
@@ -102,6 +109,8 @@ groups:
             or sum by (connector, choice) (kafka_connect_plugins_unknown_total
               unless kafka_connect_plugins_unknown_total == last_over_time(kafka_connect_plugins_unknown_total[24h] offset 10m)) > 0
             or sum by (connector, choice) (kafka_connect_plugins_unknown_total and on (instance) effectively_once:worker_restarted) > 0
+            or sum by (connector, choice) (kafka_connect_plugins_unknown_total
+              unless kafka_connect_plugins_unknown_total offset 10m and on (instance) up offset 10m == 1) > 0
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} does not know whether requests or mails were accepted ({{ $labels.choice }})'
@@ -113,6 +122,8 @@ groups:
             or sum by (connector) (kafka_connect_plugins_too_old_total
               unless kafka_connect_plugins_too_old_total == last_over_time(kafka_connect_plugins_too_old_total[24h] offset 10m)) > 0
             or sum by (connector) (kafka_connect_plugins_too_old_total and on (instance) effectively_once:worker_restarted) > 0
+            or sum by (connector) (kafka_connect_plugins_too_old_total
+              unless kafka_connect_plugins_too_old_total offset 10m and on (instance) up offset 10m == 1) > 0
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} got records from before what it remembers'
@@ -124,6 +135,8 @@ groups:
             or sum by (connector) (kafka_connect_plugins_reused_offsets_total
               unless kafka_connect_plugins_reused_offsets_total == last_over_time(kafka_connect_plugins_reused_offsets_total[24h] offset 10m)) > 0
             or sum by (connector) (kafka_connect_plugins_reused_offsets_total and on (instance) effectively_once:worker_restarted) > 0
+            or sum by (connector) (kafka_connect_plugins_reused_offsets_total
+              unless kafka_connect_plugins_reused_offsets_total offset 10m and on (instance) up offset 10m == 1) > 0
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.connector }} takes new events of a recreated topic for old ones'
@@ -135,6 +148,8 @@ groups:
             or sum by (connector) (kafka_connect_plugins_lost_records_total
               unless kafka_connect_plugins_lost_records_total == last_over_time(kafka_connect_plugins_lost_records_total[24h] offset 1h)) > 0
             or sum by (connector) (kafka_connect_plugins_lost_records_total and on (instance) effectively_once:worker_restarted) > 0
+            or sum by (connector) (kafka_connect_plugins_lost_records_total
+              unless kafka_connect_plugins_lost_records_total offset 1h and on (instance) up offset 1h == 1) > 0
             or max by (connector) (effectively_once:needs_attention{kind="lost"})
         labels: {severity: critical}
         annotations:
@@ -360,6 +375,8 @@ groups:
             or sum by (connector) (kafka_connect_plugins_conflicting_versions_total
               unless kafka_connect_plugins_conflicting_versions_total == last_over_time(kafka_connect_plugins_conflicting_versions_total[24h] offset 10m)) > 0
             or sum by (connector) (kafka_connect_plugins_conflicting_versions_total and on (instance) effectively_once:worker_restarted) > 0
+            or sum by (connector) (kafka_connect_plugins_conflicting_versions_total
+              unless kafka_connect_plugins_conflicting_versions_total offset 10m and on (instance) up offset 10m == 1) > 0
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} drops changes that have the version of an earlier change'

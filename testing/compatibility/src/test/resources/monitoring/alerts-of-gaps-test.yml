@@ -144,3 +144,20 @@ tests:
               summary: "c does not know whether requests or mails were accepted (skip)"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unknownrequests
       - {eval_time: 40m, alertname: UnknownRequests, exp_alerts: []}
+
+  - name: a task that returns to its worker, and counts as many unknown requests as before
+    interval: 1m
+    input_series:
+      - {series: 'up{job="connect", instance="w"}', values: '1x20 0 0 1x80'}
+      - {series: 'kafka_connect_plugins_unknown_total{instance="w", connector="c", task="0", choice="skip"}', values: '1x20 stale _ 1x17 stale _x19 1x40'}
+    alert_rule_test:
+      # Ten minutes after two failed scrapes, the count is still the old one.
+      - {eval_time: 32m, alertname: UnknownRequests, exp_alerts: []}
+      - eval_time: 62m
+        alertname: UnknownRequests
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: c, choice: skip}
+            exp_annotations:
+              summary: "c does not know whether requests or mails were accepted (skip)"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unknownrequests
+      - {eval_time: 80m, alertname: UnknownRequests, exp_alerts: []}
