@@ -112,7 +112,8 @@ final class RowCheck {
      */
     static void run(Verification run, FollowedTable followed, Optional<Set<Map<String, String>>> keys, Tally tally) {
         if (followed.hasOtherKey()) {
-            tally.leaveOutAll("message.key.columns names its key");
+            // The operator has chosen that key, so the nightly run doesn't fail even if this is the sink's only table.
+            tally.leaveOut("all of it, because message.key.columns names its key");
             return;
         }
         try (OnDemandConnection database = new OnDemandConnection(followed.login())) {

@@ -150,7 +150,8 @@ class VerifyRowsIT extends AbstractVerifyIT {
         source.put("message.key.columns", "public." + name + ":tenant,id");
         connect().put(source(), source);
 
-        run("verify NAME").exits(1).prints("Nothing was checked.", "all of it, because message.key.columns");
+        run("verify NAME").exits(0).prints("all of it, because message.key.columns");
+        run("verify NAME --rows").exits(1).prints("Nothing was checked.");
     }
 
     @Test
