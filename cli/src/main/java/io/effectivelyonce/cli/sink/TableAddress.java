@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.sink;
 import io.effectivelyonce.core.config.RawOptions;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,13 @@ import java.util.regex.Pattern;
  */
 public record TableAddress(String url, String instance, List<String> searchPath, String table) {
     private static final List<String> DEFAULT_PATH = List.of("public");
+
+    /** PostgreSQL reads a schema of the search path in lower case, unless it is in quotes. */
+    public TableAddress {
+        searchPath = searchPath.stream()
+                .map(schema -> schema.startsWith("\"") ? schema.replace("\"", "") : schema.toLowerCase(Locale.ROOT))
+                .toList();
+    }
 
     /** @param prefix begins the options of the connection, such as {@code connection.} */
     static TableAddress of(Sink sink, String prefix, String tableOption) {

@@ -6,7 +6,6 @@ import io.effectivelyonce.cli.sink.TableAddress;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -44,8 +43,8 @@ public final class SharedConsumerCheck {
         if (other.isEmpty() || Collections.disjoint(other.get().topics(), sink.topics())) {
             return false;
         }
-        TableAddress address = withStoredSchemaNames(sink.claimsAddress());
-        TableAddress others = withStoredSchemaNames(other.get().claimsAddress());
+        TableAddress address = sink.claimsAddress();
+        TableAddress others = other.get().claimsAddress();
         boolean isSame = address.probablyIs(others);
         if (!(isSame || address.mayBe(others))
                 || consumer(sink).isEmpty()
@@ -60,14 +59,6 @@ public final class SharedConsumerCheck {
                             + " has its effect in only one of the two; write each table's schema into its name");
         }
         return isSame;
-    }
-
-    /** PostgreSQL reads a schema of the search path in lower case, unless it is in quotes. */
-    static TableAddress withStoredSchemaNames(TableAddress address) {
-        List<String> schemas = address.searchPath().stream()
-                .map(schema -> schema.startsWith("\"") ? schema.replace("\"", "") : schema.toLowerCase(Locale.ROOT))
-                .toList();
-        return new TableAddress(address.url(), address.instance(), schemas, address.table());
     }
 
     private static Optional<String> consumer(Sink sink) {

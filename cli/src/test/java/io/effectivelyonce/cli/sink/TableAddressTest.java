@@ -1,12 +1,11 @@
-package io.effectivelyonce.cli.status;
+package io.effectivelyonce.cli.sink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.cli.sink.TableAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SharedConsumerCheckTest {
+class TableAddressTest {
     @Test
     void readsSchemasAsPostgresDoes() {
         assertThat(claimsIn("APP")).isEqualTo(claimsIn("app")).isEqualTo(claimsIn("\"app\""));
@@ -14,7 +13,6 @@ class SharedConsumerCheckTest {
     }
 
     private static TableAddress claimsIn(String schema) {
-        return SharedConsumerCheck.withStoredSchemaNames(
-                new TableAddress("jdbc:postgresql://db/shop", "", List.of(schema), "processed_events"));
+        return new TableAddress("jdbc:postgresql://db/shop", "", List.of(schema), "processed_events");
     }
 }
