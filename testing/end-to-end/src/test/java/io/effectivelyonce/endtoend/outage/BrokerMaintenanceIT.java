@@ -224,15 +224,15 @@ class BrokerMaintenanceIT {
     }
 
     /**
-     * A slow worker drops out of its group while a broker is silent, so its tasks start again. Connect then fails a
-     * sink's task whose new client has asked that broker for the dead letter queue, and a source whose new client has
-     * asked it for the topic of the offsets.
+     * A worker that doesn't find its group's new coordinator within three seconds starts its tasks again. Connect then
+     * fails a task if the silent broker is asked for its dead letter queue, its offsets' topic or the config topic.
      */
     private void restartAfterTimedOutStart() {
         for (String connector : CONNECTORS) {
             String status = rest().status(connector).toString();
             if (status.contains("Could not initialize dead letter queue")
-                    || status.contains("Timeout expired while trying to create topic")) {
+                    || status.contains("Timeout expired while trying to create topic")
+                    || status.contains("before performing zombie fencing")) {
                 rest().restartFailed(connector);
             }
         }
