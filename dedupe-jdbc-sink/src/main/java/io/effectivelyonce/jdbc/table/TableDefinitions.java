@@ -159,12 +159,13 @@ public final class TableDefinitions {
     private void warnOfUnusedSchema(TableName table) throws SQLException {
         Optional<String> name = config.tables().partReadAsDatabase(table);
         if (name.isPresent() && context.readAndRollBack(() -> context.catalog().hasSchema(name.get()))) {
+            String withSchema = config.tables().toString().replace("${topic}", "${topic.table}");
             config.encoder()
                     .warnOnceOfEach(
                             "Table " + table.sql(),
                             "the sink writes it because " + name.get() + " in " + TableModeOptions.TABLE_NAME_FORMAT
                                     + " is read as the name of the database. If it is meant as the schema, move the"
-                                    + " table there, and write ${topic.table} for ${topic}. Otherwise remove that name");
+                                    + " table there and set it to " + withSchema + ". Otherwise remove that name");
         }
     }
 

@@ -396,6 +396,16 @@ class FollowedTableIT {
     }
 
     @Test
+    void takesNameOfDatabaseWithoutWarning() {
+        person(1, "Ann", "text");
+
+        assertThat(LogCapture.during(() ->
+                        write(follower().set("table.name.format", postgres.name() + ".${topic}"), log)))
+                .doesNotContain("name of the database");
+        assertThat(postgres.count("public.people")).isOne();
+    }
+
+    @Test
     void warnsOfSchemaThatIsTakenForDatabase() {
         postgres.run("CREATE SCHEMA " + postgres.name());
         person(1, "Ann", "text");

@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.integration.tables;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.fields;
-import static io.effectivelyonce.sink.testing.SinkRecords.renamed;
 import static io.effectivelyonce.sink.testing.SinkRecords.row;
 import static io.effectivelyonce.sink.testing.SinkRecords.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +18,6 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Table mode with views, with columns that the server fills, and with names that the server doesn't accept. */
 class KindsOfTablesIT {
@@ -168,25 +164,6 @@ class KindsOfTablesIT {
                 }
                 assertThat(postgres.rows("SELECT " + longest + " FROM orders")).containsExactly("2");
             }
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void warnsOfSchemaNamedLikeTheDatabase(boolean hasSchema) {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
-        if (hasSchema) {
-            postgres.run("CREATE SCHEMA " + postgres.name());
-        }
-        try (LogCapture log = new LogCapture();
-                SinkTaskHarness task = upserts()
-                        .set("table.name.format", postgres.name() + ".${topic}")
-                        .start()) {
-            task.write(renamed("crm.public.orders", row(0, 1, fields("v", "a"))));
-
-            assertThat(postgres.rows("SELECT v FROM public.orders")).containsExactly("a");
-            assertThat(log.text().contains("is read as the name of the database"))
-                    .isEqualTo(hasSchema);
         }
     }
 
