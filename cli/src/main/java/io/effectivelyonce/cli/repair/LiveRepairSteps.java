@@ -54,16 +54,17 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     }
 
     /**
-     * Recognises a rehearsal, which stores no decisions: the sink comes from a file that is known to name another
-     * target than the running connector of the same name. Its decisions would close that connector's dead letters. This
-     * must be called before the plan.
+     * Recognises a rehearsal, which stores no decisions: the sink comes from a file that names the target differently
+     * from the running connector of the same name, and the servers don't prove that it is the same. Its decisions would
+     * close that connector's dead letters. This must be called before the plan.
      */
     public void recogniseRehearsal() {
         if (sink.connector().isFromFile() && sink.check("the deployed target", this::isRehearsal, false)) {
             stores = false;
-            report.message("The file names another target than the running " + sink.name()
-                    + ". This counts as a rehearsal, so no decision is kept, and its dead letters stay open."
-                    + " If it is the same target under another address, add --same-target.");
+            report.message("The file names the target differently from the running " + sink.name()
+                    + ", and the CLI can't confirm that both are the same. This counts as a rehearsal, so no decision"
+                    + " is kept, and a write to a copy closes no dead letter. If the file reaches the real target, as"
+                    + " through a tunnel, add --same-target.");
         }
     }
 
