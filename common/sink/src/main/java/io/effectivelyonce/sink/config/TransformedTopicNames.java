@@ -67,7 +67,7 @@ public final class TransformedTopicNames {
         }
     }
 
-    /** Returns whether the connector's {@code topics} or {@code topics.regex} has this topic. */
+    /** Returns whether the connector's list or pattern of topics has this topic. */
     public boolean isSubscribed(String topic) {
         String pattern = RawOptions.text(config, "topics.regex");
         return pattern.isEmpty() ? RawOptions.list(config, "topics").contains(topic) : topic.matches(pattern);
