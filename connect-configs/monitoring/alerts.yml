@@ -38,14 +38,34 @@ groups:
           kafka_connect_connector_task_status{status="running"} and on (connector) last_over_time(
             kafka_connect_connector_connector_class{connector_class=~"io.debezium.connector.(postgresql|mysql|mariadb).*"}[30m])
 
+      # A connector of Debezium that doesn't stream, as with snapshot.mode=initial_only. Its metrics stay, and show a connection
+      # for a moment at most. The metrics of a connector that tries to connect come and go, or count a disconnect from MySQL.
+      - record: effectively_once:debezium_finished
+        expr: |
+          debezium_connected == 0 and sum_over_time(debezium_connected[24h]) < 3
+            and count_over_time(debezium_connected[3m]) >= on (instance) group_left max by (instance) (sum_over_time(up[3m]))
+            unless debezium_disconnects_total > 0
+
       # 1 for a task that waits for its server. Debezium's metrics name no connector, so all of its tasks on a worker count as
       # waiting if fewer of them are connected than run.
       - record: effectively_once:waiting
         expr: |
           kafka_connect_plugins_waiting
             or effectively_once:debezium_task unless on (instance)
-              count by (instance) (debezium_connected == 1 or debezium_snapshot_running == 1)
+              count by (instance) (debezium_connected == 1 or debezium_snapshot_running == 1 or effectively_once:debezium_finished)
                 >= count by (instance) (effectively_once:debezium_task)
+
+      # 1 for a replication slot that postgres_exporter sees, and 0 for one that is gone although its server answers.
+      # After a restart of Prometheus, an old pg_up lingers for five minutes, so it must be as recent as the slot.
+      - record: effectively_once:slot_exists
+        expr: |
+          0 * last_over_time(pg_replication_slots_active{database!=""}[3m]) + 1
+            or 0 * last_over_time(pg_replication_slots_active{database!=""}[24h])
+              and on (instance) pg_up == 1 and on (instance) last_over_time(pg_up[3m])
+
+      # -1 for a slot that existed when an exporter last saw its server, unless another exporter has seen it go since.
+      - record: effectively_once:known_slot
+        expr: -(last_over_time(effectively_once:slot_exists[24h]) == 1) unless on (database, slot_name) effectively_once:slot_exists == 0
 
       - alert: ConnectWorkerDown
         # The worker doesn't answer, or is away again and again, or keeps restarting, or no worker is a target any more.
@@ -215,11 +235,10 @@ groups:
         # The value is -1 if the slot can't be seen, because an exporter that knew it fails, or because none is left.
         expr: |
           (
-              max by (database, slot_name) (
-                0 * last_over_time(pg_replication_slots_active{database!=""}[24h]) - 1 and on (instance) (up == 0 or pg_up == 0))
+              max by (database, slot_name) (effectively_once:known_slot and on (instance) (up == 0 or pg_up == 0))
             or
               max by (database, slot_name) (pg_replication_slots_active{database!=""}
-                or 0 * last_over_time(pg_replication_slots_active{database!=""}[24h]) - 1 unless on (instance) pg_up == 1)
+                or effectively_once:known_slot unless on (instance) pg_up == 1)
           )
             unless on (database, slot_name) pg_replication_slots_active == 1
         for: 30m

@@ -57,6 +57,11 @@ rules:
     name: debezium_snapshot_running
     labels: {server: "$1"}
     type: GAUGE
+  # On MySQL and MariaDB, this tells a lost connection from a connector that only takes a snapshot.
+  - pattern: 'debezium\.\w+<type=connector-metrics, context=streaming, server=([^,>]+)[^>]*><>NumberOfDisconnects:'
+    name: debezium_disconnects_total
+    labels: {server: "$1"}
+    type: COUNTER
 
   # What Connect measures of each task.
   - pattern: 'kafka\.connect<type=(sink-task|source-task|connector-task|task-error)-metrics, connector=([^,>]+), task=([0-9]+)><>([a-z0-9-]+)-total:'

@@ -87,7 +87,8 @@ tests:
     input_series:
       - {series: 'kafka_connect_connector_connector_class{instance="leader", connector="lost", connector_class="io.debezium.connector.postgresql.PostgresConnector"}', values: '1x10'}
       - {series: 'kafka_connect_connector_task_status{instance="u", connector="lost", task="0", status="running"}', values: '1x10'}
-      - {series: 'debezium_connected{instance="u", server="lost"}', values: '0x10'}
+      - {series: 'debezium_connected{instance="u", server="lost"}', values: '1x2 0x7'}
+      - {series: 'up{job="connect", instance="u"}', values: '1x10'}
       - {series: 'kafka_connect_connector_connector_class{instance="leader", connector="streaming", connector_class="io.debezium.connector.postgresql.PostgresConnector"}', values: '1x10'}
       - {series: 'kafka_connect_connector_task_status{instance="v", connector="streaming", task="0", status="running"}', values: '1x10'}
       - {series: 'debezium_connected{instance="v", server="streaming"}', values: '1x10'}
@@ -97,6 +98,43 @@ tests:
       - {series: 'kafka_connect_connector_connector_class{instance="leader", connector="paused", connector_class="io.debezium.connector.postgresql.PostgresConnector"}', values: '1x10'}
       - {series: 'kafka_connect_connector_task_status{instance="v", connector="paused", task="0", status="paused"}', values: '1x10'}
     alert_rule_test:
+      - eval_time: 9m
+        alertname: ServerWaiting
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: lost, task: 0}
+            exp_annotations:
+              summary: "lost, task 0, waits for its server"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#serverwaiting
+
+  - name: Debezium that starts again and again without a connection; not one that only takes a snapshot
+    interval: 1m
+    input_series:
+      - {series: 'up{job="connect", instance="u"}', values: '1x12'}
+      - {series: 'kafka_connect_connector_connector_class{connector="trying", connector_class="io.debezium.connector.mysql.MySqlConnector"}', values: '1x12'}
+      - {series: 'kafka_connect_connector_task_status{instance="u", connector="trying", task="0", status="running"}', values: '1x12'}
+      - {series: 'debezium_connected{instance="u", server="trying"}', values: '_ 0 stale 0 0 stale 0 stale 0 0 stale 0 stale'}
+      - {series: 'up{job="connect", instance="v"}', values: '1x12'}
+      - {series: 'kafka_connect_connector_connector_class{connector="finished", connector_class="io.debezium.connector.postgresql.PostgresConnector"}', values: '1x12'}
+      - {series: 'kafka_connect_connector_task_status{instance="v", connector="finished", task="0", status="running"}', values: '1x12'}
+      - {series: 'debezium_connected{instance="v", server="finished"}', values: '_ 1 0x10'}
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: ServerWaiting
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: trying, task: 0}
+            exp_annotations:
+              summary: "trying, task 0, waits for its server"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#serverwaiting
+
+  - name: Debezium that lost MySQL before the first scrape
+    interval: 1m
+    input_series:
+      - {series: 'up{job="connect", instance="u"}', values: '1x10'}
+      - {series: 'kafka_connect_connector_connector_class{connector="lost", connector_class="io.debezium.connector.mysql.MySqlConnector"}', values: '1x10'}
+      - {series: 'kafka_connect_connector_task_status{instance="u", connector="lost", task="0", status="running"}', values: '1x10'}
+      - {series: 'debezium_connected{instance="u", server="lost"}', values: '0x10'}
+      - {series: 'debezium_disconnects_total{instance="u", server="lost"}', values: '1x10'}
+    alert_rule_test:
       - eval_time: 6m
         alertname: ServerWaiting
         exp_alerts:
@@ -104,6 +142,33 @@ tests:
             exp_annotations:
               summary: "lost, task 0, waits for its server"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#serverwaiting
+
+  - name: a slot whose exporter ends while Prometheus restarts
+    interval: 1m
+    input_series:
+      - {series: 'pg_up{instance="gone"}', values: '1x3'}
+      - {series: 'pg_replication_slots_active{instance="gone", database="shop", slot_name="unseen"}', values: '1x3'}
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: ReplicationSlotInactive
+        exp_alerts:
+          - exp_labels: {severity: warning, database: shop, slot_name: unseen}
+            exp_annotations:
+              summary: "postgres_exporter or its server is gone, so nothing watches the slot unseen of the database shop"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotinactive
+
+  - name: a dropped slot whose exporter fails or gets another address, before or afterwards
+    interval: 1m
+    input_series:
+      - {series: 'pg_up{instance="old"}', values: '1x5 stale'}
+      - {series: 'pg_replication_slots_active{instance="old", database="shop", slot_name="dropped"}', values: '1 stale'}
+      - {series: 'pg_replication_slots_active{instance="old", database="shop", slot_name="later"}', values: '1x5 stale'}
+      - {series: 'pg_up{instance="new"}', values: '_x6 1x35'}
+      - {series: 'pg_replication_slots_active{instance="new", database="shop", slot_name="later"}', values: '_x6 1 stale'}
+      - {series: 'pg_up{instance="failing"}', values: '1x5 0x35'}
+      - {series: 'pg_replication_slots_active{instance="failing", database="crm", slot_name="dropped"}', values: '1 stale'}
+    alert_rule_test:
+      - {eval_time: 40m, alertname: ReplicationSlotInactive, exp_alerts: []}
 
   - name: slots whose exporter is gone or has lost its server; not a dropped slot, nor one that a new exporter sees
     interval: 1m

@@ -88,8 +88,12 @@ class OutageAlertsIT {
         CONNECTORS.forEach(name -> worker.rest().awaitRunning(name, Waiting.LIMIT));
     }
 
-    /** Deploys a sample whose password is in a file. A source has its name as its {@code topic.prefix}. */
     private void deploy(String name, String sample) throws IOException {
+        worker.rest().put(name, config(name, sample));
+    }
+
+    /** Returns a sample whose password is in a file. A source has its name as its {@code topic.prefix}. */
+    private Map<String, String> config(String name, String sample) throws IOException {
         ObjectMapper json = new ObjectMapper();
         Map<String, String> config = json.convertValue(
                 json.readTree(CONFIGS.resolve(sample).toFile()).path("config"),
@@ -97,7 +101,7 @@ class OutageAlertsIT {
         config.replaceAll((option, value) ->
                 option.endsWith(".password") ? value.replace("${env:", "${file:" + secrets + ":") : value);
         config.replace("topic.prefix", name);
-        worker.rest().put(name, config);
+        return config;
     }
 
     private static void configure(WorkerSettings worker) {
@@ -175,7 +179,10 @@ class OutageAlertsIT {
     @Test
     @Order(4)
     void namesDebeziumWithoutMySql() throws Exception {
+        Instant begin = Instant.now();
         assertNamesDebezium("source-mysql", stack.mysql());
+        assertThat(prometheus.seriesSince(begin, "debezium_disconnects_total > 0"))
+                .isNotEmpty();
     }
 
     private void assertNamesDebezium(String source, ManagedServer database) throws IOException {
@@ -202,6 +209,41 @@ class OutageAlertsIT {
 
     @Test
     @Order(5)
+    void raisesNothingForFinishedSnapshot() throws Exception {
+        monitorOneWorker();
+        Map<String, String> samples =
+                Map.of("snapshot_postgres", "source-outbox.json", "snapshot_mysql", "mysql/source-outbox.json");
+        try {
+            for (String name : samples.keySet()) {
+                Map<String, String> config = config(name, samples.get(name));
+                config.put("snapshot.mode", "initial_only");
+                config.replace("slot.name", name);
+                config.replace("database.server.id", "5402");
+                config.replace("schema.history.internal.kafka.topic", name);
+                worker.rest().put(name, config);
+            }
+
+            Waiting.await()
+                    .atMost(Duration.ofMinutes(6))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> {
+                        assertThat(prometheus.now("effectively_once:debezium_task"))
+                                .hasSize(4);
+                        assertThat(prometheus.now("debezium_connected == 0 unless debezium_snapshot_running == 1"))
+                                .hasSize(2);
+                        assertThat(prometheus.now("effectively_once:waiting == 1"))
+                                .isEmpty();
+                        assertThat(screen.tiles()).containsEntry("Tasks that wait for their server", "green 0");
+                        assertThat(screen.rows(PROBLEMS)).noneMatch(row -> row.startsWith("Debezium"));
+                    });
+        } finally {
+            samples.keySet().forEach(worker.rest()::delete);
+        }
+        awaitAllWell();
+    }
+
+    @Test
+    @Order(6)
     void namesKafka() throws Exception {
         monitorOneWorker();
         String subject = "the worker " + worker.exporter();
