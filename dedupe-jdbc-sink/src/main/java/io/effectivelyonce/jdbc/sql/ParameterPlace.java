@@ -22,6 +22,10 @@ public final class ParameterPlace {
 
     private static final Set<String> EQUALITIES = Set.of("=", "<>", "!=", "<=>");
 
+    private static final Set<String> NO_COMPARISON = Set.of("", "||", "::");
+
+    private static final String[] CLAUSES = {"SET", "VALUES", "SELECT", "FROM", "USING", "ON", "WHERE", "WHEN"};
+
     private static final String[] TYPES_WITH_FRACTION = {
         "numeric", "decimal", "real", "double", "float", "float4", "float8"
     };
@@ -165,6 +169,33 @@ public final class ParameterPlace {
             }
             if (followsColumn(span) || precedesColumn(span)) {
                 return false;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether the parameter is an element of an array that isn't compared, but is part of a stored value. */
+    public boolean isInStoredArray() {
+        if (!list().equals("array") || isWithinComparedValues()) {
+            return false;
+        }
+        Span array = around(withCast());
+        return (isAssigned(array) || NO_COMPARISON.contains(signsBefore(array)))
+                && NO_COMPARISON.contains(signsAfter(array))
+                && !functionOf(array).equals("unnest")
+                && isInStoredValue(array);
+    }
+
+    /** Returns whether the clause around the expression gives columns their values, and doesn't choose rows. */
+    private boolean isInStoredValue(Span expression) {
+        for (Span span = expression; span != null; span = around(span)) {
+            int opening = opener(span.from());
+            for (int i = span.from(); i > opening; i--) {
+                if (statement.has(i, CLAUSES) && opener(i) == opening && !statement.has(opening, "CASE")) {
+                    return statement.has(i, "SET")
+                            || (statement.has(i, "VALUES", "SELECT")
+                                    && contentOf(opening).contains("INSERT"));
+                }
             }
         }
         return false;

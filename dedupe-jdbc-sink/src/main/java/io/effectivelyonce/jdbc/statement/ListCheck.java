@@ -40,6 +40,10 @@ public final class ListCheck {
         ParameterPlace place = parameter.place();
         boolean isInSet = SETS.contains(place.list());
         if (isInSet && holds == Holds.SINGLE_VALUES) {
+            // A statement may store the list's JSON text in an array of texts on purpose.
+            if (place.hasCast() && place.isInStoredArray()) {
+                return onList(() -> parameter.warn(PROBLEM + advice + "."));
+            }
             return onList(() -> {
                 throw new RecordException(PROBLEM + advice).withContext(parameter.toString());
             });

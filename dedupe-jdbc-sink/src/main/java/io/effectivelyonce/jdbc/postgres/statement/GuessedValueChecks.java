@@ -57,7 +57,9 @@ final class GuessedValueChecks {
         return switch (place.list()) {
             case "in" -> "write = any(" + name + ") in place of in (" + name + ")";
             case "not in" -> "write <> all(" + name + ") in place of not in (" + name + ")";
-            case "array" -> "write " + name + "::text[], with your elements' type, in place of array[" + name + "]";
+            case "array" ->
+                "write " + name + "::text[], with your elements' type, in place of array[" + name + "], or array["
+                        + name + "::json::text] if one JSON text is meant";
             default -> "write " + name + "::text[], with your elements' type, and read that array with unnest";
         };
     }

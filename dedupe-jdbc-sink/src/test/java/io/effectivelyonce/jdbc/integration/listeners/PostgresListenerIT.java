@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.Waiting;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -51,6 +52,37 @@ class PostgresListenerIT extends AbstractListenerIT {
                 .singleElement()
                 .asString()
                 .contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            insert into log (history) values (array[:skus::text])                             ; true
+            update products set history = history || array[cast(:skus as text)] where id = 1  ; true
+            update products set history = array['new', :skus::text] where id = 1              ; true
+            insert into log (history) values (array[:skus::text]::text[])                     ; true
+            update products set history = array_cat(history, array[:skus::text])              ; true
+            update products set history = coalesce(history, '{}') || array[:skus::text]       ; true
+            update products set history = case when active then array[:skus::text] end        ; true
+            insert into products as p (id) values (1) on conflict (id) do update set history = p.history || array[:skus::text] ; true
+            merge into products using ledger on true when matched then update set history = array[:skus::text] ; true
+            update products set qty = 0 where array_position(array[:skus::text], sku) is null ; false
+            with kept as (values (array[:skus::text])) delete from products using kept where sku <> all(column1) ; false
+            insert into log (sku) select unnest(array[:skus::text])                           ; false
+            update products set history = array[:skus] where id = 1                           ; false
+            update products set active = array[:skus::text] && history                        ; false
+            delete from products where sku <> all(array[:skus::text])                         ; false
+            delete from products where sku <> all(history || array[:skus::text])              ; false
+            delete from products where sku not in (select unnest(array[:skus::text]))         ; false""")
+    void takesListAsTextOnlyInStoredArray(String sql, boolean isTaken) {
+        db.run("ALTER TABLE products ADD history text[]; ALTER TABLE log ADD history text[]");
+
+        Result result = ofSink(statement(sql), event(0, Map.of("skus", List.of("lamp"))));
+
+        assertThat(result.messages()).singleElement().asString().contains("array[:skus::json::text]");
+        assertThat(result.rejections()).hasSize(isTaken ? 0 : 1);
+        assertThat(db.rows("SELECT unnest(history) FROM products UNION SELECT unnest(history) FROM log")
+                        .contains("[\"lamp\"]"))
+                .isEqualTo(isTaken);
     }
 
     @Test
