@@ -71,17 +71,19 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     /** A table of event ids closes dead letters by itself, so only its address decides for a sink that has one. */
     private boolean isRehearsal() {
         Sink deployed = sink.cluster().deployedSink(sink.name());
-        boolean isRehearsal = sink.inspector().table().isEmpty()
-                ? !sink.hasSameTarget(deployed)
-                : !sink.claimsAddress().equals(deployed.claimsAddress());
-        if (isRehearsal) {
-            return !new SameTargetProof(sink, deployed).holds();
+        SameTargetProof proof = new SameTargetProof(sink, deployed);
+        if (sink.inspector().table().isEmpty()) {
+            if (!sink.hasSameTarget(deployed)) {
+                return !proof.holds();
+            }
+        } else if (!sink.claimsAddress().equals(deployed.claimsAddress()) && !proof.holdsForClaims()) {
+            return true;
         }
         for (String option : deployed.unresolvedTargetOptions()) {
             report.warn(option + " of the running " + sink.name() + " has no value here, so the file is taken to name"
                     + " the same target, and the events will count as done. For a rehearsal, give the CLI that value");
         }
-        if (!sink.hasSameTarget(deployed)) {
+        if (!sink.hasSameTargetNames(deployed)) {
             report.warn("the file names another target than the running " + sink.name() + ", but the same table of"
                     + " event ids, so the events will count as done for " + sink.name() + " too");
         }

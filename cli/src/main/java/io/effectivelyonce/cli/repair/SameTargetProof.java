@@ -28,10 +28,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * name. Equal contents would prove nothing, because a copy has them too.
  */
 record SameTargetProof(Sink file, Sink deployed) {
+    private static final String SUBJECT = "the other address";
 
     /** Returns false also if a server doesn't answer, and for a service or a mail server, which can't be asked. */
     boolean holds() {
-        return file.check("the other address", () -> haveSameIndices() || haveSameTables(), false);
+        return file.check(SUBJECT, () -> haveSameIndices() || haveSameTables(), false);
+    }
+
+    /**
+     * Returns whether both use one table of event ids, whatever their targets. The file's sink must have such a table.
+     */
+    boolean holdsForClaims() {
+        return file.check(SUBJECT, this::haveSameClaims, false);
     }
 
     private boolean haveSameIndices() {
@@ -55,11 +63,14 @@ record SameTargetProof(Sink file, Sink deployed) {
     }
 
     private boolean haveSameTables() {
-        boolean areJdbcSinks = file.connector().kind() == ConnectorKind.JDBC_SINK
-                && deployed.connector().kind() == ConnectorKind.JDBC_SINK;
-        return areJdbcSinks
-                && file.claimsAddress().hasSameName(deployed.claimsAddress())
+        return file.connector().kind() == ConnectorKind.JDBC_SINK
                 && file.tablesAddress().hasSameName(deployed.tablesAddress())
+                && haveSameClaims();
+    }
+
+    private boolean haveSameClaims() {
+        return file.connector().kind() == deployed.connector().kind()
+                && file.claimsAddress().hasSameName(deployed.claimsAddress())
                 && shareLocks(SinkDatabase.login(file), SinkDatabase.login(deployed));
     }
 

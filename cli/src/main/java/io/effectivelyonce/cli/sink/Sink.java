@@ -236,8 +236,13 @@ public final class Sink implements AutoCloseable {
      * {@link #unresolvedTargetOptions} of the other sink.
      */
     public boolean hasSameTarget(Sink other) {
+        return hasSameTargetNames(other) && tablesAddress().equals(other.tablesAddress());
+    }
+
+    /** Returns the same as {@link #hasSameTarget}, for sinks whose addresses are known to lead to one database. */
+    public boolean hasSameTargetNames(Sink other) {
         return other.unresolvedTargetOptions().containsAll(differences(other, TARGET_OPTIONS))
-                && tablesAddress().equals(other.tablesAddress());
+                && tablesAddress().hasSameName(other.tablesAddress());
     }
 
     /** Returns the options that name the index, service or mail server by a reference that has no value here. */

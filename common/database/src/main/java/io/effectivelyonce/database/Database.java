@@ -15,7 +15,8 @@ public interface Database {
      * implementation, so that the other options can still be parsed.
      */
     static Database of(String url) {
-        return Databases.named(url).orElse(Databases.FIRST);
+        return Databases.named(DriverSettingsValidator.URL_SPELLINGS.normalize(url))
+                .orElse(Databases.FIRST);
     }
 
     DatabaseKind kind();

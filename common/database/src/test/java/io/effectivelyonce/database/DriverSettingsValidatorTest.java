@@ -173,8 +173,6 @@ class DriverSettingsValidatorTest {
         "postgres://server/shop, POSTGRES"
     })
     void eachSpellingOfAUrlNamesItsDatabase(String url, DatabaseKind kind) {
-        assertThat(Database.of(DriverSettingsValidator.URL_SPELLINGS.normalize(url))
-                        .kind())
-                .isEqualTo(kind);
+        assertThat(Database.of(url).kind()).isEqualTo(kind);
     }
 }

@@ -158,6 +158,31 @@ class RepairTaskIT extends AbstractOffsetsIT {
         run("dead-letters list NAME").exits(0);
     }
 
+    @Test
+    void recognisesDeliveryTableUnderAnotherHostName() throws Exception {
+        try (Service service = new Service(422);
+                Service stub = new Service(200)) {
+            httpSink(service);
+            set("response.rules=reject:422");
+            useQueue();
+            pay(1);
+            deploy();
+            awaitOffset(1);
+            useOtherHostName("delivery.connection.url");
+            String sameService = configFile();
+            set("http.api.url=" + stub.url());
+
+            run("dead-letters redrive " + configFile() + " --all --force")
+                    .prints("the same table of event ids")
+                    .hides("rehearsal");
+            run("dead-letters dismiss " + sameService + " --all --execute")
+                    .exits(0)
+                    .hides("rehearsal", "another target");
+
+            assertThat(trace("--key k1")).containsExactly("dismissed");
+        }
+    }
+
     private void useOtherHostName(String option) {
         assertThat(config.get(option)).contains("127.0.0.1");
         config.put(option, config.get(option).replace("127.0.0.1", "localhost"));

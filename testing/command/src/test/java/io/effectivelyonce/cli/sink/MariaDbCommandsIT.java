@@ -87,6 +87,27 @@ class MariaDbCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    void recognisesDatabaseBehindAnotherPort() throws Exception {
+        mariadb.run("create table payments (amount int, constraint small check (amount < 100))");
+        useDatabase("connection.");
+        useQueue();
+        set("connector.class=DedupeJdbcSink", "dedupe.mode=none", "table.name.format=payments", "insert.mode=insert");
+        pay(1, 700);
+        deploy();
+        awaitOffset(2);
+
+        try (TcpProxy proxy = new TcpProxy(mariadb.server().port())) {
+            String url = config.get("connection.url");
+            config.put("connection.url", url.replace(":" + mariadb.server().port(), ":" + proxy.port()));
+            run("dead-letters dismiss " + configFile() + " --all --execute")
+                    .exits(0)
+                    .hides("rehearsal");
+        }
+
+        run("dead-letters list NAME").exits(0);
+    }
+
+    @Test
     void debeziumIsStuckIfItsLoginIsRefusedButNotOnAReplica() throws Exception {
         try (TcpProxy proxy = new TcpProxy(mariadb.server().port())) {
             useDatabase("database.");

@@ -125,6 +125,8 @@ class VerifyRowsIT extends AbstractVerifyIT {
     void failsIfOnlyTableIsLeftOut() throws Exception {
         captureATable(3);
         useDatabase("connection.");
+        // The CLI must also log in with the spelling of psql.
+        config.put("connection.url", config.get("connection.url").replace("jdbc:postgresql:", "postgres:"));
         followIntoATable();
         awaitEqual(3);
         run("verify NAME").exits(0);
