@@ -246,12 +246,16 @@ class SourceOnWorkersIT {
         }
     }
 
-    private static String status(Path command, boolean exactlyOnce) throws IOException {
+    private static String status(Path command, boolean exactlyOnce) {
         ProcessBuilder builder = new ProcessBuilder("sh", command.toString(), "status", "advised", "--verbose")
                 .redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().putAll(stack.workers().get(exactlyOnce ? 0 : 1).commandEnvironment());
-        String output = new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        // On a busy machine the broker can miss the CLI's short time limit, and the CLI then leaves out its check.
+        String output = await().atMost(LIMIT)
+                .until(
+                        () -> new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8),
+                        printed -> !printed.contains("doesn't respond"));
         assertThat(output).contains("idle");
         return output.replaceAll("\\s+", " ");
     }
