@@ -26,6 +26,9 @@ public final class ParameterPlace {
 
     private static final String[] CLAUSES = {"SET", "VALUES", "SELECT", "FROM", "USING", "ON", "WHERE", "WHEN"};
 
+    /** An array in the parentheses after these words is passed on. Any other function may look at its elements. */
+    private static final String[] PASS_ON_ARRAY = {"VALUES", "ROW", "CAST", "COALESCE", "ARRAY_CAT"};
+
     private static final String[] TYPES_WITH_FRACTION = {
         "numeric", "decimal", "real", "double", "float", "float4", "float8"
     };
@@ -182,11 +185,10 @@ public final class ParameterPlace {
         Span array = around(withCast());
         return (isAssigned(array) || NO_COMPARISON.contains(signsBefore(array)))
                 && NO_COMPARISON.contains(signsAfter(array))
-                && !functionOf(array).equals("unnest")
                 && isInStoredValue(array);
     }
 
-    /** Returns whether the clause around the expression gives columns their values, and doesn't choose rows. */
+    /** Returns whether the expression is passed on to a clause that gives columns their values. */
     private boolean isInStoredValue(Span expression) {
         for (Span span = expression; span != null; span = around(span)) {
             int opening = opener(span.from());
@@ -196,6 +198,9 @@ public final class ParameterPlace {
                             || (statement.has(i, "VALUES", "SELECT")
                                     && contentOf(opening).contains("INSERT"));
                 }
+            }
+            if (followsFunction(opening) && !statement.has(opening - 1, PASS_ON_ARRAY)) {
+                return false;
             }
         }
         return false;

@@ -61,11 +61,15 @@ class PostgresListenerIT extends AbstractListenerIT {
             update products set history = array['new', :skus::text] where id = 1              ; true
             insert into log (history) values (array[:skus::text]::text[])                     ; true
             update products set history = array_cat(history, array[:skus::text])              ; true
+            update products set (qty, history) = row(1, cast(array[:skus::text] as text[]))   ; true
             update products set history = coalesce(history, '{}') || array[:skus::text]       ; true
             update products set history = case when active then array[:skus::text] end        ; true
             insert into products as p (id) values (1) on conflict (id) do update set history = p.history || array[:skus::text] ; true
             merge into products using ledger on true when matched then update set history = array[:skus::text] ; true
             update products set qty = 0 where array_position(array[:skus::text], sku) is null ; false
+            update products set active = array_position(array[:skus::text], sku) is not null  ; false
+            update products set qty = array_position(history || array[:skus::text], sku)      ; false
+            update products set qty = case when cardinality(array[:skus::text]) = 1 then 0 end ; false
             with kept as (values (array[:skus::text])) delete from products using kept where sku <> all(column1) ; false
             insert into log (sku) select unnest(array[:skus::text])                           ; false
             update products set history = array[:skus] where id = 1                           ; false
