@@ -77,6 +77,11 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
                 return !proof.holds();
             }
         } else if (!sink.claimsAddress().equals(deployed.claimsAddress()) && !proof.holdsForClaims()) {
+            if (sink.hasSameTarget(deployed)) {
+                report.warn("the file names another table of event ids than the running " + sink.name()
+                        + ", but no other target, so its writes can be real, and a later repair would repeat them."
+                        + " For a rehearsal, name a copy of the database or a test service too");
+            }
             return true;
         }
         for (String option : deployed.unresolvedTargetOptions()) {

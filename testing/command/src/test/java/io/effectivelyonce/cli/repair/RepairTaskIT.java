@@ -183,6 +183,29 @@ class RepairTaskIT extends AbstractOffsetsIT {
         }
     }
 
+    @Test
+    void warnsOfRehearsalThatReachesRealService() throws Exception {
+        try (Service service = new Service(422);
+                Service stub = new Service(200)) {
+            httpSink(service);
+            set("response.rules=reject:422");
+            useQueue();
+            pay(1);
+            deploy();
+            awaitOffset(1);
+            set("delivery.table=copy_NAME");
+            sql("create table copy_NAME (like deliveries including all)");
+
+            run("dead-letters redrive " + configFile() + " --all --force")
+                    .prints("counts as a rehearsal", "no other target");
+
+            set("http.api.url=" + stub.url());
+            run("dead-letters redrive " + configFile() + " --all --force")
+                    .prints("counts as a rehearsal")
+                    .hides("no other target");
+        }
+    }
+
     private void useOtherHostName(String option) {
         assertThat(config.get(option)).contains("127.0.0.1");
         config.put(option, config.get(option).replace("127.0.0.1", "localhost"));
