@@ -162,12 +162,7 @@ class RepairTaskIT extends AbstractOffsetsIT {
     void recognisesDeliveryTableUnderAnotherHostName() throws Exception {
         try (Service service = new Service(422);
                 Service stub = new Service(200)) {
-            httpSink(service);
-            set("response.rules=reject:422");
-            useQueue();
-            pay(1);
-            deploy();
-            awaitOffset(1);
+            rejectRequest(service);
             useOtherHostName("delivery.connection.url");
             String sameService = configFile();
             set("http.api.url=" + stub.url());
@@ -187,12 +182,7 @@ class RepairTaskIT extends AbstractOffsetsIT {
     void warnsOfRehearsalThatReachesRealService() throws Exception {
         try (Service service = new Service(422);
                 Service stub = new Service(200)) {
-            httpSink(service);
-            set("response.rules=reject:422");
-            useQueue();
-            pay(1);
-            deploy();
-            awaitOffset(1);
+            rejectRequest(service);
             set("delivery.table=copy_NAME");
             sql("create table copy_NAME (like deliveries including all)");
 
@@ -204,6 +194,15 @@ class RepairTaskIT extends AbstractOffsetsIT {
                     .prints("counts as a rehearsal")
                     .hides("no other target");
         }
+    }
+
+    private void rejectRequest(Service service) throws Exception {
+        httpSink(service);
+        set("response.rules=reject:422");
+        useQueue();
+        pay(1);
+        deploy();
+        awaitOffset(1);
     }
 
     private void useOtherHostName(String option) {
