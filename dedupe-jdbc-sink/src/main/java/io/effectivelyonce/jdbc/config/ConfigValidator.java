@@ -26,6 +26,7 @@ final class ConfigValidator {
         TableModeValidator.check(values, rules);
         StatementValidator.check(values, rules);
         checkClaims(values, rules);
+        HoldOptions.check(values, rules);
         checkEventTime(values, rules);
         checkPollSize(values, rules);
     }

@@ -34,6 +34,7 @@ import org.apache.kafka.common.config.ConfigException;
  * @param connection how to reach the database
  * @param timeZone the time zone of the session
  * @param claims how events are claimed; empty with {@code dedupe.mode=none}
+ * @param holds whether and where rejected records hold their keys; empty with {@code dedupe.mode=none}
  * @param connectorOffsets how the connector's tasks store offsets in the database; empty with {@code offsets.mode=none}
  * @param purpose who runs the task
  * @param storedOptions the options that must not change unnoticed under the consumer name
@@ -60,6 +61,7 @@ public record JdbcSinkConfig(
         ConnectionConfig connection,
         String timeZone,
         Optional<ClaimsConfig> claims,
+        Optional<HoldsConfig> holds,
         Optional<OffsetsConfig> connectorOffsets,
         TaskPurpose purpose,
         StoredOptions storedOptions,
@@ -110,6 +112,7 @@ public record JdbcSinkConfig(
                         applicationName(consumer, config.getOrDefault("name", consumer))),
                 options.text(ConnectionOptions.TIME_ZONE),
                 claims(options, consumer, eventId.type()),
+                HoldOptions.read(options),
                 purpose == TaskPurpose.TEST ? Optional.empty() : offsets(options, consumer),
                 purpose,
                 DedupeOptions.stored(options),

@@ -41,6 +41,7 @@ public final class JdbcSinkOptions extends SinkOptions {
     private static void define(ConfigDef options) {
         ConnectionOptions.define(new OptionGroup(options, "Database"));
         DedupeOptions.define(new OptionGroup(options, "Deduplication"));
+        HoldOptions.define(new OptionGroup(options, "The order of a key"));
         RetentionOptions.define(new OptionGroup(options, "Retention"));
         OffsetOptions.define(new OptionGroup(options, "Offsets"));
         StatementOptions.define(new OptionGroup(options, "Statements"));
@@ -92,7 +93,8 @@ public final class JdbcSinkOptions extends SinkOptions {
      */
     @Override
     protected Set<String> reservedWords() {
-        return Set.of("dedupe", "event", "behavior", "offsets", "guard", "batch", "retry", "linger", "previous");
+        return Set.of(
+                "dedupe", "event", "behavior", "offsets", "holds", "guard", "batch", "retry", "linger", "previous");
     }
 
     /** The properties that are passed to the driver in addition to URL, user and password. */

@@ -1,0 +1,95 @@
+package io.effectivelyonce.jdbc.config;
+
+import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
+
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.database.TableName;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+
+/** The options that say whether a rejected record holds its key, and where the held records are stored. */
+public final class HoldOptions {
+    public static final String PRESERVE_KEY_ORDER = "preserve.key.order";
+    public static final String TABLE = "holds.table.name";
+    public static final String LIMIT = "holds.max.records";
+
+    private HoldOptions() {}
+
+    static void define(OptionGroup group) {
+        group.flag(
+                PRESERVE_KEY_ORDER,
+                Importance.HIGH,
+                "Whether a rejected record holds its key. true: the later records of the key become dead letters"
+                        + " untried, until the rejected record is repaired or dismissed. All other keys continue, so"
+                        + " true declares that the order of different keys doesn't matter. It needs claims, and can't be"
+                        + " combined with version.from or batch.order=statement. false: later records overtake a"
+                        + " rejected record. The option is required if the sink has statements, claims and a dead"
+                        + " letter queue.");
+        group.add(
+                TABLE,
+                ConfigDef.Type.STRING,
+                "held_records",
+                TableName.VALIDATOR,
+                Importance.LOW,
+                "The name of the table of held records, with or without a schema. With PostgreSQL, unquoted names are"
+                        + " converted to lower case. With " + PRESERVE_KEY_ORDER + "=true, the sink creates a missing"
+                        + " table unless " + DedupeOptions.CREATE + " is false.");
+        group.add(
+                LIMIT,
+                ConfigDef.Type.INT,
+                10_000,
+                atLeast(1),
+                Importance.LOW,
+                "The number of held records at which a task stops, so that a fault of many records is repaired before"
+                        + " their dead letters expire.");
+    }
+
+    /** Returns empty if the sink has no claims, without which it has no holds. */
+    static Optional<HoldsConfig> read(OptionValues values) {
+        if (values.is(DedupeOptions.MODE, "none")) {
+            return Optional.empty();
+        }
+        return Optional.of(new HoldsConfig(
+                values.getBoolean(PRESERVE_KEY_ORDER),
+                TableName.parse(values.text(TABLE), StatementOptions.syntax(values.configured())),
+                values.getInt(LIMIT)));
+    }
+
+    static void check(OptionValues values, OptionRules rules) {
+        if (values.getBoolean(PRESERVE_KEY_ORDER)) {
+            checkCombinations(values, rules);
+        }
+    }
+
+    private static void checkCombinations(OptionValues values, OptionRules rules) {
+        String orFalse = ", or set " + PRESERVE_KEY_ORDER + "=false";
+        if (values.isSet(TableModeOptions.VERSION_FROM)) {
+            rules.refuse(
+                    PRESERVE_KEY_ORDER,
+                    "can't be true with " + TableModeOptions.VERSION_FROM + ": the versions already keep a late record"
+                            + " from undoing a later one; remove " + PRESERVE_KEY_ORDER);
+        }
+        if (values.is(DedupeOptions.MODE, "none")) {
+            rules.refuse(
+                    PRESERVE_KEY_ORDER,
+                    "can't be true with " + DedupeOptions.MODE + "=none: only its claim shows that a held record has"
+                            + " been applied; remove " + DedupeOptions.MODE + orFalse);
+        }
+        if (values.is(BatchOptions.BATCH_ORDER, "statement")) {
+            rules.refuse(
+                    PRESERVE_KEY_ORDER,
+                    "can't be true with " + BatchOptions.BATCH_ORDER + "=statement, which runs a statement of a later"
+                            + " event before the next statement of an earlier one; remove " + BatchOptions.BATCH_ORDER
+                            + orFalse);
+        }
+        for (String other : List.of(DedupeOptions.TABLE, OffsetOptions.TABLE)) {
+            if (values.is(TABLE, values.text(other))) {
+                rules.refuse(TABLE, "names the same table as " + other);
+            }
+        }
+    }
+}
