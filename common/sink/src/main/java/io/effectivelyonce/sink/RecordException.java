@@ -41,6 +41,12 @@ public final class RecordException extends ConnectException {
      */
     public static final String CONFLICT = "it conflicts with a record that was applied: ";
 
+    /**
+     * These words in the message of a dead letter mean that the record was never tried, because its key is held. The
+     * coordinates of the key's first held record follow them.
+     */
+    public static final String FOLLOWS = "it waits behind an earlier dead letter of its key, ";
+
     /** The reason code of errors that no server has reported. */
     private static final String RECORD = "record";
 

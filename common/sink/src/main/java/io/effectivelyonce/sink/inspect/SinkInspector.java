@@ -126,6 +126,16 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns the held records of a sink that can hold keys, whether or not it is configured to do so now. */
+    public Optional<HeldRecords> heldRecords() {
+        return Optional.empty();
+    }
+
+    /** Returns whether a rejected record holds its key, and the order of different keys is declared irrelevant. */
+    public boolean preservesKeyOrder() {
+        return false;
+    }
+
     public Optional<RequestsInDoubt> requestsInDoubt() {
         return Optional.empty();
     }
