@@ -32,6 +32,8 @@ class DedupeJdbcSinkTaskTest {
                 "true",
                 "errors.deadletterqueue.topic.name",
                 "dead",
+                "preserve.key.order",
+                "false",
                 "statements",
                 "one",
                 "statements.one.sql",

@@ -65,6 +65,9 @@ class OptionEditsTest {
             statements | dedupe.retention.ms=86400000     | event.time.from=value.at               | OTHER_IDS
             statements |                                  | connection.url=jdbc:postgresql://db/b  | OTHER_DATABASE
             statements | connection.url=${file:/a/db:url} | connection.url=${file:/b/db:url}       | OTHER_DATABASE
+            statements | preserve.key.order=true          | preserve.key.order=false               | NO_HOLDS
+            statements | preserve.key.order=true          | preserve.key.order=                    | NO_HOLDS
+            statements | preserve.key.order=true          | holds.table.name=held                  | OTHER_HOLDS
             table      | version.from=offset              | dedupe.mode=none                       | OTHER_IDS
             table      |                                  | version.from=offset                    | OTHER_VERSIONS
             table      |                                  | version.from=                          | OTHER_VERSIONS
@@ -127,6 +130,8 @@ class OptionEditsTest {
             statements |                                  | event.time.from=value.at dedupe.retention.ms=86400000
             statements | dedupe.mode=none                 | dedupe.mode=table event.id.from=key dedupe.consumer=shop
             statements |                                  | table.name.format=unused
+            statements | preserve.key.order=false         | preserve.key.order=true holds.table.name=held
+            statements | preserve.key.order=true          | holds.table.name=PUBLIC."held_records" holds.max.records=5
             statements | dedupe.consumer=${env:NOT_SET}   | batch.size=7
             statements | connection.url=jdbc:mysql://db/a | dedupe.table.name=a.`processed_events`
             table      |                                  | pk.fields=shop, id pk.mode=RECORD_KEY delete.mode=hard

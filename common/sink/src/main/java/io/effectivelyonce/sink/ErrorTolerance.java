@@ -87,7 +87,8 @@ public final class ErrorTolerance {
                 : Optional.empty();
     }
 
-    private static boolean tolerates(Map<String, String> config) {
+    /** Returns whether a configuration lets a task continue after an invalid record. */
+    public static boolean tolerates(Map<String, String> config) {
         return config.getOrDefault(TOLERANCE, "").trim().equalsIgnoreCase("all");
     }
 

@@ -20,15 +20,18 @@ public final class HoldOptions {
     private HoldOptions() {}
 
     static void define(OptionGroup group) {
-        group.flag(
+        group.add(
                 PRESERVE_KEY_ORDER,
+                ConfigDef.Type.BOOLEAN,
+                null,
+                null,
                 Importance.HIGH,
                 "Whether a rejected record holds its key. true: the later records of the key become dead letters"
                         + " untried, until the rejected record is repaired or dismissed. All other keys continue, so"
                         + " true declares that the order of different keys doesn't matter. It needs claims, and can't be"
                         + " combined with version.from or batch.order=statement. false: later records overtake a"
                         + " rejected record. The option is required if the sink has statements, claims and a dead"
-                        + " letter queue.");
+                        + " letter queue; otherwise it is false unless you set it.");
         group.add(
                 TABLE,
                 ConfigDef.Type.STRING,
@@ -57,6 +60,21 @@ public final class HoldOptions {
                 values.getBoolean(PRESERVE_KEY_ORDER),
                 TableName.parse(values.text(TABLE), StatementOptions.syntax(values.configured())),
                 values.getInt(LIMIT)));
+    }
+
+    /** Only the user knows whether a later event may overtake a dead letter, or another key may overtake a held one. */
+    static void requireChoice(OptionValues values, OptionRules rules) {
+        if (values.isSet(StatementOptions.STATEMENTS)
+                && values.is(DedupeOptions.MODE, "table")
+                && !values.isSet(PRESERVE_KEY_ORDER)) {
+            rules.reportMissing(
+                    PRESERVE_KEY_ORDER,
+                    "false",
+                    PRESERVE_KEY_ORDER + " is missing: the later events of a key could overtake its dead letter, and"
+                            + " leave a wrong balance or state. To let them wait for its repair while all other keys"
+                            + " continue, set " + PRESERVE_KEY_ORDER + "=true. If their order doesn't matter, set "
+                            + PRESERVE_KEY_ORDER + "=false, which is what version 0.16.0 did");
+        }
     }
 
     static void check(OptionValues values, OptionRules rules) {

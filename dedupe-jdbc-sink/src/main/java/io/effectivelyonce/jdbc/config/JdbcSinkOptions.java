@@ -67,6 +67,11 @@ public final class JdbcSinkOptions extends SinkOptions {
     }
 
     @Override
+    protected void checkSinkOptionsWithQueue(OptionValues values, OptionRules rules) {
+        HoldOptions.requireChoice(values, rules);
+    }
+
+    @Override
     protected List<OffsetUse> offsetUses(OptionValues values) {
         return OffsetUses.in(values);
     }

@@ -42,6 +42,7 @@ final class JdbcTraits extends SinkTraits {
     private final List<String> statements = values.getList(StatementOptions.STATEMENTS);
     private final boolean isTableMode = statements.isEmpty();
     private final boolean hasClaims = !values.is(DedupeOptions.MODE, "none");
+    private final boolean holdsKeys = values.getBoolean(HoldOptions.PRESERVE_KEY_ORDER);
     private final boolean deletes = isTableMode && values.getBoolean(DELETE_ENABLED);
     private final boolean deletesSoftly = deletes && values.is(DELETE_MODE, "soft");
 
@@ -56,8 +57,10 @@ final class JdbcTraits extends SinkTraits {
     public String meaning(String option) {
         boolean ignoresCase = syntax == IdentifierSyntax.MYSQL || values.is(QUOTE, "never");
         return switch (option) {
+            case HoldOptions.PRESERVE_KEY_ORDER -> Boolean.toString(holdsKeys);
             case PK_FIELDS -> String.join(",", values.getList(option));
-            case DedupeOptions.TABLE, GUARD_TABLE -> address().shortName(TableName.partsOf(text(option), url));
+            case DedupeOptions.TABLE, HoldOptions.TABLE, GUARD_TABLE ->
+                address().shortName(TableName.partsOf(text(option), url));
             // One server can have several names, so only the name of the database proves a difference.
             case DatabaseOptions.URL -> address().database();
             case VERSION_COLUMN, DELETE_COLUMN -> ignoresCase ? text(option).toLowerCase(Locale.ROOT) : text(option);
@@ -182,6 +185,8 @@ final class JdbcTraits extends SinkTraits {
                                 && !later.hasVersions()
                                 && consumer().equals(later.consumer()),
                         DedupeOptions.MODE),
+                new EditRule(Harm.OTHER_HOLDS, () -> holdsKeys, HoldOptions.TABLE),
+                new EditRule(Harm.NO_HOLDS, () -> holdsKeys, HoldOptions.PRESERVE_KEY_ORDER),
                 // A table with a new name may be the old one, renamed, and so may have versions.
                 new EditRule(Harm.OTHER_VERSIONS, this::hasVersions, VERSION_FROM),
                 new EditRule(Harm.OTHER_TABLE, () -> !keepsTargets, TARGET_OPTIONS),

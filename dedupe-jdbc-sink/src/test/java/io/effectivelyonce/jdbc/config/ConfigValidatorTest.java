@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.postgres.PostgresDriver;
+import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.ReadCommitted;
 import java.util.HashMap;
@@ -273,6 +274,67 @@ class ConfigValidatorTest {
         Map<String, String> config = right();
         config.put("max.retries", "10");
         assertThat(validate(config)).allMatch(value -> value.errorMessages().isEmpty());
+    }
+
+    private static Map<String, String> withQueue(String further) {
+        Map<String, String> config = right();
+        config.put("errors.tolerance", "all");
+        config.put("errors.deadletterqueue.topic.name", "dead");
+        config.put("errors.deadletterqueue.context.headers.enable", "true");
+        for (String option : further.split(" ", -1)) {
+            String[] parts = option.split("=", 2);
+            config.put(parts[0], parts[1]);
+        }
+        config.values().removeIf(String::isEmpty);
+        return config;
+    }
+
+    @Test
+    void requiresChoiceOfKeyOrderTogetherWithOtherMissingLines() {
+        Map<String, String> config = withQueue("dedupe.consumer= errors.deadletterqueue.context.headers.enable=");
+
+        assertThat(problems(config, "preserve.key.order"))
+                .singleElement()
+                .asString()
+                .contains("set preserve.key.order=true", "set preserve.key.order=false, which is what version 0.16.0");
+        assertThat(JdbcSinkOptions.INSTANCE
+                        .checkInWorker(ReadCommitted.addedTo(config))
+                        .linesThatKeepBehaviour())
+                .containsOnlyKeys("preserve.key.order", "dedupe.consumer", ErrorTolerance.HEADERS)
+                .containsEntry("preserve.key.order", "false");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "preserve.key.order=true",
+                "preserve.key.order=false batch.order=statement",
+                "preserve.key.order=true errors.tolerance=none",
+                "errors.tolerance=none",
+                "dedupe.mode=none",
+                "statements= statements.one.sql= insert.mode=insert",
+                "statements= statements.one.sql= insert.mode=insert preserve.key.order=true"
+            })
+    void acceptsKeyOrderThatIsChosenOrNotNeeded(String further) {
+        assertThat(validate(withQueue(further)))
+                .flatMap(ConfigValue::errorMessages)
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            dedupe.mode=none                   | preserve.key.order | can't be true with dedupe.mode=none
+            batch.order=statement              | preserve.key.order | can't be true with batch.order=statement
+            statements= statements.one.sql= version.from=offset | preserve.key.order | can't be true with version.from
+            holds.table.name=Processed_Events  | holds.table.name   | same table as dedupe.table.name
+            holds.table.name=processed_offsets | holds.table.name   | same table as offsets.table.name
+            holds.max.records=0                | holds.max.records  | at least 1
+            """)
+    void refusesKeyOrderThatCannotBeKept(String further, String option, String message) {
+        assertThat(problems(withQueue("preserve.key.order=true " + further), option))
+                .singleElement()
+                .asString()
+                .contains(message);
     }
 
     @Test

@@ -105,10 +105,14 @@ public final class JdbcSinkProperties {
         return this;
     }
 
-    /** Unless the test has set them, the consumer name is the connector's, and statements take any number of rows. */
+    /**
+     * Unless the test says otherwise, the consumer name is the connector's, no key is held, and statements take any
+     * number of rows.
+     */
     public Map<String, String> config() {
         Map<String, String> whole = new LinkedHashMap<>(config);
         whole.putIfAbsent("dedupe.consumer", config.get("name"));
+        whole.putIfAbsent("preserve.key.order", "false");
         for (String name : config.getOrDefault("statements", "").split(",", -1)) {
             if (config.containsKey("statements." + name + ".sql")) {
                 whole.putIfAbsent("statements." + name + ".rows", "any");

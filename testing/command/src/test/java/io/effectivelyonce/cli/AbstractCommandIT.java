@@ -74,6 +74,9 @@ public abstract class AbstractCommandIT {
             String[] parts = option.replace("NAME", name).split("=", 2);
             config.put(parts[0], parts[1]);
         }
+        if ("DedupeJdbcSink".equals(config.get("connector.class"))) {
+            config.putIfAbsent("preserve.key.order", "false");
+        }
     }
 
     protected void useDatabase(String prefix) {

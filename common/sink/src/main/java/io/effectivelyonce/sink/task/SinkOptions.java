@@ -57,6 +57,9 @@ public abstract class SinkOptions extends ConnectorOptions {
     /** States the rules between the sink's own options. */
     protected abstract void checkSinkOptions(OptionValues values, OptionRules rules);
 
+    /** States the sink's rules that hold only if a worker sends its invalid records to a dead letter queue. */
+    protected void checkSinkOptionsWithQueue(OptionValues values, OptionRules rules) {}
+
     /**
      * States the sink's rules that only validation checks, and that stop no task; see {@link #checkOnlyInValidation}.
      */
@@ -105,6 +108,9 @@ public abstract class SinkOptions extends ConnectorOptions {
     protected final void checkConnectOptions(Map<String, String> props, OptionRules rules) {
         IsolationLevel.check(props, rules);
         ErrorTolerance.check(props, rules);
+        if (ErrorTolerance.tolerates(props)) {
+            checkSinkOptionsWithQueue(unchecked(props), rules);
+        }
     }
 
     @Override

@@ -45,6 +45,12 @@ public enum Harm {
             "the new address has none of the sink's latest events, so what the sink has stored stays behind, and"
                     + " earlier events can have a second effect",
             Section.STORED),
+    OTHER_HOLDS(
+            "unless you rename the table too, its held keys stay behind, so later events overtake their dead letters",
+            Section.TABLE),
+    NO_HOLDS(
+            "later events of a key overtake its dead letter, and the task doesn't start while a key is still held",
+            Section.STORED),
     OTHER_QUEUE("the CLI no longer sees the old queue's dead letters, nor your decisions about them", Section.STORED),
     OTHER_CONNECTOR(
             "the new sink doesn't know what the deployed connector has written, so it can repeat or undo events",

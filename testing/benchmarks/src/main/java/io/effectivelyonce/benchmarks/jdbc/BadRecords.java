@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 record BadRecords(SinkConnector sink, int oneIn) implements Candidate {
     static final String TABLE = "orders_checked";
     static final Map<String, String> QUEUE = Map.of(
+            "preserve.key.order", "false",
             "errors.tolerance", "all",
             "errors.deadletterqueue.topic.name", "dead-letters",
             "errors.deadletterqueue.topic.replication.factor", "-1",

@@ -184,6 +184,8 @@ final class LockedDownPipeline implements AutoCloseable {
                         "acl_claims",
                         "offsets.table.name",
                         "acl_offsets",
+                        "preserve.key.order",
+                        "false",
                         "statements",
                         "pay",
                         "statements.pay.sql",

@@ -40,6 +40,7 @@ final class OperatedSink {
         OperatedSink sink = new OperatedSink(servers, Plugin.JDBC, name).connect("connection.");
         sink.config.put("statements", "pay");
         sink.config.put("dedupe.consumer", name);
+        sink.config.put("preserve.key.order", "false");
         sink.config.put("statements.pay.sql", "insert into payments values (:amount)");
         return sink;
     }

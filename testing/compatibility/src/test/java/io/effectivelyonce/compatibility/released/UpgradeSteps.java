@@ -21,6 +21,9 @@ final class UpgradeSteps {
         if (config.containsKey("name") && config.containsKey("delivery.table")) {
             config.putIfAbsent("delivery.consumer", config.get("name"));
         }
+        if (config.containsKey("statements")) {
+            config.putIfAbsent("preserve.key.order", "false");
+        }
         for (String key : released.keySet()) {
             if (key.matches("statements\\..+\\.sql")) {
                 config.putIfAbsent(key.replaceFirst("sql$", "rows"), "any");

@@ -105,6 +105,7 @@ class LongOutageIT {
                 Map.entry("connection.password", pipeline.stack().postgres().password()),
                 Map.entry("dedupe.consumer", name),
                 Map.entry("retry.backoff.max.ms", "500"),
+                Map.entry("preserve.key.order", "false"),
                 Map.entry("statements", "one"),
                 Map.entry("statements.one.sql", "insert into " + table + " values (:event.id)"),
                 Map.entry("value.converter", "org.apache.kafka.connect.storage.StringConverter"),

@@ -26,6 +26,7 @@ public final class LineSink {
         config.put("connection.password", postgres.password());
         config.put("dedupe.table.create", "false");
         config.put("offsets.table.create", "false");
+        config.put("preserve.key.order", "false");
         config.put("statements", "one");
         config.put("statements.one.sql", "insert into " + table + " values (:value)");
         config.put("value.converter", "org.apache.kafka.connect.storage.StringConverter");
