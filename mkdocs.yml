@@ -104,6 +104,7 @@ nav:
           - reference/deployment.md
           - reference/tables.md
           - reference/failures.md
+          - reference/size-limits.md
           - reference/metrics.md
           - reference/sqlstates.md
       - reference/eventrouter-differences.md
