@@ -1,6 +1,10 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.deadletters.DeadLetter;
+import io.effectivelyonce.cli.deadletters.DeadLetterPages;
+import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.RepairAdvice;
@@ -15,6 +19,7 @@ import io.effectivelyonce.cli.repair.Repairs;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.PrintedCommand;
 import io.effectivelyonce.sink.task.DetachedTask;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -112,7 +117,7 @@ final class CorrectedReapply {
         command.steps.startTask(/* appliesTooOld= */ command.force);
         Repairs repairs = command.repairs(corrected.sink());
         return command.writeEach(
-                List.of(corrected), each -> repairs.write(each, Decision.Kind.CORRECTED, command.force));
+                Stream.of(corrected), 1, each -> repairs.write(each, Decision.Kind.CORRECTED, command.force));
     }
 
     private int repairInPlace(SkipSteps skip, RecordEvidence original, boolean isWritten) {
@@ -139,13 +144,17 @@ final class CorrectedReapply {
     }
 
     /** Returns the records of the topic that await their repair, as dead letters or after a skip. */
-    private List<ConsumerRecord<byte[], byte[]>> openRecords(SinkEvidence planned, String topic) {
-        Stream<ConsumerRecord<byte[], byte[]>> deadLetters = new SinkEvidence(
-                        sink, original -> original.topic().equals(topic))
-                .deadLetters().stream().filter(RecordEvidence::isOpen).map(RecordEvidence::raw);
+    private Stream<ConsumerRecord<byte[], byte[]>> openRecords(SinkEvidence planned, String topic) {
+        List<Rejection> open = new ArrayList<>();
+        SinkEvidence ofTopic =
+                new SinkEvidence(sink, original -> original.topic().equals(topic));
+        new DeadLetterEvidence(ofTopic, sink.reader())
+                .assess(each -> each.rejection().filter(queued -> each.isOpen()).ifPresent(open::add));
+        Stream<ConsumerRecord<byte[], byte[]>> deadLetters =
+                DeadLetterPages.read(sink.reader(), open).flatMap(List::stream).map(DeadLetter::original);
         Stream<ConsumerRecord<byte[], byte[]>> skipped =
                 planned.pendingSkips(sink.reader()).stream().flatMap(position -> sink.reader().find(position).stream());
-        return Stream.concat(deadLetters, skipped).toList();
+        return Stream.concat(deadLetters, skipped);
     }
 
     private void carryOut(SkipSteps skip, SkipSteps.Plan plan, RecordEvidence corrected, boolean isWritten) {

@@ -1,5 +1,7 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.deadletters.Rejection;
+import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
@@ -11,8 +13,12 @@ import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.PrintedCommand;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,14 +34,14 @@ final class DeadLetterSelection {
     @Option(names = "--all", description = "Every open dead letter.")
     boolean all;
 
+    /** How many of the selected records that have been assessed are in each state. */
+    final Map<RecordState, Long> states = new EnumMap<>(RecordState.class);
+
     boolean isGiven() {
         return all || !reason.isEmpty() || !search.isEmpty();
     }
 
-    /**
-     * Reads the sink's evidence with the contents of the selected dead letters, and reports the dead letters that are
-     * left out.
-     */
+    /** Reads the sink's evidence for the selected dead letters, and reports the dead letters that are left out. */
     SinkEvidence read(Sink sink, Report report) {
         AtomicLong earlier = new AtomicLong();
         SinkEvidence evidence = new SinkEvidence(sink, original -> {
@@ -60,11 +66,23 @@ final class DeadLetterSelection {
         return evidence;
     }
 
-    /** Returns the selected dead letters, open or not. */
-    List<RecordEvidence> of(SinkEvidence evidence) {
-        return evidence.deadLetters().stream()
-                .filter(each -> each.rejection().orElseThrow().reason().contains(reason))
-                .toList();
+    /** Gives the action the evidence for each selected dead letter, open or not, and perhaps without its value. */
+    void assess(DeadLetterEvidence deadLetters, Consumer<RecordEvidence> action) {
+        deadLetters.assess(each -> {
+            if (each.rejection().orElseThrow().reason().contains(reason)) {
+                states.merge(each.state(), 1L, Long::sum);
+                action.accept(each);
+            }
+        });
+    }
+
+    /** Returns the selected dead letters that meet the condition. */
+    List<Rejection> matching(DeadLetterEvidence deadLetters, Predicate<RecordEvidence> condition) {
+        List<Rejection> found = new ArrayList<>();
+        assess(
+                deadLetters,
+                each -> each.rejection().filter(queued -> condition.test(each)).ifPresent(found::add));
+        return found;
     }
 
     /**
@@ -86,11 +104,10 @@ final class DeadLetterSelection {
      * Reports that no selected dead letter is open. That is a success only if none was named, or an earlier run has
      * closed them.
      */
-    int noneIsOpen(List<RecordEvidence> chosen, Predicate<RecordState> wanted, Report report) {
-        report.table("found", ReplayPlan.states(chosen));
+    int noneIsOpen(Predicate<RecordState> wanted, Report report) {
+        report.table("found", ReplayPlan.states(states));
         report.message("No such dead letter is open.");
         return ExitCodes.okIf((search.isEmpty() && reason.isEmpty())
-                || (!chosen.isEmpty()
-                        && chosen.stream().map(RecordEvidence::state).allMatch(wanted)));
+                || (!states.isEmpty() && states.keySet().stream().allMatch(wanted)));
     }
 }

@@ -1,13 +1,18 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.deadletters.Rejection;
+import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.cli.output.ReportTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,37 +33,47 @@ final class DismissCommand extends AbstractRepairCommand {
     int repair() {
         fileTarget.check(sink, steps, report);
         SinkEvidence evidence = selection.readToChange(sink, report);
-        List<RecordEvidence> chosen = Stream.concat(selection.of(evidence).stream(), withoutDeadLetter(evidence))
-                .toList();
-        List<RecordEvidence> due = chosen.stream()
-                .filter(each -> each.isOpen()
-                        || each.isMissing()
-                        || (each.state() == RecordState.DISMISSED
-                                && each.interruptedDismissal().isPresent()))
-                .toList();
-        report.summary("events", due.stream().map(this::row).toList(), row -> false);
-        if (due.isEmpty()) {
-            return selection.noneIsOpen(chosen, RecordState.DISMISSED::equals, report);
+        DeadLetterEvidence deadLetters = new DeadLetterEvidence(evidence, sink.reader());
+        List<Rejection> queued = selection.matching(deadLetters, DismissCommand::isDue);
+        List<RecordEvidence> named = withoutDeadLetter(evidence).toList();
+        named.forEach(each -> selection.states.merge(each.state(), 1L, Long::sum));
+        List<RecordEvidence> others =
+                named.stream().filter(DismissCommand::isDue).toList();
+        Supplier<Stream<RecordEvidence>> due = () -> Stream.concat(deadLetters.withContents(queued), others.stream());
+        try (ReportTable table = report.beginSummary("events", row -> false)) {
+            due.get().forEach(each -> table.add(row(each)));
         }
-        String these = due.size() == 1 ? "this record" : "these " + due.size() + " records";
+        int count = queued.size() + others.size();
+        if (count == 0) {
+            return selection.noneIsOpen(RecordState.DISMISSED::equals, report);
+        }
+        String these = count == 1 ? "this record" : "these " + count + " records";
         if (execute.confirms("close " + these + " without applying or undoing anything", report)) {
             sink.requireWorkersPlugins();
             steps.requireDecisions();
-            for (int i = 0; i < due.size(); i++) {
+            AtomicInteger done = new AtomicInteger();
+            due.get().forEach(each -> {
                 String problem =
-                        "A replay will try " + due.get(i).position() + " again, because its event id can't be stored: ";
-                repairs(evidence).dismiss(due.get(i)).ifPresent(why -> report.message(problem + why));
-                report.progress("Dismissing", i + 1, due.size());
-            }
-            report.field("dismissed", due.size());
+                        "A replay will try " + each.position() + " again, because its event id can't be stored: ";
+                repairs(evidence).dismiss(each).ifPresent(why -> report.message(problem + why));
+                report.progress("Dismissing", done.incrementAndGet(), count);
+            });
+            report.field("dismissed", count);
         }
         return ExitCodes.OK;
+    }
+
+    private static boolean isDue(RecordEvidence record) {
+        return record.isOpen()
+                || record.isMissing()
+                || (record.state() == RecordState.DISMISSED
+                        && record.interruptedDismissal().isPresent());
     }
 
     /** A record that is named with --record can be dismissed without a dead letter, for example if it was skipped. */
     private Stream<RecordEvidence> withoutDeadLetter(SinkEvidence evidence) {
         List<RecordPosition> named = new ArrayList<>(selection.search.recordPositions());
-        evidence.queue().originals().forEach(original -> named.remove(RecordPosition.of(original)));
+        evidence.queue().wanted().forEach(queued -> named.remove(queued.original()));
         return named.stream()
                 .filter(position -> sink.topics().contains(position.partition().topic()))
                 .flatMap(position -> sink.reader().find(position).stream())

@@ -1,11 +1,15 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.evidence.RecordEvidence;
+import io.effectivelyonce.cli.deadletters.DeadLetterPages;
+import io.effectivelyonce.cli.deadletters.Rejection;
+import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
+import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.cli.output.ReportTable;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.DeadLetterRetention;
@@ -18,7 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -36,18 +40,43 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
      */
     private record Cause(String connector, String reason) {}
 
+    /** An open dead letter, without its contents. */
+    private record Open(Sink sink, Rejection rejection, Optional<String> id, RecordState state, long timestamp) {
+        ReportRow row(String why) {
+            return new ReportRow()
+                    .cell("record", rejection.original())
+                    .cell("id", id)
+                    .cell("connector", sink.name())
+                    .cell("outcome", state)
+                    .below("why", why);
+        }
+    }
+
     @Mixin
     DeadLetterSelection selection = new DeadLetterSelection();
 
     @Override
     int run(Cluster cluster, Report report) {
-        Map<Cause, List<ConsumerRecord<byte[], byte[]>>> byCause = new LinkedHashMap<>();
-        List<ReportRow> events = new ArrayList<>();
+        Map<Sink, List<Open>> bySink = new LinkedHashMap<>();
         boolean known = true;
         for (Sink sink : cluster.sinks(connectors)) {
             SinkEvidence evidence = selection.read(sink, report);
-            List<RecordEvidence> chosen = selection.of(evidence);
-            if (evidence.decisions().readError().isPresent() && !chosen.isEmpty()) {
+            List<Open> open = new ArrayList<>();
+            selection.states.clear();
+            selection.assess(new DeadLetterEvidence(evidence, sink.reader()), each -> {
+                if (each.isOpen()) {
+                    open.add(new Open(
+                            sink,
+                            each.rejection().orElseThrow(),
+                            each.id(),
+                            each.state(),
+                            each.raw().timestamp()));
+                }
+            });
+            open.sort(
+                    Comparator.comparingLong(each -> each.rejection().original().offset()));
+            bySink.put(sink, open);
+            if (evidence.decisions().readError().isPresent() && !selection.states.isEmpty()) {
                 known = false;
                 report.message("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
                         + evidence.decisions().readError().get() + ".");
@@ -57,41 +86,53 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
                     .filter(Notice::urgent);
             removed.ifPresent(notice -> report.message(notice.text() + "."));
             known &= removed.isEmpty() && evidence.queue().withoutHeaders() == 0;
-            for (RecordEvidence open :
-                    chosen.stream().filter(RecordEvidence::isOpen).toList()) {
-                Cause cause =
-                        new Cause(sink.name(), open.rejection().orElseThrow().reason());
-                byCause.computeIfAbsent(cause, absent -> new ArrayList<>()).add(open.raw());
-                String why = values ? evidence.queue().messageOf(open.raw()) : cause.reason();
-                ReportRow row = open.row()
-                        .cell("connector", sink.name())
-                        .cell("outcome", open.state())
-                        .below("why", why);
-                events.add(values ? sink.records().addValues(row, open.raw()) : row);
+        }
+        List<Open> all = bySink.values().stream().flatMap(List::stream).toList();
+        report.field("open", all.size());
+        report.table("reasons", reasons(all));
+        if (values) {
+            try (ReportTable events = report.beginTable("events")) {
+                bySink.forEach((sink, open) -> addWithValues(sink, open, events));
+            }
+        } else if (selection.isGiven()) {
+            try (ReportTable events = report.beginTable("events")) {
+                all.forEach(each -> events.add(each.row(each.rejection().reason())));
             }
         }
-        report.field("open", events.size());
-        List<ReportRow> reasons = byCause.entrySet().stream()
-                .sorted(Comparator.comparingInt(group -> -group.getValue().size()))
-                .map(group -> summary(group.getKey(), group.getValue()))
-                .toList();
-        report.table("reasons", reasons);
-        if (selection.isGiven() || values) {
-            report.table("events", events);
-        }
-        if (!events.isEmpty() && !values) {
+        if (!all.isEmpty() && !values) {
             report.message("Add --values to see the records and their whole errors. If a value is wrong, dead-letters"
                     + " redrive takes the corrected one with --value-file; see docs/runbook/dead-letters.md.");
         }
-        return ExitCodes.okIf(events.isEmpty() && known);
+        return ExitCodes.okIf(all.isEmpty() && known);
     }
 
-    private static ReportRow summary(Cause cause, List<ConsumerRecord<byte[], byte[]>> records) {
-        ConsumerRecord<?, ?> oldest = Collections.min(records, Comparator.comparingLong(ConsumerRecord::timestamp));
+    private static void addWithValues(Sink sink, List<Open> open, ReportTable events) {
+        Map<RecordPosition, Open> byPlace =
+                open.stream().collect(Collectors.toMap(each -> each.rejection().queuedAt(), each -> each));
+        DeadLetterPages.read(sink.reader(), open.stream().map(Open::rejection).toList())
+                .flatMap(List::stream)
+                .forEach(read -> events.add(
+                        sink.records().addValues(byPlace.get(read.queuedAt()).row(read.message()), read.original())));
+    }
+
+    private static List<ReportRow> reasons(List<Open> open) {
+        Map<Cause, List<Open>> byCause = open.stream()
+                .collect(Collectors.groupingBy(
+                        each -> new Cause(each.sink().name(), each.rejection().reason()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        return byCause.entrySet().stream()
+                .sorted(Comparator.comparingInt(group -> -group.getValue().size()))
+                .map(group -> summary(group.getKey(), group.getValue()))
+                .toList();
+    }
+
+    private static ReportRow summary(Cause cause, List<Open> records) {
+        Open oldest = Collections.min(records, Comparator.comparingLong(Open::timestamp));
         return new ReportRow()
                 .cell("connector", cause.connector())
                 .cell("open", records.size())
-                .cell("oldest", RecordPosition.of(oldest))
+                .cell("oldest", oldest.rejection().original())
                 .cell("time", Instant.ofEpochMilli(oldest.timestamp()))
                 .below("why", cause.reason());
     }

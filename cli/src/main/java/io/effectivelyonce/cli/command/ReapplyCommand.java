@@ -312,7 +312,8 @@ final class ReapplyCommand extends AbstractWriteCommand {
         steps.startTask(/* appliesTooOld= */ true);
         Repairs repairs = repairs(evidence);
         return writeEach(
-                toWrite,
+                toWrite.stream(),
+                toWrite.size(),
                 each -> isConfirmedForRepeat(each)
                         ? repairs.repeat(each, appliedBefore.orElseThrow().toInstant())
                         : repairs.write(each, Decision.Kind.REAPPLIED, force));

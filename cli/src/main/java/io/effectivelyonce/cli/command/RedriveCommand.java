@@ -1,7 +1,9 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.deadletters.DeadLetter;
+import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.RepairAdvice;
@@ -12,11 +14,16 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.cli.output.ReportTable;
 import io.effectivelyonce.core.PrintedCommand;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,30 +59,23 @@ final class RedriveCommand extends AbstractWriteCommand {
         fileTarget.check(sink, steps, report);
         Optional<Correction> value = valueFile.map(file -> new Correction(sink, connector, file));
         SinkEvidence evidence = selection.readToChange(sink, report);
-        List<RecordEvidence> chosen = selection.of(evidence);
-        List<RecordEvidence> open =
-                chosen.stream().filter(RecordEvidence::isOpen).toList();
+        DeadLetterEvidence deadLetters = new DeadLetterEvidence(evidence, sink.reader());
+        List<Rejection> open = selection.matching(deadLetters, RecordEvidence::isOpen);
         if (open.isEmpty()) {
             // Naming dead letters that have all had their effect is a success, so that the command can be repeated.
-            return selection.noneIsOpen(chosen, RecordState::isDone, report);
+            return selection.noneIsOpen(RecordState::isDone, report);
         }
-        List<RecordEvidence> toWrite =
-                value.map(correction -> correctAll(open, correction)).orElse(open);
-        // This adds to each record's evidence the later record that it would undo, which its row shows as a risk.
-        evidence.prepareWriting(toWrite);
-        List<ReportRow> rows = toWrite.stream().map(this::row).toList();
-        report.json(
-                "found",
-                ReplayPlan.states(toWrite).stream().map(ReportRow::json).toList());
-        report.summary("events", rows, row -> row.has("risk"));
-        refuseTimestampsOfQueue(toWrite);
-        if (value.isPresent() && toWrite.get(0).invalid().isEmpty()) {
-            value.get().printEffects(toWrite.get(0), report);
-        }
-        refuseRisks(toWrite.stream().map(RedriveCommand::risksOf).toList());
+        Optional<RecordEvidence> corrected = value.map(correction -> checkCorrection(deadLetters, open, correction));
+        UnaryOperator<RecordEvidence> toWrite =
+                each -> value.map(given -> given.applyTo(each)).orElse(each);
+        RiskCount risks = printPlan(deadLetters, open, toWrite);
+        corrected
+                .filter(first -> first.invalid().isEmpty())
+                .ifPresent(first -> value.get().printEffects(first, report));
+        refuseRisks(risks);
         String what = valueFile
                 .map(file -> "this record with the value in " + file)
-                .orElse(toWrite.size() == 1 ? "this record" : "these " + toWrite.size() + " records");
+                .orElse(open.size() == 1 ? "this record" : "these " + open.size() + " records");
         String plan = "apply " + what + ". The CLI writes from this machine with the configuration of " + sink.name()
                 + ", after any later events of the same key";
         if (!execute.confirms(plan, report)) {
@@ -84,50 +84,75 @@ final class RedriveCommand extends AbstractWriteCommand {
         steps.requireDecisions();
         steps.startTask(force);
         Decision.Kind kind = value.isPresent() ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN;
-        return writeEach(toWrite, each -> repairs(evidence).write(each, kind, force));
+        return writeEach(
+                deadLetters.withContents(open),
+                open.size(),
+                each -> repairs(evidence).write(toWrite.apply(each), kind, force));
+    }
+
+    private RiskCount printPlan(
+            DeadLetterEvidence deadLetters, List<Rejection> open, UnaryOperator<RecordEvidence> toWrite) {
+        RiskCount risks = new RiskCount();
+        Map<RecordState, Long> states = new EnumMap<>(RecordState.class);
+        List<RecordPosition> restamped = new ArrayList<>();
+        UnaryOperator<RecordEvidence> notingTimestamp = original -> {
+            RecordEvidence record = toWrite.apply(original);
+            if (sink.records().refusesTimestampOf(record.recordToWrite())) {
+                restamped.add(record.position());
+            }
+            return record;
+        };
+        try (ReportTable events = report.beginSummary("events", row -> row.has("risk"))) {
+            // This adds to each record's evidence the later record that it would undo, which its row shows as a risk.
+            deadLetters.prepareWriting(open, notingTimestamp, each -> {
+                Risks ofRecord = new RepairAdvice(each).risksOfRedriving();
+                risks.add(ofRecord);
+                states.merge(each.state(), 1L, Long::sum);
+                events.add(row(each, ofRecord));
+            });
+        }
+        report.json(
+                "found", ReplayPlan.states(states).stream().map(ReportRow::json).toList());
+        refuseTimestampsOfQueue(restamped, open.size());
+        return risks;
     }
 
     /**
      * Refuses records whose timestamp the dead letter queue may have replaced, if the sink needs the original one. This
      * refuses even with --force, because the sink would write a wrong version, day or name for certain.
      */
-    private void refuseTimestampsOfQueue(List<RecordEvidence> toWrite) {
-        List<RecordEvidence> refused = toWrite.stream()
-                .filter(each -> sink.records().refusesTimestampOf(each.recordToWrite()))
-                .toList();
+    private void refuseTimestampsOfQueue(List<RecordPosition> refused, int chosen) {
         if (!refused.isEmpty()) {
-            throw CommandException.refused("nothing was changed, because " + refused.size() + " of " + toWrite.size()
+            throw CommandException.refused("nothing was changed, because " + refused.size() + " of " + chosen
                     + " dead letters may have the timestamp of a queue, and the sink needs the record's own. Write each"
                     + " of them from its topic, and dismiss it if it is superseded: "
                     + PrintedCommand.of("reapply", sink.name())
-                            .with("--record", refused.get(0).position())
+                            .with("--record", refused.get(0))
                             .with("--execute"));
         }
     }
 
-    private static Risks risksOf(RecordEvidence record) {
-        return new RepairAdvice(record).risksOfRedriving();
-    }
-
-    private ReportRow row(RecordEvidence record) {
+    private ReportRow row(RecordEvidence record, Risks risks) {
         return withKey(record.row(), record, selection.search)
-                .below("risk", risksOf(record).text())
+                .below("risk", risks.text())
                 .below("invalid", record.invalid().orElse(""))
                 .below("correction", record.correction().map(value -> "it is written with a corrected value"));
     }
 
-    /** Gives the corrected value to the open dead letters, which must all be duplicates of one event. */
-    private List<RecordEvidence> correctAll(List<RecordEvidence> open, Correction correction) {
-        byte[] value = correction.value();
-        correction.requireFormatOfTopic(open.get(0));
-        if (!open.stream().skip(1).allMatch(other -> areDuplicates(open.get(0), other, value))) {
+    /** Returns the first open dead letter with the corrected value. All of them must be duplicates of one event. */
+    private RecordEvidence checkCorrection(
+            DeadLetterEvidence deadLetters, List<Rejection> open, Correction correction) {
+        RecordEvidence first = deadLetters.withContents(open).findFirst().orElseThrow();
+        correction.requireFormatOfTopic(first);
+        if (!deadLetters
+                .withContents(open)
+                .skip(1)
+                .allMatch(other -> areDuplicates(first, other, correction.value()))) {
             throw CommandException.usage(
                     "--value-file corrects one event, and " + open.size() + " dead letters are chosen; use --record");
         }
-        List<RecordEvidence> corrected =
-                open.stream().map(each -> correction.applyTo(each)).toList();
-        corrected.forEach(correction::refuseIfBodyIsStored);
-        return corrected;
+        deadLetters.withContents(open).map(correction::applyTo).forEach(correction::refuseIfBodyIsStored);
+        return correction.applyTo(first);
     }
 
     /** Returns whether two records are equal, and the sink would give only one of their corrections an effect. */

@@ -1,5 +1,7 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.deadletters.DeadLetterPages;
+import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
@@ -7,6 +9,7 @@ import io.effectivelyonce.cli.evidence.RepairAdvice;
 import io.effectivelyonce.cli.evidence.SharedVersionComparison;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Sink;
@@ -56,7 +59,14 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
                 sink,
                 original -> records.containsKey(RecordPosition.of(original))
                         || search.chooses(original, List.of(sink.records())));
-        evidence.queue().originals().forEach(original -> records.putIfAbsent(RecordPosition.of(original), original));
+        List<Rejection> onlyQueued = evidence.queue().wanted().stream()
+                .filter(each -> !records.containsKey(each.original()))
+                .toList();
+        MemoryLimit limit = new MemoryLimit("the dead letters that match", "use dead-letters list");
+        onlyQueued.forEach(each -> limit.add(EventSearch.memoryFor(each.bytes())));
+        DeadLetterPages.read(sink.reader(), onlyQueued)
+                .flatMap(List::stream)
+                .forEach(each -> records.putIfAbsent(RecordPosition.of(each.original()), each.original()));
         List<ReportRow> rows = new ArrayList<>();
         Set<String> idsWithoutRecord = new LinkedHashSet<>(search.ids(sink.records()));
         List<RecordEvidence> assessed = assessWithRelated(evidence, records);

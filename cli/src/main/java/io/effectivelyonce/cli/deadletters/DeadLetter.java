@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
 
 /**
@@ -27,7 +28,12 @@ import org.apache.kafka.common.record.TimestampType;
  * @param message the whole error, which may contain values. A sink's error has the form {@code topic orders, partition
  *     0, offset 7: event 42: REASON. The response: DETAIL}, in which the event and the response are optional
  */
-public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> original, String reason, String message) {
+public record DeadLetter(
+        String connector,
+        RecordPosition queuedAt,
+        ConsumerRecord<byte[], byte[]> original,
+        String reason,
+        String message) {
     /** In the reason for an error that isn't one of our sinks', these words follow Connect's name of the stage. */
     static final String FAILS_WITH = " fails with ";
 
@@ -46,6 +52,7 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
                         header(queued, "topic") + ":" + header(queued, "partition") + ":" + header(queued, "offset"))
                 .map(position -> new DeadLetter(
                         header(queued, "connector.name"),
+                        RecordPosition.of(queued),
                         original(position, queued),
                         reasonOf(queued),
                         header(queued, "exception.message")));
@@ -76,6 +83,11 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
         return Long.toHexString(content.getValue());
     }
 
+    /** Returns about how much memory the dead letter takes. */
+    int bytes() {
+        return RecordPosition.bytesOf(original) + message.length();
+    }
+
     /**
      * Returns the event id that the sink's error message names. An id that contains a colon and a space is cut off
      * there.
@@ -92,7 +104,10 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
      */
     private static List<Header> originalHeaders(ConsumerRecord<byte[], byte[]> queued) {
         List<Header> all = List.of(queued.headers().toArray());
-        return all.subList(0, all.stream().map(Header::key).toList().lastIndexOf(PREFIX + "topic"));
+        // A header whose value hasn't been read keeps the whole buffer of Kafka's response in memory.
+        return all.subList(0, all.stream().map(Header::key).toList().lastIndexOf(PREFIX + "topic")).stream()
+                .<Header>map(header -> new RecordHeader(header.key(), header.value()))
+                .toList();
     }
 
     private static String reasonOf(ConsumerRecord<byte[], byte[]> queued) {

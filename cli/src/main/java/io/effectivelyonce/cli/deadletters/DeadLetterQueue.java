@@ -2,34 +2,42 @@ package io.effectivelyonce.cli.deadletters;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.sink.Sink;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 
-/** The dead letters of a connector. A record that has failed several times counts once, with its last reason. */
+/**
+ * The dead letters of a connector. A record that has failed several times counts once, with its last reason. Only a
+ * {@link Rejection} is kept of each, with which {@link DeadLetterPages} reads its contents.
+ */
 public final class DeadLetterQueue {
-
-    /** The wanted dead letters are kept in memory with their contents. More than this many fail the command. */
-    private static final int MOST_WITH_CONTENTS = 100_000;
-
-    /**
-     * Of the other dead letters only a {@link Rejection} is kept, and beyond this many nothing; see
-     * {@link #requireWhole}.
-     */
-    private static final int MOST_REJECTIONS = 250_000;
+    /** This is the memory for one dead letter, without its event id and its reason. */
+    private static final int BYTES_EACH = 250;
 
     private final String connector;
 
-    /** The wanted dead letters. This map and the next have the original record's fingerprint as their key. */
-    private final Map<String, DeadLetter> deadLetters = new LinkedHashMap<>();
-
+    /** The key is the original record's fingerprint. */
     private final Map<String, Rejection> rejections = new HashMap<>();
+
+    private final Set<String> wanted = new HashSet<>();
+
+    /** The wanted dead letters have a limit of their own, so that a few can be chosen from a queue of any length. */
+    private final MemoryLimit wantedLimit;
+
+    private final MemoryLimit othersLimit;
+
+    /** Many dead letters have an equal reason or partition, which is kept only once. */
+    private final Map<String, String> reasons = new HashMap<>();
+
+    private final Map<TopicPartition, TopicPartition> partitions = new HashMap<>();
     private final Map<String, Long> ends = new HashMap<>();
     private long withoutHeaders;
     private boolean whole = true;
@@ -37,12 +45,14 @@ public final class DeadLetterQueue {
     /** Creates an empty queue. */
     public DeadLetterQueue(String connector) {
         this.connector = connector;
+        this.wantedLimit = new MemoryLimit("the dead letters of " + connector, "choose fewer, as with --since");
+        this.othersLimit = new MemoryLimit(
+                "the dead letters of " + connector,
+                "close the old ones, also those of any connector that shares the queue, and only then delete them from"
+                        + " the queue, which is final");
     }
 
-    /**
-     * Reads the sink's queue, if it has one, and keeps the contents of the dead letters whose original record is
-     * wanted.
-     */
+    /** Reads the sink's queue, if it has one, and notes the dead letters whose original record is wanted. */
     public static DeadLetterQueue read(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
         DeadLetterQueue queue = new DeadLetterQueue(sink.name());
         List<OffsetRange> ranges = ranges(sink);
@@ -68,37 +78,48 @@ public final class DeadLetterQueue {
         if (read.isEmpty()) {
             withoutHeaders++;
         } else if (read.get().connector().equals(connector)) {
-            add(read.get(), RecordPosition.of(queued), wanted.test(read.get().original()));
+            add(read.get(), wanted.test(read.get().original()));
         }
     }
 
-    public void add(DeadLetter deadLetter, RecordPosition queuedAt, boolean wanted) {
+    public void add(DeadLetter deadLetter, boolean isWanted) {
         String fingerprint = DeadLetter.fingerprint(deadLetter.original());
-        if (wanted) {
-            deadLetters.put(fingerprint, deadLetter);
-        }
-        if (deadLetters.size() > MOST_WITH_CONTENTS) {
-            throw new CommandException(
-                    connector + " has more than " + MOST_WITH_CONTENTS + " dead letters; begin at a later time");
-        }
-        if (wanted || rejections.size() < MOST_REJECTIONS || rejections.containsKey(fingerprint)) {
-            Rejection.Doubt doubt = Rejection.Doubt.in(deadLetter.message());
-            // Most dead letters have the same few reasons, which are kept in memory only once.
-            Rejection last = new Rejection(queuedAt, deadLetter.reason().intern(), deadLetter.eventId(), 1, doubt);
-            rejections.merge(fingerprint, last, Rejection::followedBy);
-        } else {
+        Optional<String> id = deadLetter.eventId();
+        String reason = deadLetter.reason();
+        long bytes = (rejections.containsKey(fingerprint)
+                        ? 0
+                        : BYTES_EACH + id.orElse("").length())
+                + (reasons.containsKey(reason) ? 0 : 100 + reason.length());
+        if (isWanted) {
+            wantedLimit.add(bytes);
+            wanted.add(fingerprint);
+        } else if (!othersLimit.tryAdd(bytes)) {
             whole = false;
+            return;
         }
+        Rejection last = new Rejection(
+                shared(RecordPosition.of(deadLetter.original())),
+                shared(deadLetter.queuedAt()),
+                deadLetter.bytes(),
+                reasons.computeIfAbsent(reason, first -> first),
+                id,
+                /* times= */ 1,
+                Rejection.Doubt.in(deadLetter.message()));
+        rejections.merge(fingerprint, last, Rejection::followedBy);
     }
 
-    /** Returns the wanted records that have a dead letter, as the connector read them. */
-    public List<ConsumerRecord<byte[], byte[]>> originals() {
-        return deadLetters.values().stream().map(DeadLetter::original).toList();
+    private RecordPosition shared(RecordPosition position) {
+        return new RecordPosition(partitions.computeIfAbsent(position.partition(), first -> first), position.offset());
     }
 
-    /** Returns the whole error of a wanted record's last dead letter, which may contain values. */
-    public String messageOf(ConsumerRecord<byte[], byte[]> original) {
-        return deadLetters.get(DeadLetter.fingerprint(original)).message();
+    /** Returns the wanted dead letters, open or not, in any order. */
+    public List<Rejection> wanted() {
+        return wanted.stream().map(rejections::get).toList();
+    }
+
+    /** Returns the {@link DeadLetter#fingerprint} of each wanted dead letter's record. */
+    public Set<String> wantedFingerprints() {
+        return wanted;
     }
 
     /** Returns what the dead letters say of the record with this {@link DeadLetter#fingerprint}. */
@@ -116,10 +137,7 @@ public final class DeadLetterQueue {
      */
     public void requireWhole() {
         if (!whole) {
-            throw new CommandException(
-                    connector + " has more than " + MOST_REJECTIONS
-                            + " dead letters, which is more than the CLI can keep in memory; close the old ones, also those"
-                            + " of any connector that shares the queue, and only then delete them from the queue, which is final");
+            throw othersLimit.exceeded();
         }
     }
 

@@ -7,12 +7,21 @@ import java.util.Optional;
 /**
  * A summary of all dead letters of one record.
  *
+ * @param original the position of the record in its topic
  * @param queuedAt the position of the last dead letter in the queue. Only this shows its age, because its timestamp is
  *     the record's
+ * @param bytes about how much memory the last dead letter takes when it is read
  * @param eventId the event id that the sink read, if the error message names it
  * @param doubt the strongest sign in any of the dead letters that the service has carried out the request
  */
-public record Rejection(RecordPosition queuedAt, String reason, Optional<String> eventId, int times, Doubt doubt) {
+public record Rejection(
+        RecordPosition original,
+        RecordPosition queuedAt,
+        int bytes,
+        String reason,
+        Optional<String> eventId,
+        int times,
+        Doubt doubt) {
 
     /** The constants go from the weakest sign to the strongest. */
     public enum Doubt {
@@ -41,11 +50,12 @@ public record Rejection(RecordPosition queuedAt, String reason, Optional<String>
     }
 
     public Rejection because(String newer) {
-        return new Rejection(queuedAt, newer, eventId, times, doubt);
+        return new Rejection(original, queuedAt, bytes, newer, eventId, times, doubt);
     }
 
     Rejection followedBy(Rejection next) {
         Doubt stronger = doubt.compareTo(next.doubt) < 0 ? next.doubt : doubt;
-        return new Rejection(next.queuedAt, next.reason, next.eventId, times + next.times, stronger);
+        return new Rejection(
+                original, next.queuedAt, next.bytes, next.reason, next.eventId, times + next.times, stronger);
     }
 }

@@ -274,9 +274,7 @@ record RecordEdits(Sink before, Sink after) {
 
     /** Reads the sink's dead letter queue, and returns the test of whether a record has a dead letter there. */
     private Predicate<InspectedRecord> readDeadLetters() {
-        // The queue keeps a short rejection even for a record whose contents aren't wanted.
-        Predicate<ConsumerRecord<byte[], byte[]>> keepsContents = original -> false;
-        DeadLetterQueue queue = DeadLetterQueue.read(before, keepsContents);
+        DeadLetterQueue queue = DeadLetterQueue.read(before, /* wanted= */ original -> false);
         return record -> queue.rejection(DeadLetter.fingerprint(record.raw())).isPresent();
     }
 

@@ -38,12 +38,11 @@ import org.apache.kafka.common.TopicPartition;
  * {@link Lateness} words the result.
  */
 final class LaterRecordSearch {
-    /**
-     * A record takes up to 2 kB, so this many take a quarter of the heap. A low limit would make large plans slow,
-     * because each search reads all topics.
-     */
-    private static final long MOST_CANDIDATES =
-            Math.max(10_000, Runtime.getRuntime().maxMemory() / 8_000);
+    /** A low limit would make large plans slow, because each search reads all topics. */
+    private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
+    /** An added record takes up to this much memory, besides its key. */
+    private static final int BYTES_EACH = 2_500;
 
     private static final Set<Object> ONLY_ANY_KEY = Set.of(Candidate.ANY_KEY);
 
@@ -58,6 +57,8 @@ final class LaterRecordSearch {
     private final LaterRecordRule rule;
     private final List<RecordEvidence> added = new ArrayList<>();
     private final List<Candidate> candidates = new ArrayList<>();
+
+    private long addedBytes;
 
     private final Set<TopicPartition> withRemark = new HashSet<>();
 
@@ -145,8 +146,14 @@ final class LaterRecordSearch {
     private RecordEvidence add(RecordEvidence record, Scope scope) {
         record.context().scope = scope;
         record.context().later = Optional.empty();
+        return addToKeepOrder(record);
+    }
+
+    /** Includes a record for which nothing is sought, so that {@link #finish} returns it in its place. */
+    RecordEvidence addToKeepOrder(RecordEvidence record) {
         RecordEvidence small = record.withoutValue();
         added.add(small);
+        addedBytes += BYTES_EACH + RecordPosition.bytesOf(small.raw());
         return small;
     }
 
@@ -184,7 +191,7 @@ final class LaterRecordSearch {
     }
 
     boolean isFull() {
-        return added.size() >= MOST_CANDIDATES;
+        return addedBytes >= MOST_BYTES;
     }
 
     /**
@@ -211,6 +218,7 @@ final class LaterRecordSearch {
         }
         List<RecordEvidence> finished = List.copyOf(added);
         added.clear();
+        addedBytes = 0;
         candidates.clear();
         return finished;
     }

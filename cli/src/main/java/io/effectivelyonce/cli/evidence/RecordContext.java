@@ -12,6 +12,9 @@ import java.util.Optional;
  * later record reads {@link #unversionedRow}, and so must run after that is set.
  */
 final class RecordContext {
+    /** This is set at creation if the sink has any dead letter or decision. */
+    Optional<String> fingerprint = Optional.empty();
+
     /** This is set at creation if an earlier configuration explains why the target lacks the effect. */
     Optional<Judgement> byConfigHistory = Optional.empty();
 

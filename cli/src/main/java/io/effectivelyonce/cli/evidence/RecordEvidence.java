@@ -62,6 +62,7 @@ public record RecordEvidence(
                 needsFingerprint ? Optional.of(DeadLetter.fingerprint(original.raw())) : Optional.empty();
         Optional<String> id = original.id().or(corrected::id);
         RecordContext context = new RecordContext();
+        context.fingerprint = fingerprint;
         context.byConfigHistory = sink.source().configHistory().judge(original, sink.offsets());
         if (sink.offsets().of(original.position()) == ReadState.COMMITTED_PAST
                 && fingerprint.flatMap(sink.queue()::rejection).isEmpty()) {
@@ -106,6 +107,11 @@ public record RecordEvidence(
 
     public RecordPosition position() {
         return inspected().position();
+    }
+
+    /** The evidence of a record with a dead letter or a decision knows this even without the record's value. */
+    public String fingerprint() {
+        return context.fingerprint.orElseGet(() -> DeadLetter.fingerprint(raw()));
     }
 
     /** Returns the first cells of an output row about the record. */
@@ -345,15 +351,9 @@ public record RecordEvidence(
         return hasDeadLetterOrDecision && !Findings.isIgnoredByReplay(finding) && !state().isDone();
     }
 
-    /**
-     * Returns the evidence without the record's value, to save memory, unless the decision that a replay stores will
-     * need the value's checksum.
-     */
+    /** Returns the evidence without the record's value and headers, to save memory. */
     RecordEvidence withoutValue() {
         Optional<InspectedRecord> small = inKafka.map(InspectedRecord::withoutValue);
-        return isOutdatedByReplay()
-                ? this
-                : new RecordEvidence(
-                        sink, small, id, Optional.empty(), target, decisions, rejection, readState, context);
+        return new RecordEvidence(sink, small, id, correction, target, decisions, rejection, readState, context);
     }
 }

@@ -57,7 +57,7 @@ public final class ReplayPlan {
 
     public void print(Report report) {
         report.field("verdict", verdict());
-        print(report, "What has become of the records so far:", "found", stateRows());
+        print(report, "What has become of the records so far:", "found", states(states));
         print(
                 report,
                 "What they would do if the sink read them now, with the first record of each kind:",
@@ -84,12 +84,12 @@ public final class ReplayPlan {
 
     /** Returns a row for each state that the records are in, with the number of those records. */
     public static List<ReportRow> states(List<RecordEvidence> records) {
-        ReplayPlan plan = new ReplayPlan();
-        records.forEach(each -> plan.states.merge(each.state(), 1L, Long::sum));
-        return plan.stateRows();
+        Map<RecordState, Long> states = new EnumMap<>(RecordState.class);
+        records.forEach(each -> states.merge(each.state(), 1L, Long::sum));
+        return states(states);
     }
 
-    private List<ReportRow> stateRows() {
+    public static List<ReportRow> states(Map<RecordState, Long> states) {
         return states.entrySet().stream()
                 .map(each -> new ReportRow().cell("records", each.getValue()).cell("outcome", each.getKey()))
                 .toList();

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -48,13 +49,13 @@ import org.apache.kafka.common.TopicPartition;
  */
 public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions decisions, DeadLetterQueue queue) {
 
-    /** Prepares for checking any records of the sink, and keeps the contents of no dead letter. */
+    /** Prepares for checking any records of the sink. */
     public SinkEvidence(Sink sink) {
         this(sink, original -> false);
         queue().requireWhole();
     }
 
-    /** Prepares for checking the wanted records, and keeps the contents of their dead letters. */
+    /** Prepares for checking the wanted records, whose dead letters the queue notes as wanted. */
     public SinkEvidence(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
         this(
                 new LiveEvidenceSource(sink),
@@ -119,7 +120,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * rejected or skipped ({@code comesLast}) go to the end. Before them go those that are newer than their claim
      * ({@code followsItsClaim}). The others keep their order.
      */
-    private static void compareSharedIds(List<RecordEvidence> records) {
+    static void compareSharedIds(List<RecordEvidence> records) {
         SharedIdComparison ids = new SharedIdComparison();
         records.stream()
                 .sorted(Comparator.comparing(SharedIdComparison::comesLast)
@@ -149,16 +150,16 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      *
      * @param open the records that await their repair, as dead letters or after a skip
      */
-    public Risks risksInPlace(RecordEvidence corrected, List<ConsumerRecord<byte[], byte[]>> open) {
+    public Risks risksInPlace(RecordEvidence corrected, Stream<ConsumerRecord<byte[], byte[]>> open) {
         UnversionedRow.lookUp(List.of(corrected), source, EnumSet.allOf(UnversionedRow.class));
         LaterRecordSearch search = new LaterRecordSearch(
                 this, /* isWritten= */ record -> record.position().equals(corrected.position()));
         search.addInPlace(corrected);
         search.finish();
         Set<Object> key = source.keyNames(corrected.recordToWrite());
-        Optional<RecordPosition> openEarlier = open.stream()
-                .filter(other -> other.partition() != corrected.raw().partition()
-                        || other.offset() < corrected.raw().offset())
+        Optional<RecordPosition> openEarlier = open.filter(
+                        other -> other.partition() != corrected.raw().partition()
+                                || other.offset() < corrected.raw().offset())
                 .filter(other -> !Collections.disjoint(key, source.keyNames(other)))
                 .map(RecordPosition::of)
                 .findFirst();
@@ -202,17 +203,6 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
                 /* rejection= */ Optional.empty(),
                 ReadState.EXPIRED,
                 new RecordContext()));
-    }
-
-    /**
-     * Returns the evidence for the wanted dead letters, open or not, in offset order. Without any, the target is not
-     * contacted.
-     */
-    public List<RecordEvidence> deadLetters() {
-        List<ConsumerRecord<byte[], byte[]>> originals = queue.originals().stream()
-                .sorted(Comparator.comparingLong(ConsumerRecord::offset))
-                .toList();
-        return originals.isEmpty() ? List.of() : assess(originals);
     }
 
     /**

@@ -81,6 +81,19 @@ public record RecordPosition(TopicPartition partition, long offset) {
                 .record(record.timestamp(), TimestampType.NO_TIMESTAMP_TYPE, record.key(), record.value(), headers);
     }
 
+    /** Returns about how much memory the record takes. */
+    public static int bytesOf(ConsumerRecord<byte[], byte[]> record) {
+        int bytes = 200 + length(record.key()) + length(record.value());
+        for (Header header : record.headers()) {
+            bytes += 100 + header.key().length() + length(header.value());
+        }
+        return bytes;
+    }
+
+    private static int length(byte[] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
     public static boolean isRestamped(ConsumerRecord<?, ?> record) {
         return record.timestampType() == TimestampType.NO_TIMESTAMP_TYPE && record.timestamp() >= 0;
     }

@@ -16,7 +16,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
@@ -25,7 +24,6 @@ import org.apache.kafka.common.KafkaException;
  */
 public final class Report implements AutoCloseable {
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(3);
-    private static final int SUMMARY_ROWS = 20;
 
     /** The lines with these names are prose, which may be wrapped. Other lines may have to be pasted. */
     private static final Set<String> PROSE = Set.of("why", "would", "risk", "invalid", "decisions", "note");
@@ -47,6 +45,9 @@ public final class Report implements AutoCloseable {
 
     /** Whether the next section needs an empty line above it. */
     private boolean printed;
+
+    /** What precedes the next member of the JSON object. */
+    private String beforeMember = "{";
 
     private boolean namesSkippedChecks;
     private volatile String progressPrefix = "";
@@ -106,17 +107,42 @@ public final class Report implements AutoCloseable {
      */
     public void summary(String name, List<ReportRow> rows, Predicate<ReportRow> urgent) {
         members.put(name, rows.stream().map(ReportRow::json).toList());
-        if (rows.size() <= SUMMARY_ROWS) {
-            printRows(rows);
-            return;
+        try (ReportTable table = new ReportTable.Summary(this, urgent)) {
+            rows.forEach(table::add);
         }
-        printRows(Stream.concat(rows.stream().filter(urgent), rows.stream().filter(urgent.negate()))
-                .limit(SUMMARY_ROWS)
-                .toList());
-        print("and " + (rows.size() - SUMMARY_ROWS) + " more; --json lists all");
     }
 
-    private void printRows(List<ReportRow> rows) {
+    /** Begins a {@link #table} that may be too large for the memory. Its name must not be used again. */
+    public ReportTable beginTable(String name) {
+        return json ? beginArray(name) : new ReportTable.Whole(this);
+    }
+
+    /** Begins a {@link #summary} of rows that may be too many for the memory. Its name must not be used again. */
+    public ReportTable beginSummary(String name, Predicate<ReportRow> urgent) {
+        return json ? beginArray(name) : new ReportTable.Summary(this, urgent);
+    }
+
+    /** Writes a member of the JSON object at once, before those that are written at the end. */
+    private ReportTable beginArray(String name) {
+        out.print(beforeMember + JsonObjects.text(name) + ":[");
+        beforeMember = ",";
+        return new ReportTable() {
+            private String separator = "";
+
+            @Override
+            public void add(ReportRow row) {
+                out.print(separator + PrintableText.of(JsonObjects.text(row.json())));
+                separator = ",";
+            }
+
+            @Override
+            public void close() {
+                out.print("]");
+            }
+        };
+    }
+
+    void printRows(List<ReportRow> rows) {
         if (rows.isEmpty()) {
             return;
         }
@@ -231,7 +257,7 @@ public final class Report implements AutoCloseable {
         }
     }
 
-    private void print(String line) {
+    void print(String line) {
         if (!json) {
             printed = true;
             out.println(PrintableText.of(line));
@@ -242,7 +268,8 @@ public final class Report implements AutoCloseable {
     public void close() {
         if (json) {
             members.put("notes", messages);
-            out.println(PrintableText.of(JsonObjects.text(members)));
+            out.println(
+                    beforeMember + PrintableText.of(JsonObjects.text(members).substring(1)));
         }
     }
 }

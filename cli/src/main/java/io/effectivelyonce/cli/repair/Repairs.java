@@ -133,7 +133,7 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
     }
 
     private Decision intended(Kind kind, RecordEvidence record, Decision.Author by) {
-        Optional<String> fingerprint = Optional.of(DeadLetter.fingerprint(record.raw()));
+        Optional<String> fingerprint = Optional.of(record.fingerprint());
         return Decision.intended(kind, fingerprint, record.id(), steps.now(), by, queueEnds)
                 .withClaim(record.consumerName(), Optional.empty());
     }

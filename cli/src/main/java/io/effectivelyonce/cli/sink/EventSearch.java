@@ -134,6 +134,11 @@ public final class EventSearch {
         return found;
     }
 
+    /** Returns the memory for a selected record of this size, whose value may also be converted and printed. */
+    public static long memoryFor(int bytes) {
+        return 2_000 + 2L * bytes;
+    }
+
     public boolean chooses(ConsumerRecord<byte[], byte[]> record, List<RecordInspector> sinks) {
         return recordPositions.contains(RecordPosition.of(record))
                 || (!keys.isEmpty() && hasKey(record, sinks))

@@ -1,11 +1,10 @@
 package io.effectivelyonce.cli.status;
 
-import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
-import io.effectivelyonce.cli.evidence.RecordEvidence;
+import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.output.CommandException;
@@ -14,6 +13,7 @@ import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.PrintedCommand;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
 
@@ -22,9 +22,6 @@ import org.apache.kafka.common.KafkaException;
  * is in doubt.
  */
 final class UnresolvedEvents {
-    /** Checking more dead letters than this would make {@code status} too slow. */
-    private static final int MOST_DEAD_LETTERS = 5_000;
-
     private static final String DELIVERY_URL = "delivery.connection.url";
 
     /** The number of dead letters in the queue, open or not. */
@@ -70,13 +67,6 @@ final class UnresolvedEvents {
     }
 
     private Optional<Long> countDeadLetters() {
-        if (queued > MOST_DEAD_LETTERS) {
-            String text = queued + " dead letters are too many to check here; see: "
-                    + PrintedCommand.of("dead-letters list", sink.name()) + ". If none is open, "
-                    + SharedQueue.replacement(sink);
-            status.addUrgent(Notice.Kind.REJECTED, text);
-            return Optional.empty();
-        }
         if (hasOnlyKafka()) {
             String what = "dead letters that the CLI has neither re-driven nor dismissed";
             return count(Notice.Kind.REJECTED, what, "dead-letters list", this::undecidedDeadLetters);
@@ -92,9 +82,8 @@ final class UnresolvedEvents {
     /** Counts without the target, which alone would show that a replay has applied a dead letter's record since. */
     private long undecidedDeadLetters() {
         SinkEvidence evidence = readDeadLetters();
-        return evidence.queue().originals().stream()
-                        .filter(original ->
-                                !evidence.decisions().closes(DeadLetter.fingerprint(original), evidence.queue()))
+        return evidence.queue().wantedFingerprints().stream()
+                        .filter(fingerprint -> !evidence.decisions().closes(fingerprint, evidence.queue()))
                         .count()
                 + evidence.queue().withoutHeaders();
     }
@@ -109,8 +98,9 @@ final class UnresolvedEvents {
 
     private long openDeadLetters() {
         SinkEvidence evidence = readDeadLetters();
-        return evidence.deadLetters().stream().filter(RecordEvidence::isOpen).count()
-                + evidence.queue().withoutHeaders();
+        AtomicLong open = new AtomicLong(evidence.queue().withoutHeaders());
+        new DeadLetterEvidence(evidence, sink.reader()).assess(each -> open.addAndGet(each.isOpen() ? 1 : 0));
+        return open.get();
     }
 
     private long requestsInDoubt() {

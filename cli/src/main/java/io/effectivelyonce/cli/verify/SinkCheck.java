@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.verify;
 
+import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
 import io.effectivelyonce.cli.evidence.FirstRecordSearch;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.SharedVersionComparison;
@@ -97,7 +98,7 @@ final class SinkCheck {
     }
 
     /**
-     * The evidence keeps the dead letters whose records the period may not contain, so that they can be checked. These
+     * The evidence notes the dead letters whose records the period may not contain, so that they can be checked. These
      * are the older ones, and the restamped ones, whose timestamp may be that of the dead letter queue.
      */
     private SinkEvidence readEvidence() {
@@ -132,9 +133,11 @@ final class SinkCheck {
     /** Counts the open dead letters and the pending skips that lie outside of the checked ranges. */
     private void checkOlderRecords(List<OffsetRange> ranges, SinkEvidence evidence, Consumer<RecordEvidence> count) {
         Predicate<RecordPosition> older = position -> ranges.stream().noneMatch(range -> range.contains(position));
-        evidence.deadLetters().stream()
-                .filter(each -> each.isOpen() && older.test(each.position()))
-                .forEach(count);
+        new DeadLetterEvidence(evidence, sink.reader()).assess(each -> {
+            if (each.isOpen() && older.test(each.position())) {
+                count.accept(each);
+            }
+        });
         evidence.pendingSkips(sink.reader()).stream()
                 .filter(older)
                 .forEach(skipped -> sink.reader()

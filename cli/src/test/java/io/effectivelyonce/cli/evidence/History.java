@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.evidence;
 
+import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.SimulatedSink.Content;
 import io.effectivelyonce.cli.evidence.SimulatedSink.Value;
@@ -152,9 +153,7 @@ final class History {
 
     private Optional<RecordEvidence> anyOpen(SinkEvidence evidence) {
         return any(evidence
-                .assess(sink.deadLetters.stream()
-                        .map(SimulatedSink.Queued::original)
-                        .toList())
+                .assess(sink.deadLetters.stream().map(DeadLetter::original).toList())
                 .stream()
                 .filter(RecordEvidence::isOpen)
                 .toList());

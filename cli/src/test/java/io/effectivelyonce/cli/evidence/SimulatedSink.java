@@ -107,12 +107,6 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
         }
     }
 
-    record Queued(DeadLetter deadLetter, RecordPosition position) {
-        ConsumerRecord<byte[], byte[]> original() {
-            return deadLetter.original();
-        }
-    }
-
     private record Stored(Finding finding, Instant at) {}
 
     /** The command's process has ended. */
@@ -131,7 +125,7 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
     int logStart;
     Optional<Long> committed = Optional.empty();
     Optional<RecordPosition> failedAt = Optional.empty();
-    final List<Queued> deadLetters = new ArrayList<>();
+    final List<DeadLetter> deadLetters = new ArrayList<>();
     private long queueEnd;
     private final Map<String, Decision> decisions = new LinkedHashMap<>();
     private final Map<String, Stored> table = new HashMap<>();
@@ -174,7 +168,7 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
 
     SinkEvidence evidence() {
         DeadLetterQueue queue = new DeadLetterQueue("sink");
-        deadLetters.forEach(queued -> queue.add(queued.deadLetter(), queued.position(), false));
+        deadLetters.forEach(queued -> queue.add(queued, false));
         return new SinkEvidence(this, offsets(), new Decisions(decisions.values(), Optional.empty()), queue);
     }
 
@@ -229,8 +223,8 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
                 Optional<String> named = Optional.of(id(record))
                         .filter(id -> kind.hasTable() && Value.of(record).content() != Content.UNREADABLE);
                 String message = named.map(id -> "event " + id + ": ").orElse("") + "refused";
-                deadLetters.add(new Queued(
-                        new DeadLetter("sink", record, "refused", message), new RecordPosition(QUEUE, queueEnd++)));
+                deadLetters.add(
+                        new DeadLetter("sink", new RecordPosition(QUEUE, queueEnd++), record, "refused", message));
             }
             committed = Optional.of(offset + 1);
         }

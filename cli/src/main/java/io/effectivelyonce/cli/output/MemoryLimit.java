@@ -1,0 +1,39 @@
+package io.effectivelyonce.cli.output;
+
+/**
+ * Counts the memory of one collection that grows with a topic or a table, and fails the command before the collection
+ * has taken a third of the heap. Running out of memory would end the JVM without an explanation.
+ */
+public final class MemoryLimit {
+    private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 3;
+
+    private final String what;
+    private final String remedy;
+    private long bytes;
+
+    /** @param what names the contents of the collection, in the plural */
+    public MemoryLimit(String what, String remedy) {
+        this.what = what;
+        this.remedy = remedy;
+    }
+
+    /** Counts the bytes and returns true, unless they exceed the limit. */
+    public boolean tryAdd(long more) {
+        boolean fits = bytes + more <= MOST_BYTES;
+        bytes += fits ? more : 0;
+        return fits;
+    }
+
+    public void add(long more) {
+        if (!tryAdd(more)) {
+            throw exceeded();
+        }
+    }
+
+    public CommandException exceeded() {
+        return new CommandException(what + " need more than " + (MOST_BYTES >> 20)
+                + " MB, which is a third of the CLI's heap; " + remedy
+                + ", or give the CLI more, as with JAVA_OPTS=-Xmx"
+                + (MOST_BYTES * 12 / (1 << 30) + 1) + "g");
+    }
+}

@@ -1,0 +1,60 @@
+package io.effectivelyonce.cli.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.cli.AbstractCommandIT;
+import io.effectivelyonce.cli.Run;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Test;
+
+/** {@code bin/bench values} runs the same commands on larger queues. */
+class LongQueueIT extends AbstractCommandIT {
+    private static final String SMALL_HEAP = "-Xmx64m -XX:TieredStopAtLevel=1";
+
+    @Test
+    void redrivesMoreBytesThanTheHeapHas() throws Exception {
+        rejectRecords(160, "x".repeat(500_000));
+        set("statements.pay.sql=insert into NAME values (:n)");
+        sql("alter table NAME drop constraint small, add column place serial");
+        deploy();
+
+        inSmallHeap("status NAME").exits(1).prints("open dead letters: 160;");
+        Run redriven =
+                inSmallHeap("dead-letters redrive NAME --all --execute --json").exits(0);
+
+        assertThat(redriven.json().get("events")).hasSize(160);
+        assertThat(redriven.json().get("outcomes")).hasSize(160);
+        assertThat(stack.database.rows("select amount from " + name + " order by place"))
+                .isEqualTo(IntStream.range(0, 160).mapToObj(Integer::toString).toList());
+        inSmallHeap("dead-letters list NAME").exits(0).prints("open: 0");
+    }
+
+    @Test
+    void countsNoClosedDeadLetterAgainstStatus() throws Exception {
+        rejectRecords(5_001, "");
+        set("statements.pay.sql=insert into NAME values (:n)");
+        sql("alter table NAME drop constraint small");
+        deploy();
+
+        run("replay NAME --from beginning --execute").exits(0);
+
+        awaitCommand().untilAsserted(() -> run("status NAME").exits(0));
+    }
+
+    /** The records lack the field {@code amount}. */
+    private void rejectRecords(int count, String padding) throws Exception {
+        jdbcSink();
+        useQueue();
+        for (int n = 0; n < count; n++) {
+            stack.producer.send(new ProducerRecord<>(name, "k" + n, "{\"n\":" + n + ",\"text\":\"" + padding + "\"}"));
+        }
+        stack.producer.flush();
+        deploy();
+        awaitOffset(count);
+    }
+
+    private Run inSmallHeap(String line) {
+        return stack.runWithOptions(line.replace("NAME", name), SMALL_HEAP);
+    }
+}
