@@ -2,10 +2,12 @@ package io.effectivelyonce.sink;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
@@ -37,7 +39,7 @@ final class Backpressure {
 
     /**
      * Pauses all partitions while the task is full. If held-up records, which the writer cannot write at the moment,
-     * fill half of the limits, pauses only the partitions of those records.
+     * fill half of the limits, pauses only the partitions of those records, and those without {@link #room}.
      *
      * @param limits the limits within the task's share of memory
      * @param ceiling the limits without regard to other tasks
@@ -49,7 +51,13 @@ final class Backpressure {
         if (isFull(tracker, limits, writer)) {
             pause(tracker.partitions(), tracker::partitions, "the task is full", limits);
         } else {
-            pause(heldUp, tracker::partitions, "records that can't be written yet fill half of the task", limits);
+            Set<TopicPartition> toPause = new HashSet<>(heldUp);
+            if (lacksMemory(tracker, limits, ceiling, writer)) {
+                tracker.partitions().stream()
+                        .filter(room(tracker, limits, ceiling, writer).negate())
+                        .forEach(toPause::add);
+            }
+            pause(toPause, tracker::partitions, "records that can't be written yet fill half of the task", limits);
         }
     }
 
@@ -59,6 +67,31 @@ final class Backpressure {
      */
     static <E> boolean isFull(OffsetTracker<E> tracker, Limits limits, SinkWriter<E> writer) {
         return tracker.isFull(limits) && tracker.isFullWithout(writer.heldUp(), limits.dividedBy(10));
+    }
+
+    /**
+     * Returns whether the task has room for a further record of a partition. Pausing isn't enough to limit the memory,
+     * because a poll can have huge requests, and each partition can add a poll of records that are then held up.
+     *
+     * <p>A task takes a poll until it holds as much as the plugin's pool. If memory is lacking before the poll, the
+     * partitions share half of the task's limit equally, so that those without held-up records continue. Each may hold
+     * one record of any size, until the task holds twice as much as the pool.
+     */
+    static <E> Predicate<TopicPartition> room(
+            OffsetTracker<E> tracker, Limits limits, Limits ceiling, SinkWriter<E> writer) {
+        long capacity = limits.pool().capacity();
+        if (!lacksMemory(tracker, limits, ceiling, writer)) {
+            return partition -> tracker.bytes() < capacity;
+        }
+        return partition -> tracker.bytes() / 2 < capacity && !tracker.fillsShareOf(limits.bytes() / 2, partition);
+    }
+
+    private static <E> boolean lacksMemory(
+            OffsetTracker<E> tracker, Limits limits, Limits ceiling, SinkWriter<E> writer) {
+        long own = writer.needsLaterRecords()
+                ? Math.min(ceiling.bytes(), limits.pool().capacity())
+                : limits.bytes();
+        return tracker.bytes() >= own && limits.pool().isUsedUp();
     }
 
     /** Pauses the given partitions, and resumes all other assigned partitions. */

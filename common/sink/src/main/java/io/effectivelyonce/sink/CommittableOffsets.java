@@ -62,7 +62,24 @@ final class CommittableOffsets<E> {
     void advanceTo(Map<TopicPartition, OffsetAndMetadata> positions) {
         positions.forEach((partition, next) -> tracker.assignment(partition)
                 .filter(assignment -> !assignment.ignoresRecords())
-                .ifPresent(assignment -> tracker.advanceTo(assignment, next.offset())));
+                .ifPresent(assignment -> tracker.advanceTo(assignment, taken(assignment, next.offset()))));
+    }
+
+    /** Until its next poll, Connect's position also covers the records for which the task had no room. */
+    private static long taken(PartitionAssignment assignment, long position) {
+        return Math.min(position, assignment.firstWithoutRoom.orElse(position));
+    }
+
+    /**
+     * Returns the offset that Connect is to commit, or empty if it is to keep its last one. Connect takes the offset of
+     * a seek for its last one, so after a seek past pending records it always gets an offset.
+     */
+    OptionalLong toCommit(PartitionAssignment assignment, long position) {
+        OptionalLong most = upperBound(assignment);
+        if (most.isPresent()) {
+            assignment.lastCommit = OptionalLong.of(Math.min(most.getAsLong(), taken(assignment, position)));
+        }
+        return most.isPresent() || assignment.needsOffsetInCommits ? assignment.lastCommit : OptionalLong.empty();
     }
 
     /**

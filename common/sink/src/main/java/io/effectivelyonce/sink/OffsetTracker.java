@@ -43,6 +43,9 @@ final class OffsetTracker<E> {
         /** Pending records that could not be converted, and that the writer never gets. */
         final LinkedHashSet<PendingRecord<E>> unconverted = new LinkedHashSet<>();
 
+        /** The memory of the pending records. */
+        long bytes;
+
         /** The offset of the last record that has reached the task. */
         long lastDelivered = UNKNOWN;
 
@@ -100,7 +103,7 @@ final class OffsetTracker<E> {
         state.assignment.end();
         // The records are unlinked, because one that the writer still has would keep all the others in memory.
         while (!state.pendingRecords.isEmpty()) {
-            uncount(state.pendingRecords.first());
+            uncount(state, state.pendingRecords.first());
             state.pendingRecords.remove(state.pendingRecords.first());
         }
         return Optional.of(state.assignment);
@@ -164,6 +167,12 @@ final class OffsetTracker<E> {
         state.next = Math.max(state.next, next);
     }
 
+    /** Returns the offset at which the assignment has begun to read. */
+    long startOffset(PartitionAssignment assignment) {
+        PartitionState<E> state = states.get(assignment.partition());
+        return state.startOffset == UNKNOWN ? assignment.begunBy().orElseThrow().newOffset() : state.startOffset;
+    }
+
     /** Returns the offsets of all assignments that have a known position. */
     Map<PartitionAssignment, AssignmentOffsets> offsets() {
         Map<PartitionAssignment, AssignmentOffsets> offsets = new HashMap<>();
@@ -186,6 +195,7 @@ final class OffsetTracker<E> {
         }
         records++;
         bytes += size;
+        state.bytes += size;
         return pending;
     }
 
@@ -204,7 +214,7 @@ final class OffsetTracker<E> {
         if (entry.event() == null) {
             state.unconverted.remove(entry);
         }
-        uncount(entry);
+        uncount(state, entry);
         return true;
     }
 
@@ -212,6 +222,7 @@ final class OffsetTracker<E> {
     void addBytes(PendingRecord<E> pending, long more) {
         pending.bytes += more;
         bytes += more;
+        states.get(pending.assignment().partition()).bytes += more;
     }
 
     /** Returns the memory of all pending records. */
@@ -219,8 +230,14 @@ final class OffsetTracker<E> {
         return bytes;
     }
 
-    private void uncount(PendingRecord<E> pending) {
+    /** Returns whether the partition's pending records take more than an equal share of this memory. */
+    boolean fillsShareOf(long memory, TopicPartition partition) {
+        return states.get(partition).bytes > memory / states.size();
+    }
+
+    private void uncount(PartitionState<E> state, PendingRecord<E> pending) {
         records--;
+        state.bytes -= pending.bytes();
         bytes -= pending.bytes();
     }
 

@@ -2,6 +2,7 @@ package io.effectivelyonce.sink;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -56,6 +57,18 @@ public final class PartitionAssignment {
      */
     Optional<CheckpointCheck> checkpointCheck = Optional.empty();
 
+    /**
+     * The offset of the first record of the latest poll for which the task had no room. Only the task thread uses this
+     * field and the next two.
+     */
+    OptionalLong firstWithoutRoom = OptionalLong.empty();
+
+    /** Whether the task has lacked room for records, so that Connect regards an offset as committed that isn't. */
+    boolean needsOffsetInCommits;
+
+    /** The last offset that the task has let Connect commit. */
+    OptionalLong lastCommit = OptionalLong.empty();
+
     private State state;
 
     PartitionAssignment(TopicPartition partition) {
@@ -72,7 +85,10 @@ public final class PartitionAssignment {
 
     /** Returns the assignment that follows this one when the task rewinds the partition. */
     PartitionAssignment after(Rewind rewind) {
-        return new PartitionAssignment(partition, Optional.of(rewind), checkedCheckpoints);
+        PartitionAssignment next = new PartitionAssignment(partition, Optional.of(rewind), checkedCheckpoints);
+        next.needsOffsetInCommits = needsOffsetInCommits;
+        next.lastCommit = lastCommit;
+        return next;
     }
 
     /** Returns the original topic and partition, even if a transform has changed the record's topic. */

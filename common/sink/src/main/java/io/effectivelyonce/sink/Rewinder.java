@@ -4,6 +4,7 @@ import io.effectivelyonce.sink.PartitionAssignment.State;
 import io.effectivelyonce.sink.Rewind.Reason;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
@@ -43,6 +44,7 @@ final class Rewinder<E> {
     void polled(Predicate<TopicPartition> paused) {
         long now = writer.scheduler().nanoTime();
         for (PartitionAssignment assignment : tracker.assignments()) {
+            assignment.firstWithoutRoom = OptionalLong.empty();
             if (assignment.state() == State.SEEKING) {
                 afterSeek(assignment, now);
             }
@@ -51,6 +53,8 @@ final class Rewinder<E> {
     }
 
     private static void afterSeek(PartitionAssignment assignment, long now) {
+        assignment.needsOffsetInCommits = false;
+        assignment.lastCommit = OptionalLong.empty();
         Rewind rewind = assignment.begunBy().orElseThrow();
         if (rewind.reason() == Reason.CHECK_CHECKPOINT) {
             CheckpointCheck check = new CheckpointCheck(rewind.checkpoint(), now);
@@ -74,6 +78,21 @@ final class Rewinder<E> {
                 assignment.setState(State.WRITING);
             }
         }
+    }
+
+    /**
+     * Has Connect deliver this record and the later ones of its partition again, because the task has no room for them.
+     * The assignment continues, so the earlier records keep their work and their outcomes.
+     */
+    void readLater(PartitionAssignment assignment, long offset) {
+        LOG.debug("Reading {} again from offset {}: the task has no room for the rest of the poll", assignment, offset);
+        tracker.advanceTo(assignment, offset);
+        assignment.firstWithoutRoom = OptionalLong.of(offset);
+        assignment.needsOffsetInCommits = true;
+        if (assignment.lastCommit.isEmpty()) {
+            assignment.lastCommit = OptionalLong.of(tracker.startOffset(assignment));
+        }
+        context.offset(assignment.partition(), offset);
     }
 
     /** Rewinds the partitions for which that was requested, and drops their unfinished work. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -153,7 +154,7 @@ public final class StartedSinkTask<E> {
             Optional<PartitionAssignment> assignment = tracker.assignment(partition);
             if (assignment.isPresent()) {
                 committable
-                        .upperBound(assignment.get())
+                        .toCommit(assignment.get(), next.offset())
                         .ifPresent(
                                 most -> safe.put(partition, most < next.offset() ? new OffsetAndMetadata(most) : next));
             }
@@ -198,11 +199,12 @@ public final class StartedSinkTask<E> {
 
     private List<PendingRecord<E>> convert(Collection<SinkRecord> records) {
         List<PendingRecord<E>> entries = new ArrayList<>(records.size());
+        Predicate<TopicPartition> hasRoom = Backpressure.room(tracker, updateShare(), limits, writer);
         for (SinkRecord record : records) {
             if (failure.isPresent()) {
                 break;
             }
-            assignmentFor(record).ifPresent(assignment -> take(assignment, record, entries));
+            assignmentFor(record).ifPresent(assignment -> take(assignment, record, hasRoom, entries));
         }
         if (LOG.isDebugEnabled() && !records.isEmpty()) {
             LOG.debug("Handing {} to the writer, of {} polled", BatchSummary.of(entries), records.size());
@@ -210,10 +212,23 @@ public final class StartedSinkTask<E> {
         return entries;
     }
 
-    private void take(PartitionAssignment assignment, SinkRecord record, List<PendingRecord<E>> entries) {
+    private void take(
+            PartitionAssignment assignment,
+            SinkRecord record,
+            Predicate<TopicPartition> hasRoom,
+            List<PendingRecord<E>> entries) {
+        if (assignment.firstWithoutRoom.isPresent()) {
+            return;
+        }
         rewinder.read(assignment, record);
         switch (assignment.state()) {
-            case WRITING -> convert(assignment, record, entries);
+            case WRITING -> {
+                if (hasRoom.test(assignment.partition())) {
+                    convert(assignment, record, entries);
+                } else {
+                    rewinder.readLater(assignment, record.originalKafkaOffset());
+                }
+            }
             case SCANNING -> {
                 LOG.trace("Record {}@{}: skipped after a rewind", assignment.partition(), record.originalKafkaOffset());
                 tracker.rememberDelivered(assignment, record);

@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink;
 
 import static io.effectivelyonce.sink.testing.TaskScenario.P0;
+import static io.effectivelyonce.sink.testing.TaskScenario.P1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,8 @@ import io.effectivelyonce.sink.testing.TaskScenario;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.runtime.InternalSinkRecord;
 import org.apache.kafka.connect.runtime.SinkTaskRuntime;
 import org.apache.kafka.connect.runtime.SinkTaskRuntime.FetchedRecord;
@@ -76,6 +79,81 @@ class SharedMemoryTest {
     }
 
     @Test
+    void takesOnlyPartOfHugePollAndReadsTheRestLater() {
+        TaskScenario task = start(Long.MAX_VALUE);
+        IntStream.range(0, 100).forEach(offset -> task.cluster.append(P0, VALUE));
+
+        assertThat(task.worker.poll().paused()).containsExactly(P0);
+        int taken = task.writer.accepted().size();
+        assertThat(taken).isBetween(75, 80);
+        task.applies(P0, LongStream.range(0, taken).toArray());
+        task.worker.commit();
+        assertThat(task.committed(P0)).as("before Connect has sought").isEqualTo(taken);
+
+        task.worker.poll().poll();
+        assertThat(task.writer.accepted())
+                .extracting(PendingRecord::offset)
+                .containsExactlyElementsOf(LongStream.range(0, 100).boxed().toList());
+    }
+
+    @Test
+    void limitsHeldUpRecordsOfManyPartitionsAndContinuesWithOthers() {
+        TaskScenario task = start(Long.MAX_VALUE);
+        for (TopicPartition failing : assignThirtyMore(task)) {
+            IntStream.range(0, 20).forEach(offset -> task.cluster.append(failing, VALUE));
+            task.worker.poll();
+            task.writer.holdUp(task.writer.accepted());
+            task.worker.poll();
+        }
+        assertThat(task.writer.accepted()).as("of 600 records").hasSizeLessThan(140);
+
+        for (int offset = 0; offset < 50; offset++) {
+            task.cluster.append(P0, VALUE);
+            task.worker.poll();
+            task.applies(P0, offset);
+            task.worker.poll();
+        }
+        task.worker.commit();
+        assertThat(task.committed(P0)).isEqualTo(50);
+        assertThat(task.reporter.reports()).isEmpty();
+    }
+
+    @Test
+    void pausesAllPartitionsAtTwiceThePool() {
+        TaskScenario task = start(Long.MAX_VALUE);
+        for (TopicPartition failing : assignThirtyMore(task)) {
+            task.cluster.append(failing, VALUE.repeat(10));
+            task.worker.poll();
+            task.writer.holdUp(task.writer.accepted());
+            task.worker.poll();
+        }
+
+        assertThat(task.writer.accepted()).hasSize(16);
+        assertThat(task.worker.paused()).hasSize(31);
+    }
+
+    /** Connect regards the offset of a seek as committed, and commits it again together with other partitions. */
+    @Test
+    void commitsNoOffsetOfSeekPastPendingRecords() {
+        TaskScenario task = start(Long.MAX_VALUE);
+        task.writer.keepsBySteps();
+        task.worker.assign(P1);
+        IntStream.range(0, 100).forEach(offset -> task.cluster.append(P0, VALUE));
+        task.cluster.append(P1, TaskScenario.OK);
+        task.worker.poll().poll();
+        task.applies(P0, LongStream.range(1, task.writer.accepted().size()).toArray());
+        task.worker.poll().poll();
+        task.applies(P1, 0);
+        task.worker.poll();
+        task.writer.keeps(P1, 1);
+
+        task.worker.commit();
+
+        assertThat(task.committed(P1)).isEqualTo(1);
+        assertThat(task.committed(P0)).isZero();
+    }
+
+    @Test
     void countsUnconfirmedDeadLetters() {
         assertThat(fill(start(RECORD), TaskScenario.UNREADABLE)).isBetween(20, 35);
     }
@@ -113,6 +191,14 @@ class SharedMemoryTest {
         TaskScenario task = TaskScenario.tolerant(new Limits(1_000, ceiling, Duration.ZERO, Duration.ZERO, pool));
         task.worker.assign(P0);
         return task;
+    }
+
+    private static TopicPartition[] assignThirtyMore(TaskScenario task) {
+        TopicPartition[] more = IntStream.range(0, 30)
+                .mapToObj(partition -> new TopicPartition("failing", partition))
+                .toArray(TopicPartition[]::new);
+        task.worker.assign(more);
+        return more;
     }
 
     /** Returns how many more records the task takes before it pauses its partition. */

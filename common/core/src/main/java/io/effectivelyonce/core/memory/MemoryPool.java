@@ -27,6 +27,14 @@ public final class MemoryPool {
         return new MemoryPool(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     }
 
+    public long capacity() {
+        return capacity;
+    }
+
+    public synchronized boolean isUsedUp() {
+        return used >= capacity;
+    }
+
     /** Adds a task, which must close its share when it stops. */
     public synchronized Share join() {
         tasks++;
