@@ -8,14 +8,16 @@ import org.apache.hc.core5.concurrent.FutureCallback;
 import org.apache.hc.core5.http.HttpConnection;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.URIScheme;
 import org.apache.hc.core5.http.impl.Http1StreamListener;
 import org.apache.hc.core5.http.impl.bootstrap.HttpAsyncRequester;
-import org.apache.hc.core5.http.impl.nio.ClientHttp1IOEventHandlerFactory;
+import org.apache.hc.core5.http.impl.nio.ClientHttp1IOEventHandler;
 import org.apache.hc.core5.http.nio.ssl.BasicClientTlsStrategy;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.net.NamedEndpoint;
 import org.apache.hc.core5.pool.DefaultDisposalCallback;
 import org.apache.hc.core5.pool.StrictConnPool;
+import org.apache.hc.core5.reactor.EndpointParameters;
 import org.apache.hc.core5.reactor.IOReactorConfig;
 import org.apache.hc.core5.reactor.IOReactorShutdownException;
 import org.apache.hc.core5.reactor.IOSession;
@@ -56,9 +58,13 @@ final class ConnectionPool {
         CurrentTls currentTls = new CurrentTls();
         HttpAsyncRequester started = new HttpAsyncRequester(
                 IOReactorConfig.custom().setIoThreadCount(1).build(),
-                (session, attachment) -> new ClientHttp1IOEventHandlerFactory(
-                                MessageHeads.protocol(new IdleTimeout()), currentTls, connectTimeout)
-                        .createHandler(session, attachment),
+                (session, attachment) -> {
+                    if (attachment instanceof EndpointParameters server && URIScheme.HTTPS.same(server.getScheme())) {
+                        currentTls.upgrade(
+                                session, server, /* attachment= */ null, connectTimeout, /* callback= */ null);
+                    }
+                    return new ClientHttp1IOEventHandler(MessageHeads.protocol(session, new IdleTimeout()));
+                },
                 /* ioSessionDecorator= */ null,
                 /* exceptionCallback= */ null,
                 /* sessionListener= */ null,

@@ -1,7 +1,6 @@
 package io.effectivelyonce.httpcommon;
 
 import io.effectivelyonce.httpcommon.MessageHeads.RequestHead;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
@@ -44,10 +43,9 @@ import org.apache.hc.core5.http.protocol.HttpCoreContext;
 final class Exchange implements AsyncClientExchangeHandler {
     private final HttpRequest request;
     private final Route route;
-    private final long maxBytes;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final BodyWriter requestBody = new BodyWriter();
-    private final ByteArrayOutputStream responseBody = new ByteArrayOutputStream(0);
+    private final ResponseBody responseBody;
 
     // Another thread may read the volatile fields when it ends the exchange.
     private volatile AsyncClientEndpoint connection;
@@ -73,7 +71,7 @@ final class Exchange implements AsyncClientExchangeHandler {
     Exchange(HttpRequest request, Route route, long maxBytes) {
         this.request = request;
         this.route = route;
-        this.maxBytes = maxBytes;
+        this.responseBody = new ResponseBody(maxBytes);
     }
 
     /**
@@ -106,9 +104,12 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     /**
      * What was received of the response; empty before its status, and while it is {@linkplain #isAnsweredEarly early}.
+     *
+     * @param statusIsEnough whether a response counts even if its body is incomplete
      */
-    Optional<HttpResult.Response> response() {
-        if (head == null || isAnsweredEarly()) {
+    Optional<HttpResult.Response> response(boolean statusIsEnough) {
+        boolean isComplete = !ended.isCompletedExceptionally();
+        if (head == null || isAnsweredEarly() || !(isComplete || statusIsEnough)) {
             return Optional.empty();
         }
         Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -116,10 +117,7 @@ final class Exchange implements AsyncClientExchangeHandler {
             headers.computeIfAbsent(header.getName(), name -> new ArrayList<>()).add(header.getValue());
         }
         return Optional.of(new HttpResult.Response(
-                head.getCode(),
-                HttpHeaders.of(headers, (name, value) -> true),
-                responseBody.toByteArray(),
-                !ended.isCompletedExceptionally()));
+                head.getCode(), HttpHeaders.of(headers, (name, value) -> true), responseBody.bytes(), isComplete));
     }
 
     /** A callback that continues with a step, or ends this exchange. */
@@ -151,8 +149,9 @@ final class Exchange implements AsyncClientExchangeHandler {
         }
     }
 
-    /** Returns the connection to the pool, or closes it. */
+    /** Frees the response's body, and returns the connection to the pool or closes it. */
     void release(boolean reusable) {
+        responseBody.close();
         if (reusable && keepsConnection && fullyWritten && connection.isConnected()) {
             connection.releaseAndReuse();
         } else if (connection != null) {
@@ -200,7 +199,7 @@ final class Exchange implements AsyncClientExchangeHandler {
             if (body == null || !wasSent()) {
                 streamEnd(List.of());
             } else if (BodyLength.of(response).isEmpty()) {
-                throw new IOException("the response has no valid Content-Length");
+                throw new IOException("the response has no valid Content-Length, or oversized headers");
             }
         } else if (response.getCode() == HttpStatus.SC_OK) {
             ((TlsUpgradeCapable) connection).tlsUpgrade(route.server(), then(session -> connected(connection)));
@@ -211,12 +210,9 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     @Override
     public void consume(ByteBuffer data) throws IOException {
-        byte[] taken = new byte[(int) Math.min(data.remaining(), maxBytes - responseBody.size())];
-        data.get(taken);
-        responseBody.writeBytes(taken);
-        if (data.hasRemaining()) {
+        if (!responseBody.add(data)) {
             tooLong = true;
-            throw new IOException("the response is longer than " + maxBytes + " bytes");
+            throw new IOException("the response is longer than " + responseBody.length() + " bytes");
         }
     }
 

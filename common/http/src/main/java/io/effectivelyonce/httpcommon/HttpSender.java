@@ -119,9 +119,8 @@ public final class HttpSender implements AsyncSender {
         CompletableFuture<HttpResult> result = exchange.ended()
                 .orTimeout(millis, TimeUnit.MILLISECONDS)
                 .handle((none, failure) -> {
+                    Optional<HttpResult.Response> response = exchange.response(statusIsEnough);
                     release(exchange, failure, generation);
-                    Optional<HttpResult.Response> response =
-                            exchange.response().filter(each -> statusIsEnough || each.isComplete());
                     response.ifPresent(config::answered);
                     return response.isPresent() ? response.get() : noResponse(failure, exchange, millis);
                 })

@@ -2,10 +2,13 @@ package io.effectivelyonce.httpcommon;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.channels.ReadableByteChannel;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.hc.core5.http.ContentLengthStrategy;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpRequest;
 import org.apache.hc.core5.http.HttpResponse;
@@ -15,16 +18,19 @@ import org.apache.hc.core5.http.MessageConstraintException;
 import org.apache.hc.core5.http.Method;
 import org.apache.hc.core5.http.ParseException;
 import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.BasicHttpTransportMetrics;
 import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
 import org.apache.hc.core5.http.impl.Http1StreamListener;
-import org.apache.hc.core5.http.impl.nio.ClientHttp1StreamDuplexerFactory;
+import org.apache.hc.core5.http.impl.nio.ClientHttp1StreamDuplexer;
 import org.apache.hc.core5.http.impl.nio.DefaultHttpRequestWriter;
 import org.apache.hc.core5.http.impl.nio.DefaultHttpResponseFactory;
 import org.apache.hc.core5.http.impl.nio.DefaultHttpResponseParser;
 import org.apache.hc.core5.http.message.BasicHeader;
 import org.apache.hc.core5.http.message.BasicHttpRequest;
+import org.apache.hc.core5.http.message.BasicHttpResponse;
 import org.apache.hc.core5.http.message.BasicLineParser;
 import org.apache.hc.core5.http.message.StatusLine;
+import org.apache.hc.core5.http.nio.ContentDecoder;
 import org.apache.hc.core5.http.nio.NHttpMessageParser;
 import org.apache.hc.core5.http.nio.SessionInputBuffer;
 import org.apache.hc.core5.http.nio.SessionOutputBuffer;
@@ -33,6 +39,7 @@ import org.apache.hc.core5.http.protocol.HttpProcessor;
 import org.apache.hc.core5.http.protocol.RequestContent;
 import org.apache.hc.core5.http.protocol.RequestTargetHost;
 import org.apache.hc.core5.http.protocol.RequestUserAgent;
+import org.apache.hc.core5.reactor.ProtocolIOSession;
 import org.apache.hc.core5.util.CharArrayBuffer;
 
 /**
@@ -47,13 +54,6 @@ final class MessageHeads {
             .setMaxHeaderCount(-1)
             .build();
 
-    /**
-     * The library keeps the trailers of a chunked body, and can limit only their number. At a further one the body
-     * counts as broken off, and the status remains.
-     */
-    private static final Http1Config LIMITS_WITH_TRAILERS =
-            Http1Config.copy(LIMITS).setMaxHeaderCount(32).build();
-
     private static final HttpProcessor USUAL_HEADERS = new DefaultHttpProcessor(
             new RequestTargetHost(), new RequestContent(), new RequestUserAgent("effectively-once"));
 
@@ -63,20 +63,33 @@ final class MessageHeads {
     private MessageHeads() {}
 
     /** The protocol for one new connection. */
-    static ClientHttp1StreamDuplexerFactory protocol(Http1StreamListener listener) {
+    static ClientHttp1StreamDuplexer protocol(ProtocolIOSession session, Http1StreamListener listener) {
         MessageHeads heads = new MessageHeads();
-        return new ClientHttp1StreamDuplexerFactory(
+        return new ClientHttp1StreamDuplexer(
+                session,
                 USUAL_HEADERS,
-                LIMITS_WITH_TRAILERS,
+                LIMITS,
                 /* charCodingConfig= */ null,
                 // The library is told to keep every connection. It would otherwise close one after an early response,
                 // before the request is written. Exchange.release closes it instead.
                 (request, response, context) -> true,
-                () -> heads.new Parser(),
-                () -> heads.new Writer(),
+                heads.new Parser(),
+                heads.new Writer(),
                 response -> BodyLength.of(response).orElse(BodyLength.UNTIL_CLOSED),
                 DefaultContentLengthStrategy.INSTANCE,
-                listener);
+                listener) {
+            @Override
+            protected ContentDecoder createContentDecoder(
+                    long length,
+                    ReadableByteChannel channel,
+                    SessionInputBuffer buffer,
+                    BasicHttpTransportMetrics metrics)
+                    throws HttpException {
+                return length == ContentLengthStrategy.CHUNKED
+                        ? new ChunkedBody(channel, buffer, LIMITS, metrics)
+                        : super.createContentDecoder(length, channel, buffer, metrics);
+            }
+        };
     }
 
     private final class Writer extends DefaultHttpRequestWriter<HttpRequest> {
@@ -89,8 +102,9 @@ final class MessageHeads {
     }
 
     private final class Parser implements NHttpMessageParser<HttpResponse> {
+        private final Lines lines = new Lines();
         private final NHttpMessageParser<HttpResponse> parser =
-                new DefaultHttpResponseParser<>(LIMITS, new Lines(), DefaultHttpResponseFactory.INSTANCE);
+                new DefaultHttpResponseParser<>(LIMITS, lines, DefaultHttpResponseFactory.INSTANCE);
 
         /** How many bytes of the current head have been read. */
         private int bytes;
@@ -102,12 +116,17 @@ final class MessageHeads {
             while (answered && buffer.hasData()) {
                 buffer.read();
             }
-            int before = buffer.length();
-            HttpResponse head = parser.parse(buffer, endOfStream);
-            bytes += before - buffer.length();
-            if (bytes > MAX_HEAD_BYTES) {
-                throw new MessageConstraintException(
-                        "the response's headers have more than " + MAX_HEAD_BYTES + " bytes");
+            HttpResponse head;
+            try {
+                head = parseWithinLimit(buffer, endOfStream);
+            } catch (MessageConstraintException e) {
+                if (lines.status < HttpStatus.SC_OK) {
+                    throw e;
+                }
+                // The status counts. Without a valid length the exchange reads no body, and closes the connection.
+                head = new BasicHttpResponse(lines.status);
+                head.addHeader(HttpHeaders.CONTENT_LENGTH, "unknown");
+                head.addHeader(HttpHeaders.CONNECTION, "close");
             }
             if (head != null) {
                 head.removeHeaders(Lines.NO_NAME);
@@ -116,9 +135,22 @@ final class MessageHeads {
             return head;
         }
 
+        private HttpResponse parseWithinLimit(SessionInputBuffer buffer, boolean endOfStream)
+                throws IOException, HttpException {
+            int before = buffer.length();
+            HttpResponse head = parser.parse(buffer, endOfStream);
+            bytes += before - buffer.length();
+            if (bytes > MAX_HEAD_BYTES) {
+                throw new MessageConstraintException(
+                        "the response's headers have more than " + MAX_HEAD_BYTES + " bytes");
+            }
+            return head;
+        }
+
         @Override
         public void reset() {
             parser.reset();
+            lines.status = 0;
             bytes = 0;
         }
     }
@@ -129,16 +161,17 @@ final class MessageHeads {
 
         private static final Pattern STATUS = Pattern.compile("\\s*HTTP/1\\.(\\d)\\s+([1-9]\\d\\d)(?!\\d)");
 
+        /** The status of the current head; 0 until its first line has been read. */
+        private int status;
+
         @Override
         public StatusLine parseStatusLine(CharArrayBuffer line) throws ParseException {
-            Matcher status = STATUS.matcher(line);
-            if (!status.lookingAt()) {
+            Matcher found = STATUS.matcher(line);
+            if (!found.lookingAt()) {
                 throw new ParseException("no status line");
             }
-            return new StatusLine(
-                    status.group(1).equals("0") ? HttpVersion.HTTP_1_0 : HttpVersion.HTTP_1_1,
-                    Integer.parseInt(status.group(2)),
-                    "");
+            status = Integer.parseInt(found.group(2));
+            return new StatusLine(found.group(1).equals("0") ? HttpVersion.HTTP_1_0 : HttpVersion.HTTP_1_1, status, "");
         }
 
         @Override

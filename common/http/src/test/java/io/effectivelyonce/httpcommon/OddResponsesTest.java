@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class OddResponsesTest {
     private static final String OK = "HTTP/1.1 200 OK\r\n";
+    private static final String UP_TO_TRAILERS = OK + "Transfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n";
     private static final String BODY = "Content-Length: 2\r\n\r\nok";
     private static final String CHUNKS = "\r\n\r\n2\r\nok\r\n0\r\n\r\n";
 
@@ -77,9 +78,18 @@ class OddResponsesTest {
                 odd("an empty header Connection", OK + "Connection:\r\n" + BODY),
                 odd("a thousand headers", OK + "Set-Cookie: a=b\r\n".repeat(1_000) + BODY),
                 odd("a header of 100 kB", OK + "A: " + "b".repeat(100_000) + "\r\n" + BODY),
-                odd(
-                        "32 trailers",
-                        OK + "Transfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n" + "A: b\r\n".repeat(32) + "\r\n"),
+                odd("a trailer", UP_TO_TRAILERS + "A: b\r\n\r\n"),
+                odd("a thousand trailers", UP_TO_TRAILERS + "A: b\r\n".repeat(1_000) + "\r\n"),
+                odd("a trailer of 1 MB", UP_TO_TRAILERS + "A: " + "b".repeat(1_000_000) + "\r\n\r\n"),
+                arguments(
+                        named("a header of 1 MB", OK + "A: " + "b".repeat(1_000_000) + "\r\n" + BODY), 200, "", false),
+                arguments(
+                        named(
+                                "a chunk's size of 1 MB",
+                                OK + "Transfer-Encoding: chunked\r\n\r\n" + "0".repeat(1_000_000)),
+                        200,
+                        "",
+                        false),
                 odd("no reason", "HTTP/1.1 200\r\n" + BODY),
                 odd("no space before the reason", "HTTP/1.1 200OK\r\n" + BODY),
                 odd("HTTP/1.0", "HTTP/1.0 200 OK\r\n" + BODY),
@@ -175,25 +185,26 @@ class OddResponsesTest {
     }
 
     @Test
-    void endlessHeadersAreRefused() {
+    void keepsStatusDespiteEndlessHeaders() {
         serve(client -> {
             readHead(client);
+            client.getInputStream().readNBytes(2);
             write(client, OK);
             while (true) {
                 write(client, "Set-Cookie: a=b\r\n".repeat(1_000));
             }
         });
 
-        assertThat(((HttpResult.NoResponse) post(2)).message()).contains("headers have more than");
+        assertThat(((HttpResult.Response) post(2)).status()).isEqualTo(200);
     }
 
     @Test
-    void keepsStatusDespiteEndlessTrailers() throws Exception {
+    void keepsResponseDespiteEndlessTrailers() throws Exception {
         CompletableFuture<Boolean> wasCutOff = new CompletableFuture<>();
         serve(client -> {
             readHead(client);
             client.getInputStream().readNBytes(2);
-            write(client, OK + "Transfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n");
+            write(client, UP_TO_TRAILERS);
             try {
                 for (int part = 0; part < 1_000; part++) {
                     write(client, ("Checksum: " + "a".repeat(1_000) + "\r\n").repeat(64));
@@ -204,7 +215,7 @@ class OddResponsesTest {
             }
         });
 
-        assertThat(((HttpResult.Response) post(2)).status()).isEqualTo(200);
+        assertThat(((HttpResult.Response) post(2)).isComplete()).isTrue();
         assertThat(wasCutOff.get()).as("closed before 64 MB of trailers").isTrue();
     }
 
