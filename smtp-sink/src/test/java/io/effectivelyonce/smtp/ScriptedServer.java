@@ -31,6 +31,9 @@ public final class ScriptedServer implements AutoCloseable {
     /** The script's reply that leaves the reply to the server. */
     static final String USUAL = "usual";
 
+    /** A reply that ends with this text is repeated until the client closes the connection. */
+    public static final String ENDLESSLY = " and so on";
+
     /** RFC 5321 allows 512 bytes with the line break. The limit doesn't hold for the response to a challenge. */
     private static final int MAX_COMMAND_LENGTH = 510;
 
@@ -56,7 +59,7 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** Gives this reply to all commands that begin with this text. */
-    void reply(String beginning, String reply) {
+    public void reply(String beginning, String reply) {
         script(command -> command.startsWith(beginning) ? reply : USUAL);
     }
 
@@ -127,6 +130,10 @@ public final class ScriptedServer implements AutoCloseable {
                 }
                 if (reply.equals(HANG_UP) || reply.equals(ACCEPT_SILENTLY)) {
                     return;
+                }
+                while (reply.endsWith(ENDLESSLY)) {
+                    socket.getOutputStream()
+                            .write((reply + "\r\n").repeat(1_000).getBytes(StandardCharsets.ISO_8859_1));
                 }
                 socket.getOutputStream().write((reply + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
                 mail.setLength(0);

@@ -14,7 +14,6 @@ import jakarta.mail.Session;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
@@ -44,7 +43,7 @@ final class SessionOpener {
     }
 
     /** Opens a session on a new socket. This has no time limit: the caller closes the socket when the time is over. */
-    SmtpTransport connect(Socket socket, Login login) throws ConnectionException {
+    SmtpTransport connect(ReplyLimitingSocket socket, Login login) throws ConnectionException {
         try {
             // The library takes the name for the certificate's check from the address, which must not look it up.
             InetAddress address =
@@ -62,7 +61,7 @@ final class SessionOpener {
                             + ServerOptions.HOST + " and " + ServerOptions.PORT);
         }
         Properties settings = settings(login);
-        SmtpTransport transport = new SmtpTransport(Session.getInstance(settings), login);
+        SmtpTransport transport = new SmtpTransport(Session.getInstance(settings), login, socket);
         try {
             transport.connect(
                     security == Security.TLS ? SocketFetcher.startTLS(socket, host, settings, PREFIX) : socket);

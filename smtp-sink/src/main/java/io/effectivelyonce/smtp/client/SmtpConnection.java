@@ -29,7 +29,7 @@ final class SmtpConnection {
     private final SessionOpener opener;
     private final ScheduledExecutorService timer;
     private final LongSupplier nanos;
-    private volatile Socket socket = new Socket();
+    private volatile ReplyLimitingSocket socket = new ReplyLimitingSocket();
     private volatile boolean closed;
 
     /** Null while there is no session. */
@@ -139,7 +139,7 @@ final class SmtpConnection {
 
     private Future<?> newSocket(Duration timeout) {
         disconnect();
-        socket = new Socket();
+        socket = new ReplyLimitingSocket();
         openedAt = nanos.getAsLong();
         if (closed) {
             closeQuietly(socket);

@@ -6,6 +6,8 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.eclipse.angus.mail.smtp.SMTPOutputStream;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
@@ -20,13 +22,28 @@ final class SmtpTransport extends SMTPTransport {
     private static final int MAX_COMMAND_LENGTH = 510;
 
     private static final int CHALLENGE = 334;
+    private static final Pattern CODE = Pattern.compile("\\d{3}");
 
     private final Login login;
+    private final ReplyLimitingSocket socket;
     private boolean hasGreeted;
 
-    SmtpTransport(Session session, Login login) {
+    SmtpTransport(Session session, Login login, ReplyLimitingSocket socket) {
         super(session, null);
         this.login = login;
+        this.socket = socket;
+    }
+
+    /** An oversized reply keeps the code with which it began, because it may confirm a mail. */
+    @Override
+    protected synchronized int readServerResponse() throws MessagingException {
+        socket.beginReply();
+        int code = super.readServerResponse();
+        if (!socket.isOverLimit()) {
+            return code;
+        }
+        Matcher beginning = CODE.matcher(getLastServerResponse());
+        return beginning.lookingAt() ? Integer.parseInt(beginning.group()) : code;
     }
 
     /** The library passes no login when it is given a connected socket. */

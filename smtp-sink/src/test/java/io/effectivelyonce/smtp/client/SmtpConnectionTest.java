@@ -18,6 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SmtpConnectionTest {
@@ -27,18 +28,38 @@ class SmtpConnectionTest {
     @AutoClose("shutdownNow")
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
 
-    /** Each mail takes a minute, so a session reaches its age just before the final dot of its third mail. */
-    @Test
-    void replacesOldSessionBetweenMails() throws ConnectionException {
+    private final AtomicLong nanos = new AtomicLong();
+    private Mail mail;
+    private SmtpConnection connection;
+
+    @BeforeEach
+    void prepareMail() {
         Map<String, String> options = TestConfigs.offline();
         options.put("smtp.port", Integer.toString(server.port()));
         SmtpSinkConfig config = new SmtpSinkConfig(options);
         SinkRecord record = TestConfigs.mail(SinkRecords.topic("mails"), "ann");
-        Mail mail = ((RecordConverter.Converted<Mail>) new MailConverter(config).convert(record)).event();
+        mail = ((RecordConverter.Converted<Mail>) new MailConverter(config).convert(record)).event();
         SessionOpener opener = new SessionOpener(config, new HttpClientConfig(config.tlsSettings(), Map.of()));
-        AtomicLong nanos = new AtomicLong();
-        SmtpConnection connection = new SmtpConnection(opener, timer, nanos::get);
+        connection = new SmtpConnection(opener, timer, nanos::get);
+    }
 
+    @Test
+    void judgesEndlessReplyByItsBeginning() throws ConnectionException {
+        server.reply(".", "250-2.0.0 Ok" + ScriptedServer.ENDLESSLY);
+
+        for (int sent = 0; sent < 2; sent++) {
+            assertThat(connection.upload(mail, new Login("", "", false), Waiting.LIMIT))
+                    .isEmpty();
+            assertThat(connection.finish(Waiting.LIMIT).code()).isEqualTo(250);
+        }
+        connection.close();
+
+        assertThat(server.count(".")).isEqualTo(2);
+    }
+
+    /** Each mail takes a minute, so a session reaches its age just before the final dot of its third mail. */
+    @Test
+    void replacesOldSessionBetweenMails() throws ConnectionException {
         for (int sent = 0; sent < 6; sent++) {
             assertThat(connection.upload(mail, new Login("", "", false), Waiting.LIMIT))
                     .isEmpty();
