@@ -2,6 +2,7 @@ package io.effectivelyonce.http.template;
 
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.effectivelyonce.core.data.Decimals;
+import io.effectivelyonce.delivery.template.LimitedText;
 import io.effectivelyonce.delivery.template.PercentEncoding;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.JsonObjects;
@@ -71,6 +72,7 @@ public final class FormFields {
         } else if (value != null) {
             String text = value instanceof BigDecimal number ? plain(number) : value.toString();
             form.add(PercentEncoding.ofForm(name) + "=" + PercentEncoding.ofForm(text));
+            LimitedText.check(form.length());
         }
     }
 

@@ -261,6 +261,15 @@ class TemplatesTest {
     }
 
     @Test
+    void rejectsNestedLoopsThatWriteNothing() {
+        Map<String, Object> order = Map.of("lines", Collections.nCopies(150_000, 1));
+
+        assertThatThrownBy(() -> body(order, text("{{#lines}}{{#value.lines}}{{/value.lines}}{{/lines}}")))
+                .isInstanceOf(RecordException.class)
+                .hasMessageContainingAll("template.text", "loops would repeat");
+    }
+
+    @Test
     void keepsAllOfLongResult() {
         String line = "x".repeat(999) + "€";
 

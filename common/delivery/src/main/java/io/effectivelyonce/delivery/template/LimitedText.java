@@ -8,22 +8,22 @@ import java.util.function.Consumer;
  * Collects the result of a template, which loops can make far larger than its record. A long result is first only
  * measured and then rendered again, so that one above the limit never takes the memory.
  */
-final class LimitedText extends Writer {
-    /** A text is in memory twice before it is sent, so a larger one would leave too little to the worker. */
-    private static final long MAX_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 3, Integer.MAX_VALUE - 8);
+public final class LimitedText extends Writer {
+    /** A text is in memory up to four times before it is sent, so a larger one would leave too little to the worker. */
+    private static final long MAX_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 8, Integer.MAX_VALUE / 4);
 
-    /** Percent-encoding can make a section's content six times as large. */
-    private static final long MAX_BYTES_TO_FORMAT = MAX_BYTES / 16;
+    /** Percent-encoding can make a section's content several times as large. */
+    private static final long MAX_BYTES_TO_FORMAT = MAX_BYTES / 6;
 
     private static final int MOST_UNMEASURED_CHARACTERS = 1 << 20;
-    private static final char LAST_OF_LATIN_1 = 0xFF;
+    private static final char LAST_OF_ASCII = 0x7F;
 
     private final StringBuilder text;
     private final long mostKept;
     private final long maxBytes;
     private long length;
 
-    /** Java stores a text with two bytes for each character as soon as one of them is not in Latin-1. */
+    /** Java needs at least two bytes for each character to encode a text that isn't all ASCII. */
     private int bytesPerCharacter = 1;
 
     private LimitedText(StringBuilder text, long mostKept, long maxBytes) {
@@ -46,6 +46,23 @@ final class LimitedText extends Writer {
         return collect(content, MAX_BYTES_TO_FORMAT);
     }
 
+    /**
+     * Checks the size of a text that is built in another way.
+     *
+     * @throws RecordException if it exceeds the limit
+     */
+    public static void check(long bytes) {
+        check(bytes, MAX_BYTES);
+    }
+
+    private static void check(long bytes, long maxBytes) {
+        if (bytes > maxBytes) {
+            throw new RecordException("the result would take more than " + maxBytes / 1_000_000
+                    + " MB of the worker's heap; shorten the record's lists, loop over them less often, or raise the"
+                    + " heap (-Xmx)");
+        }
+    }
+
     private static String collect(Consumer<Writer> template, long maxBytes) {
         LimitedText first = new LimitedText(new StringBuilder(), MOST_UNMEASURED_CHARACTERS, maxBytes);
         template.accept(first);
@@ -65,16 +82,12 @@ final class LimitedText extends Writer {
     @Override
     public void write(String part, int offset, int count) {
         for (int i = offset; i < offset + count; i++) {
-            if (part.charAt(i) > LAST_OF_LATIN_1) {
+            if (part.charAt(i) > LAST_OF_ASCII) {
                 bytesPerCharacter = 2;
             }
         }
         length += count;
-        if (length * bytesPerCharacter > maxBytes) {
-            throw new RecordException("the result would take more than " + maxBytes / 1_000_000
-                    + " MB of the worker's heap; shorten the record's lists, loop over them less often, or raise the"
-                    + " heap (-Xmx)");
-        }
+        check(length * bytesPerCharacter, maxBytes);
         if (length <= mostKept) {
             text.append(part, offset, offset + count);
         }

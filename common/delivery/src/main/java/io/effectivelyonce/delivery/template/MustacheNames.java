@@ -5,7 +5,6 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,9 +56,7 @@ final class MustacheNames implements Mustache.Collector {
     /** Null tells the library to render the section once. */
     @Override
     public Iterator<?> toIterator(Object value) {
-        return value instanceof MustacheValue selected
-                ? selected.elements().map(List::iterator).orElse(null)
-                : null;
+        return value instanceof MustacheValue selected ? selected.elements().orElse(null) : null;
     }
 
     @Override

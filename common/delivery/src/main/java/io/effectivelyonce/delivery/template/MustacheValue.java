@@ -5,9 +5,12 @@ import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.UnionStructs;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -24,13 +27,18 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param item the object of the innermost section that has one; missing outside of such sections
  * @param section the innermost section that applies a format to this tag, as opposed to one that repeats or tests a
  *     value
+ * @param passes how often the loops of this rendering have repeated their content
  */
 record MustacheValue(
         RecordFormatter formatter,
         Placeholder tag,
         SelectedValue found,
         SelectedValue item,
-        Optional<FormatSection> section) {
+        Optional<FormatSection> section,
+        AtomicLong passes) {
+    /** Nested loops that write little would otherwise keep the task busy for hours. */
+    private static final long MAX_PASSES = 50_000_000;
+
     private static final Placeholder WHOLE_VALUE = Placeholder.parse("value");
 
     static MustacheValue of(RecordFormatter formatter) {
@@ -40,12 +48,13 @@ record MustacheValue(
                 SelectedValue.of(
                         formatter.record().valueSchema(), formatter.record().value()),
                 SelectedValue.missing(),
-                Optional.empty());
+                Optional.empty(),
+                new AtomicLong());
     }
 
     /** Returns this value as the context of the tags that a section formats. */
     MustacheValue within(FormatSection inner) {
-        return new MustacheValue(formatter, tag, found, item, Optional.of(inner));
+        return new MustacheValue(formatter, tag, found, item, Optional.of(inner), passes);
     }
 
     /** Returns whether the record has the field that a tag within this one names. */
@@ -64,7 +73,7 @@ record MustacheValue(
             throw missingField(innerTag, itemField);
         }
         boolean isObject = selected.value() instanceof Map || selected.value() instanceof Struct;
-        return new MustacheValue(formatter, innerTag, selected, isObject ? selected : item, section);
+        return new MustacheValue(formatter, innerTag, selected, isObject ? selected : item, section, passes);
     }
 
     /** Returns the error for a required tag whose field is missing, with the most specific advice that applies. */
@@ -107,18 +116,27 @@ record MustacheValue(
      * What a section repeats for: the elements of a list, and an empty list for null, false and empty text. Any other
      * value gives an empty {@code Optional}, and its section is written once.
      */
-    Optional<List<MustacheValue>> elements() {
+    Optional<Iterator<MustacheValue>> elements() {
         boolean isOneOf = found.schema() != null && UnionStructs.isOneOf(found.schema());
         SelectedValue repeated = isOneOf ? UnionStructs.unwrap(found) : found;
         Object value = repeated.value();
         if (value instanceof List<?> list) {
             Schema schema = repeated.schema() == null ? null : repeated.schema().valueSchema();
             return Optional.of(list.stream()
-                    .map(element -> JsonNulls.unwrap(SelectedValue.of(schema, element)))
-                    .map(element -> new MustacheValue(formatter, tag, element, element, section))
-                    .toList());
+                    .map(element -> pass(JsonNulls.unwrap(SelectedValue.of(schema, element))))
+                    .iterator());
         }
-        return value == null || value.equals(false) || value.equals("") ? Optional.of(List.of()) : Optional.empty();
+        return value == null || value.equals(false) || value.equals("")
+                ? Optional.of(Collections.emptyIterator())
+                : Optional.empty();
+    }
+
+    private MustacheValue pass(SelectedValue element) {
+        if (passes.incrementAndGet() > MAX_PASSES) {
+            throw new RecordException("the loops would repeat more than " + MAX_PASSES
+                    + " times; shorten the record's lists, or don't nest loops over long lists");
+        }
+        return new MustacheValue(formatter, tag, element, element, section, passes);
     }
 
     String text(ValueWriter values) {

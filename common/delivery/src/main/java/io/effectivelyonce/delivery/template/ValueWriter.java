@@ -16,7 +16,6 @@ import io.effectivelyonce.sink.selector.SelectorRoot;
 import io.effectivelyonce.sink.selector.ShadowedFieldCheck;
 import io.effectivelyonce.sink.selector.UnionStructs;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -110,13 +109,16 @@ public final class ValueWriter {
     }
 
     public String json(Content content) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
-            content.write(json);
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory does not fail", e);
-        }
-        return text.toString();
+        return LimitedText.of(text -> {
+            // After a failure the generator isn't closed, because that would write more.
+            try {
+                JsonGenerator json = JSON.createGenerator(text);
+                content.write(json);
+                json.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException("writing to memory does not fail", e);
+            }
+        });
     }
 
     public void write(Schema schema, Object value, JsonGenerator json) {
