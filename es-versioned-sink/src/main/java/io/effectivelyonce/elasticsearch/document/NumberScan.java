@@ -9,6 +9,7 @@ import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.elasticsearch.index.MappedField;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.json.JsonText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import java.util.regex.Pattern;
  * chooses the types of the fields that the mapping lacks. Not thread-safe.
  */
 public final class NumberScan {
-    private static final JsonFactory JSON = JsonFactory.builder()
+    private static final JsonFactory JSON = JsonText.factory()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
                     .build())

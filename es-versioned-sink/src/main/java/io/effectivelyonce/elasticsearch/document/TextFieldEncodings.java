@@ -8,6 +8,7 @@ import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.elasticsearch.index.MappedField;
 import io.effectivelyonce.sink.json.ConnectJsonWriter;
+import io.effectivelyonce.sink.json.JsonText;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 /** Gives a text field the text of a column's value if the server would refuse that value in its normal encoding. */
 final class TextFieldEncodings {
     private static final Set<String> TEXT = Set.of("text", "keyword", "match_only_text", "wildcard");
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonText.factory().build();
     private static final ValueFormat SHAPES = new ValueFormat(true, false, UnavailableValue.NONE);
 
     /** The servers refuse a document with a longer number. */

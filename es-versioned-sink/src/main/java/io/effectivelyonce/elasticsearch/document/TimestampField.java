@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.effectivelyonce.sink.json.JsonObjects;
+import io.effectivelyonce.sink.json.JsonText;
 import io.effectivelyonce.sink.redrive.RestampedRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  */
 final class TimestampField {
     private static final String NAME = "@timestamp";
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonText.factory().build();
 
     private final List<String> sources;
 

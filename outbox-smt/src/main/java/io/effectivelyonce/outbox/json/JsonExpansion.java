@@ -60,6 +60,7 @@ public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJso
     /** A factory of parsers that limit the nesting depth. */
     private static JsonFactory factory() {
         return JsonFactory.builder()
+                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                 .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
                 .streamReadConstraints(
                         StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())

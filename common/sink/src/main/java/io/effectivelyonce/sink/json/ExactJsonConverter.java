@@ -72,10 +72,10 @@ public final class ExactJsonConverter implements Converter, Versioned {
                             + " encoded twice. A field that isn't text stays as it is, and text that isn't JSON makes the"
                             + " record invalid. With schemas.enable=true, only the dot is allowed.");
 
-    private final JsonFactory json = new JsonFactory();
+    private final JsonFactory json = JsonText.factory().build();
 
     /** The record around a field is one level of nesting already. */
-    private final JsonFactory jsonInField = JsonFactory.builder()
+    private final JsonFactory jsonInField = JsonText.factory()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(StreamReadConstraints.DEFAULT_MAX_DEPTH - 1)
                     .build())

@@ -17,11 +17,17 @@ import java.util.Map;
  * Reads and writes small JSON documents (settings, mappings) as maps, lists and plain values, without changing them.
  */
 public final class JsonObjects {
-    private static final JsonFactory JSON = new JsonFactory();
+    /** A parsed token takes up to about 50 bytes, however short its text is. */
+    private static final JsonFactory JSON = JsonText.factory()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxTokenCount(Runtime.getRuntime().maxMemory() / 128)
+                    .build())
+            .build();
+
     private static final ValueFormat FORMAT = new ValueFormat(true, false, UnavailableValue.NONE);
 
     /** A server's response puts a few levels around a document that may have the greatest depth itself. */
-    private static final JsonFactory LENIENT = JsonFactory.builder()
+    private static final JsonFactory LENIENT = JsonText.factory()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(StreamReadConstraints.DEFAULT_MAX_DEPTH + 10)
                     .maxNumberLength(Integer.MAX_VALUE)

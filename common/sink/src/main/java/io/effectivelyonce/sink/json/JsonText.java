@@ -13,7 +13,7 @@ import java.io.Reader;
 
 /** Checks JSON that is sent unchanged. It sets no size limits, because the server has its own. */
 public final class JsonText {
-    private static final JsonFactory JSON = new JsonFactoryBuilder()
+    private static final JsonFactory JSON = factory()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(Integer.MAX_VALUE)
                     .maxNameLength(Integer.MAX_VALUE)
@@ -27,6 +27,14 @@ public final class JsonText {
     public record Content(JsonToken first, boolean single, int depth) {}
 
     private JsonText() {}
+
+    /**
+     * Begins a factory for parsers of records. Jackson remembers only a few thousand names, and by default it would
+     * intern all names of a wider record again for each record, which takes several times as long as the parsing.
+     */
+    public static JsonFactoryBuilder factory() {
+        return new JsonFactoryBuilder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES);
+    }
 
     /**
      * Reads the first JSON value of the text completely.

@@ -17,7 +17,7 @@ import org.apache.kafka.connect.data.Schema;
  * the schema is usually several times as long as the payload. This class is thread-safe.
  */
 final class SchemaCache {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonText.factory().build();
     private static final int MAX_PER_TOPIC = 32;
     private static final long MAX_BYTES = 16L << 20;
 

@@ -40,6 +40,14 @@ class ExactJsonConverterTest {
                         -0.0));
     }
 
+    /** Interning makes a record with more names than Jackson remembers many times slower to read. */
+    @Test
+    void internsNoNames() {
+        Object name = ((Map<?, ?>) read("{\"total\": 1}")).keySet().iterator().next();
+
+        assertThat(name).isEqualTo("total").isNotSameAs("total");
+    }
+
     @Test
     void otherValuesAreReadAsByConnectsOwnConverter() {
         assertThat(read("{\"a\": {\"b\": [true, null, \"ü\"]}, \"c\": null}"))

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.TextValidator;
+import io.effectivelyonce.sink.json.JsonText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
@@ -14,7 +15,7 @@ import org.apache.kafka.connect.data.Schema;
 
 /** Encodes maps and JSON objects for the server's type {@code hstore}. */
 final class HstoreEncoder {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonText.factory().build();
     private static final PostgresType TEXT = new PostgresType("text");
 
     private HstoreEncoder() {}
