@@ -1,8 +1,12 @@
 package io.effectivelyonce.benchmarks.values;
 
+import io.effectivelyonce.sink.json.ExactJsonConverter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongFunction;
@@ -40,7 +44,25 @@ final class Examples {
         all.put("long key as decimal", at -> order(at, "id", decimal(new BigDecimal(longNumber))));
         all.put("NUL in a name", at -> order(at, "a\0b", text("a")));
         all.put("5,000 levels", at -> order(at, "note", json(DEEP)));
+        all.put("text of 900 kB", at -> order(at, "note", json("\"" + "x".repeat(900_000) + "\"")));
+        for (int count : List.of(4_000, 40_000)) {
+            Map<String, SchemaAndValue> fields = new LinkedHashMap<>();
+            IntStream.range(0, count).forEach(n -> fields.put("f" + n, text("a")));
+            String members =
+                    IntStream.range(0, count).mapToObj(n -> "\"f" + n + "\":1").collect(Collectors.joining(","));
+            String name = String.format(Locale.ROOT, "%,d fields", count);
+            all.put(name, at -> order(at, fields));
+            all.put(name + " as JSON", at -> parsed(at, members));
+        }
         return all;
+    }
+
+    /** Returns an order without a schema, with these further members of its JSON. */
+    static SinkRecord parsed(long offset, String members) {
+        ExactJsonConverter converter = new ExactJsonConverter();
+        converter.configure(Map.of(), /* isKey= */ false);
+        String json = "{\"id\":" + offset + ",\"version\":" + offset + "," + members + "}";
+        return record(offset, converter.toConnectData(TOPIC, json.getBytes(StandardCharsets.UTF_8)));
     }
 
     static Map<String, SourceRecord> forOutbox() {
@@ -58,11 +80,18 @@ final class Examples {
     }
 
     private static SinkRecord order(long offset, String field, SchemaAndValue value) {
+        return order(offset, Map.of(field, value));
+    }
+
+    private static SinkRecord order(long offset, Map<String, SchemaAndValue> further) {
         Map<String, SchemaAndValue> fields = new LinkedHashMap<>();
         fields.put("id", new SchemaAndValue(Schema.INT64_SCHEMA, offset));
         fields.put("version", new SchemaAndValue(Schema.INT64_SCHEMA, offset));
-        fields.put(field, value);
-        SchemaAndValue order = struct("Order", fields);
+        fields.putAll(further);
+        return record(offset, struct("Order", fields));
+    }
+
+    private static SinkRecord record(long offset, SchemaAndValue order) {
         SinkRecord record = new SinkRecord(TOPIC, 0, null, null, order.schema(), order.value(), offset);
         record.headers().addString("id", UUID.randomUUID().toString());
         return record;

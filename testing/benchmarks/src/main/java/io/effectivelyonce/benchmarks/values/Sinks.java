@@ -5,12 +5,12 @@ import io.effectivelyonce.http.IdempotentHttpSinkTask;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkTask;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.database.DatabaseServer;
-import io.effectivelyonce.localstack.mail.Mailpit;
 import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.smtp.SmtpSinkTask;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /** Starts the task of each sink, with options that use the fields of the {@link Examples}. */
 final class Sinks {
@@ -44,30 +44,39 @@ final class Sinks {
         return new DetachedTask(new VersionedElasticsearchSinkTask(), config);
     }
 
-    static DetachedTask http(String url) {
+    /** @param further options that replace the usual ones; null removes an option */
+    static DetachedTask http(String url, Map<String, String> further) {
         Map<String, String> config = withTemplate();
         config.put("http.api.url", url);
         config.put("idempotency.key.header", "Idempotency-Key");
         config.put("key.window.ms", "86400000");
         config.put("request.body", "{\"text\": \"${template.text}\"}");
+        config.putAll(further);
+        config.values().removeIf(Objects::isNull);
         return new DetachedTask(new IdempotentHttpSinkTask(), config);
     }
 
-    static DetachedTask smtp(Mailpit mailpit, DatabaseServer server) {
+    static DetachedTask smtp(String host, int port, DatabaseServer server) {
         Map<String, String> config = withTemplate();
-        config.put("smtp.host", mailpit.host());
-        config.put("smtp.port", Integer.toString(mailpit.port()));
+        config.put("smtp.host", host);
+        config.put("smtp.port", Integer.toString(port));
         config.put("smtp.security", "none");
         config.put("mail.from", "shop@example.com");
         config.put("mail.to", "ann@example.com");
         config.put("mail.subject", "Your order");
         config.put("behavior.on.unknown", "fail");
+        config.putAll(deliveryTable(server));
+        return new DetachedTask(new SmtpSinkTask(), config);
+    }
+
+    static Map<String, String> deliveryTable(DatabaseServer server) {
+        Map<String, String> config = new HashMap<>();
         config.put("delivery.table", "deliveries");
         config.put("delivery.consumer", "values");
         config.put("delivery.connection.url", server.database("mails").jdbcUrl());
         config.put("delivery.connection.user", server.user());
         config.put("delivery.connection.password", server.password());
-        return new DetachedTask(new SmtpSinkTask(), config);
+        return config;
     }
 
     private static Map<String, String> withTemplate() {
