@@ -73,6 +73,7 @@ public final class Outage {
      * @throws ConnectException if the time for retries is over
      */
     public Duration failed(String cause, String reason) {
+        String printed = PrintableText.of(reason);
         if (attempts++ == 0) {
             since = clock.millis();
             timeoutStart = since;
@@ -85,11 +86,11 @@ public final class Outage {
                     activity,
                     Instant.ofEpochSecond(since / 1000),
                     attempts,
-                    reason);
+                    printed);
         }
         Duration pause = backoff.next();
         if (LOG.isDebugEnabled()) {
-            LOG.debug("{} pauses for {} ms after attempt {}: {}", activity, pause.toMillis(), attempts, reason);
+            LOG.debug("{} pauses for {} ms after attempt {}: {}", activity, pause.toMillis(), attempts, printed);
         }
         return pause;
     }

@@ -20,7 +20,7 @@ public final class PrintableText {
                         .collect(Collectors.joining())));
     }
 
-    static boolean isPrintable(String text) {
+    public static boolean isPrintable(String text) {
         return !INVISIBLE.matcher(text).find();
     }
 }

@@ -76,7 +76,7 @@ public record RetryConfig(Duration first, Duration longest, Optional<Duration> t
         if (isOver(failing)) {
             throw new ConnectException(
                     activity + " has failed for " + failing.toMillis() + " ms, and " + TIMEOUT
-                            + " is over; the last reason: " + reason
+                            + " is over; the last reason: " + PrintableText.of(reason)
                             + ". No record was skipped: restart the task when the server is available, or set -1 to retry forever");
         }
     }

@@ -33,6 +33,14 @@ class OutageTest {
     }
 
     @Test
+    void escapesLineBreakInReason() {
+        failAfter(0);
+        now = now.plusSeconds(100);
+
+        assertThatThrownBy(() -> outage.failed("", "index a\nb is closed")).hasMessageContaining("index a\\nb is");
+    }
+
+    @Test
     void aRestartedTimeoutKeepsTheBeginningOfTheOutage() {
         long began = now.toEpochMilli();
         failAfter(0);

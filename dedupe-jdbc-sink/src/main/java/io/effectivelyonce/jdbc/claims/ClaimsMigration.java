@@ -5,6 +5,7 @@ import static io.effectivelyonce.jdbc.claims.ClaimsLayout.DAY;
 import static io.effectivelyonce.jdbc.claims.ClaimsLayout.EVENT_ID;
 import static io.effectivelyonce.jdbc.claims.ClaimsLayout.TIME;
 
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsColumn.Kind;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
@@ -53,14 +54,16 @@ public abstract class ClaimsMigration {
     /** Returns the SQL that converts a column of UUIDs to the type that the sink's own table has for them. */
     protected abstract String asUuid(ClaimsColumn id);
 
-    protected abstract String consumerLiteral();
-
     /** Returns the statements that create the sink's tables for another configuration. */
     protected abstract String definition(ClaimsConfig other);
 
     /** Claims without a day get today's, so that they are kept for the whole retention. */
     String addDay() {
         return "ADD event_day date NOT NULL DEFAULT (" + today() + ")";
+    }
+
+    protected String consumerLiteral() {
+        return PrintedSql.literal(config.table().syntax(), config.consumer());
     }
 
     protected String quoted(ClaimsColumn column) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.encoding;
 
 import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.sink.MemoryErrorClassifier;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -92,14 +93,14 @@ public final class NamedValueEncoder {
     /** Logs a warning unless the task has logged the same one under that name, so that none hides another. */
     public void warnOnceOfEach(String name, String warning) {
         if (loggedNamesAndWarnings.add(List.of(name, warning))) {
-            LOG.warn("{}: {}", name, warning);
+            LOG.warn("{}: {}", PrintedSql.of(name), PrintedSql.of(warning));
         }
     }
 
     /** Logs a warning about the values of a column or a parameter, unless the task has logged one under that name. */
     public void warnOnce(String name, String warning) {
         if (warnedNames.add(name)) {
-            LOG.warn("{}: {}", name, warning);
+            LOG.warn("{}: {}", PrintedSql.of(name), PrintedSql.of(warning));
         }
     }
 }

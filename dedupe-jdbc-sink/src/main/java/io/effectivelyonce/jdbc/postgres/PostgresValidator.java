@@ -4,6 +4,7 @@ import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
@@ -52,7 +53,7 @@ final class PostgresValidator {
         database.run(connection, TableModeOptions.REPLICATION_ROLE, "looking at foreign keys and triggers", () -> {
             PostgresTriggersAndCascades rules =
                     PostgresTriggersAndCascades.read(connection, config.table().orElseThrow());
-            rules.warning().ifPresent(LOG::warn);
+            rules.warning().map(PrintedSql::of).ifPresent(LOG::warn);
             return rules.problem();
         });
     }

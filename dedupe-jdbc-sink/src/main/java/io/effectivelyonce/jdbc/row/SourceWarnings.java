@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.row;
 
 import io.effectivelyonce.core.PrintableText;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,7 +60,7 @@ final class SourceWarnings {
 
     private void warn(SinkRecord record, String field, String problem) {
         if (warned.size() < MOST_WARNINGS && warned.add(List.of(record.topic(), field, problem))) {
-            LOG.warn("Field {} of topic {} {}.", PrintableText.of(field), record.topic(), problem);
+            LOG.warn("Field {} of topic {} {}.", PrintableText.of(field), record.topic(), PrintedSql.of(problem));
         }
     }
 }

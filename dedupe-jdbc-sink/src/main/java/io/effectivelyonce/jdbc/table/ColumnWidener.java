@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -98,11 +99,11 @@ final class ColumnWidener {
             LOG.warn(
                     "Column {} of table {} is of type {}, and the source sends {}, so values may be stored in another form. If that"
                             + " isn't intended, run this and restart the task: {}",
-                    column.name(),
-                    table.sql(),
+                    PrintedSql.of(column.name()),
+                    PrintedSql.of(table.sql()),
                     shape.type().name(),
                     type,
-                    evolver.printedWideningSql(table, column.name(), type));
+                    PrintedSql.of(evolver.printedWideningSql(table, column.name(), type)));
         }
     }
 

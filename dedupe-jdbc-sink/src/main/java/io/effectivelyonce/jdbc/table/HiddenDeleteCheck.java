@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
@@ -36,11 +37,12 @@ final class HiddenDeleteCheck {
                 String table = row.definition().sql();
                 throw new RecordException(
                         RecordException.Reaction.FAIL,
-                        "the row stays after its deletion, because table " + table + " has row security. The role "
+                        PrintedSql.of("the row stays after its deletion, because table " + table
+                                + " has row security. The role "
                                 + role.get() + " needs policies that let it UPDATE" + (soft ? "" : " and DELETE")
                                 + " the row, such as: CREATE POLICY sink_deletes ON " + table
                                 + (soft ? " FOR UPDATE TO " : " FOR DELETE TO ")
-                                + role.get() + " USING (true)");
+                                + role.get() + " USING (true)"));
             }
         }
     }

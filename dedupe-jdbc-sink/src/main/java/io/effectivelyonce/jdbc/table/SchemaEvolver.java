@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.core.MessageParts;
-import io.effectivelyonce.core.PrintableText;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -163,7 +163,7 @@ public abstract class SchemaEvolver {
                             "Widened a column for a value of its source: {}. Existing rows were converted by a cast; if the source"
                                     + " has converted them in another way, take a new snapshot (see "
                                     + MessageParts.REPAIR_OF_COPY + ").",
-                            PrintableText.of(statement));
+                            PrintedSql.of(statement));
                 }
             });
         }
@@ -175,6 +175,6 @@ public abstract class SchemaEvolver {
 
     private static void executeAndLog(Connection connection, TableName table, String sql) throws SQLException {
         Sql.run(connection, sql);
-        LOG.info("Created or altered table {}: {}", table, PrintableText.of(sql));
+        LOG.info("Created or altered table {}: {}", table, PrintedSql.of(sql));
     }
 }

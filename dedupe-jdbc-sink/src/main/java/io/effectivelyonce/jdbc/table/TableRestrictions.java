@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
@@ -87,7 +88,7 @@ final class TableRestrictions {
                 String explanation = context.explain(decision.restriction);
                 if (!explanation.equals(decision.logged)) {
                     decision.logged = explanation;
-                    LOG.info("Table {}: {}", table, explanation);
+                    LOG.info("Table {}: {}", table, PrintedSql.of(explanation));
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
@@ -78,8 +79,8 @@ public final class TableValidator {
         problem.sql().ifPresent(statements::add);
         problems.put(
                 problem.option(),
-                problem.message()
-                        + (statements.isEmpty() ? "" : ". For all tables, run: " + String.join("; ", statements)));
+                PrintedSql.of(problem.message()
+                        + (statements.isEmpty() ? "" : ". For all tables, run: " + String.join("; ", statements))));
     }
 
     private void reportPrivilege(String option, String message, String privilege, TableName table) throws SQLException {
@@ -163,8 +164,8 @@ public final class TableValidator {
             LOG.warn(
                     "A soft delete that finds no row inserts one, to store its version, so the task would stop there. Run:"
                             + " GRANT INSERT ON {} TO {}",
-                    table.sql(),
-                    context.kind().database().grantee(context.connection()));
+                    PrintedSql.of(table.sql()),
+                    PrintedSql.of(context.kind().database().grantee(context.connection())));
         }
         if (deletesHard && !catalog.isGranted("DELETE", table)) {
             reportPrivilege(

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import java.sql.SQLException;
@@ -37,7 +38,7 @@ final class UnderscoredTableHints {
 
     /** The table is created all the same, because a second table may be what the user wants. */
     static void warnOfSecond(String problem) {
-        LOG.warn("{} creates a second table: {}", TableModeOptions.AUTO_CREATE, problem);
+        LOG.warn("{} creates a second table: {}", TableModeOptions.AUTO_CREATE, PrintedSql.of(problem));
     }
 
     private static String renaming(String topic) {

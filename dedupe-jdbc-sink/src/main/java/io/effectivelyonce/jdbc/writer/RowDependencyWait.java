@@ -4,6 +4,7 @@ import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
@@ -217,7 +218,7 @@ final class RowDependencyWait {
                             + " has restarted its wait for {} ({} ms). If the table is a copy and the wait lasts, drop the constraint there.",
                     Coordinates.of(record.record()),
                     records.since(record).truncatedTo(ChronoUnit.SECONDS),
-                    reason.text(),
+                    PrintedSql.of(reason.text()),
                     BatchOptions.REFERENCE_WAIT,
                     config.referenceWait().toMillis());
         }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
 import io.effectivelyonce.core.Outage;
+import io.effectivelyonce.core.PrintableText;
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
 import io.effectivelyonce.elasticsearch.config.ConnectionOptions;
 import io.effectivelyonce.elasticsearch.document.DocumentAdapter;
@@ -355,7 +356,7 @@ final class BulkAttempt {
         if (!lastSuccess.hasEverSucceeded()
                 && !staleCredentials.getAsBoolean()
                 && lastSuccess.sinceStart().compareTo(failsAfter) >= 0) {
-            failure = failure.or(() -> Optional.of(new ConnectException(message)));
+            failure = failure.or(() -> Optional.of(new ConnectException(PrintableText.of(message))));
         }
     }
 }

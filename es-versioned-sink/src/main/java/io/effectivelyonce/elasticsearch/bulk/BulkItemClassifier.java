@@ -8,6 +8,8 @@ import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.RefusedField;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -153,7 +155,8 @@ final class BulkItemClassifier {
     /** The response doesn't say why the data stream has refused the document. */
     private static ItemResult inFailureStore(String index) {
         return new ItemResult.Invalid(new RecordException("the server refused the document (index " + index
-                        + ") and put it into the data stream's failure store; read the reason with GET /" + index
+                        + ") and put it into the data stream's failure store; read the reason with GET /"
+                        + URLEncoder.encode(index, StandardCharsets.UTF_8)
                         + "::failures/_search, correct the mapping, the ingest pipeline or the record, and re-drive it")
                 .withReason("failure-store"));
     }

@@ -88,7 +88,7 @@ final class IndexInitializer {
             }
             IndexState state = IndexState.of(index, response.json());
             rules.problems(state).values().stream().findFirst().ifPresent(why -> {
-                throw new ConnectException(why);
+                throw new ConnectException(PrintableText.of(why));
             });
             if (hasReplacedDeletedIndex(state)) {
                 return markAsIncomplete(state.indices().get(0));
@@ -139,7 +139,7 @@ final class IndexInitializer {
         NodeResponse reply = writeMeta(index, IndexMeta.asIncomplete(index.meta()));
         if (reply instanceof Response response && !response.isOutage()) {
             warnUnlessDone(response, index.name(), "a restarted task would not know that the index lacks documents");
-            throw new ConnectException(IndexRequirements.whyIncomplete(index.name()));
+            throw new ConnectException(PrintableText.of(IndexRequirements.whyIncomplete(index.name())));
         }
         return NotReady.outage("the mapping of index " + index.name() + " can't be written: " + reply);
     }
@@ -191,7 +191,7 @@ final class IndexInitializer {
     /** Its settings and mapping come from its template. */
     private Optional<NotReady> createDataStream(String name) throws InterruptedException {
         if (!rules.acceptsRollover()) {
-            throw new ConnectException(IndexRequirements.whyRolloverIsRefused(name));
+            throw new ConnectException(PrintableText.of(IndexRequirements.whyRolloverIsRefused(name)));
         }
         return unlessCreated(name, server.ask("PUT", "/_data_stream/" + IndexState.encoded(name), ""));
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.index;
 
+import io.effectivelyonce.core.PrintableText;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.NoResponse;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import java.time.Duration;
@@ -14,6 +15,11 @@ import java.util.Optional;
 public record NotReady(String reason, Optional<Duration> failsAfter) implements IndexInitializer.Result {
     /** A cluster that has just started refuses all credentials until it has loaded its users. */
     public static final Duration UNTIL_USERS_ARE_KNOWN = Duration.ofMinutes(2);
+
+    /** The reason goes into logs and a task's failure, and can contain names that a record has chosen. */
+    public NotReady {
+        reason = PrintableText.of(reason);
+    }
 
     /** No node has responded. */
     static NotReady of(NoResponse none) {

@@ -50,6 +50,14 @@ class BulkItemClassifierTest {
     }
 
     @Test
+    void encodesIndexInPathOfHint() {
+        BulkOperation odd = TestOperations.writeTo("a;b$(c)%");
+
+        assertThat(((ItemResult.Invalid) BulkItemClassifier.classify(odd, Item.IN_FAILURE_STORE)).error())
+                .hasMessageContaining("GET /a%3Bb%24%28c%29%25::failures");
+    }
+
+    @Test
     void theDeleteOfAMissingDocumentIsApplied() {
         assertThat(BulkItemClassifier.classify(delete, new Item(404, "", "")))
                 .isEqualTo(new ItemResult.Completed(Outcome.APPLIED, ""));

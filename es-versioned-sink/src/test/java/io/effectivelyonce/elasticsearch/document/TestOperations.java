@@ -21,6 +21,10 @@ public final class TestOperations {
         return SERIALIZER.index(key(id), version, null, Map.of());
     }
 
+    public static BulkOperation writeTo(String index) {
+        return SERIALIZER.index(new DocumentKey(index, "a", Optional.empty()), 1, null, Map.of());
+    }
+
     static BulkOperation document(String json) {
         return SERIALIZER.index(key("a"), 1, null, json);
     }

@@ -2,6 +2,7 @@ package io.effectivelyonce.source.mysql;
 
 import static java.util.stream.Collectors.joining;
 
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.TableAdvice;
 import java.sql.Connection;
@@ -80,7 +81,7 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
     }
 
     private String addIndex(String columns) {
-        return table.name() + ". " + REPEAT + " Run: " + SET_LOCK_TIMEOUT + "ALTER TABLE "
-                + table.name().sql() + " ADD INDEX " + columns + ", ALGORITHM=INPLACE, LOCK=NONE;";
+        return PrintedSql.of(table.name() + ". " + REPEAT + " Run: " + SET_LOCK_TIMEOUT + "ALTER TABLE "
+                + table.name().sql() + " ADD INDEX " + columns + ", ALGORITHM=INPLACE, LOCK=NONE;");
     }
 }

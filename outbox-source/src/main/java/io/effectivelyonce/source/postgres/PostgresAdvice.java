@@ -2,6 +2,7 @@ package io.effectivelyonce.source.postgres;
 
 import static java.util.stream.Collectors.joining;
 
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Column;
@@ -13,7 +14,6 @@ import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
 
 /**
  * Advice in PostgreSQL's SQL. {@code FAMILY} is a WITH clause for the table {@code family}, which lists the outbox with
@@ -133,6 +133,7 @@ final class PostgresAdvice implements TableAdvice {
             advice.add("Index " + index + " is invalid, so no query uses it. Unless it is still being built, drop it."
                     + " Run: DROP INDEX CONCURRENTLY " + index + ";");
         }
+        advice.replaceAll(PrintedSql::of);
         String condition = table.rows().indexable(table.names());
         if (!hasIndexForPolls(connection, condition)) {
             String columns = table.order().sql()
@@ -198,15 +199,17 @@ final class PostgresAdvice implements TableAdvice {
             throws SQLException {
         String definition = " (" + columns + ")" + (condition.equals("true") ? "" : " WHERE " + condition);
         if (!config.connection().database().isPartitioned(connection, table.name())) {
-            return table.name() + ". " + CONCURRENTLY + " Run: CREATE INDEX CONCURRENTLY ON " + name + definition + ";";
+            return PrintedSql.of(table.name() + ". " + CONCURRENTLY + " Run: CREATE INDEX CONCURRENTLY ON " + name
+                    + definition + ";");
         }
-        StringJoiner steps = new StringJoiner("\nRun: ");
+        List<String> steps = new ArrayList<>();
         steps.add(table.name() + ". Take each of these steps only when the one before has worked. " + CONCURRENTLY + " "
                 + REPEAT);
         for (String partition : Sql.texts(connection, PARTITIONS, name)) {
             steps.add("CREATE INDEX CONCURRENTLY ON " + partition + definition + ";");
         }
-        return steps.add(withLockTimeout("CREATE INDEX ON " + name + definition) + ";")
-                .toString();
+        steps.add(withLockTimeout("CREATE INDEX ON " + name + definition) + ";");
+        steps.replaceAll(PrintedSql::of);
+        return String.join("\nRun: ", steps);
     }
 }

@@ -3,6 +3,7 @@ package io.effectivelyonce.source.table;
 import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.config.RouterOptions;
@@ -55,6 +56,7 @@ public final class Advice {
         }
         retention.obstacle().ifPresent(warnings::add);
         config.router().flatMap(this::onEventId).ifPresent(warnings::add);
+        warnings.replaceAll(PrintedSql::of);
         warnings.addAll(outbox.advice().onSpeedAndOrder(connection));
         return warnings;
     }
@@ -68,6 +70,7 @@ public final class Advice {
                 .filter(this::isComparedWithUtc)
                 .map(Advice::onTimeZone)
                 .forEach(warnings::add);
+        warnings.replaceAll(PrintedSql::of);
         warnings.addAll(warnings(connection));
         return warnings;
     }

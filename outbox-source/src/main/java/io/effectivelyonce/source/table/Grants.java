@@ -3,6 +3,7 @@ package io.effectivelyonce.source.table;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
@@ -99,12 +100,12 @@ public final class Grants {
     }
 
     private void add(String privilege, String object) throws SQLException {
-        lacking.add(privilege + " on " + object);
+        lacking.add(privilege + " on " + PrintedSql.of(object));
         statements.add(statement(privilege, object));
     }
 
     String statement(String privileges, String object) throws SQLException {
-        return "GRANT " + privileges + " ON " + object + " TO " + database.grantee(connection);
+        return PrintedSql.of("GRANT " + privileges + " ON " + object + " TO " + database.grantee(connection));
     }
 
     Optional<String> problem() {

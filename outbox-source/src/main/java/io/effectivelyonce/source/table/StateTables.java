@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.effectivelyonce.database.DatabaseCheck.Check;
 import io.effectivelyonce.database.PluginTable;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.config.OptionException;
@@ -228,10 +229,10 @@ public abstract class StateTables extends PluginTable {
         if (other.isEmpty()) {
             return other;
         }
-        return Optional.of("connector " + other.get() + " publishes " + table
+        return Optional.of(PrintedSql.of("connector " + other.get() + " publishes " + table
                 + (table.equals(outbox) ? "" : ", which shares rows with " + outbox)
                 + ", and two would each get a part of the events. If it is gone, run: DELETE FROM " + ownersTable.sql()
-                + " WHERE outbox = " + literal(connection, table));
+                + " WHERE outbox = " + PrintedSql.literal(ownersTable.syntax(), table)));
     }
 
     /**

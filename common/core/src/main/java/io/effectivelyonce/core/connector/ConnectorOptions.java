@@ -1,5 +1,6 @@
 package io.effectivelyonce.core.connector;
 
+import io.effectivelyonce.core.PrintableText;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.core.config.NormalizingValidator;
@@ -193,7 +194,8 @@ public abstract class ConnectorOptions {
         List<String> warnings = new ArrayList<>(misspellings(values).warnings(props.keySet()));
         props.keySet().forEach(key -> foreign().warning(key).ifPresent(warnings::add));
         warnings.addAll(warnings(values));
-        warnings.forEach(warning -> LOG.warn("{}: {}", props.getOrDefault("name", "unnamed"), warning));
+        warnings.forEach(
+                warning -> LOG.warn("{}: {}", PrintableText.of(props.getOrDefault("name", "unnamed")), warning));
     }
 
     private Misspellings misspellings(OptionValues values) {

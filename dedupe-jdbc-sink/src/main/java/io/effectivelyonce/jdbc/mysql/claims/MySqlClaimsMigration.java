@@ -64,11 +64,6 @@ final class MySqlClaimsMigration extends ClaimsMigration {
     }
 
     @Override
-    protected String consumerLiteral() {
-        return MySqlLiterals.of(config.consumer());
-    }
-
-    @Override
     protected String definition(ClaimsConfig other) {
         return new MySqlClaimsTable(other).definition();
     }

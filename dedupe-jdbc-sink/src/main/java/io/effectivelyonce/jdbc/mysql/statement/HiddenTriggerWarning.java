@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
 import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -36,9 +37,9 @@ public final class HiddenTriggerWarning {
                             + " events, which a trigger could notice, and in a copy a trigger would fire a second time."
                             + " Unless Debezium or another reader of the binary log needs one change for each event,"
                             + " run this and restart the task: {}",
-                    hidden,
+                    PrintedSql.of(hidden.toString()),
                     hidden.stream()
-                            .map(table -> "GRANT TRIGGER ON " + table.sql() + " TO " + user)
+                            .map(table -> PrintedSql.of("GRANT TRIGGER ON " + table.sql() + " TO " + user))
                             .collect(Collectors.joining("; ")));
         }
     }

@@ -47,11 +47,6 @@ final class PostgresClaimsMigration extends ClaimsMigration {
     }
 
     @Override
-    protected String consumerLiteral() {
-        return "'" + config.consumer().replace("'", "''") + "'";
-    }
-
-    @Override
     protected String definition(ClaimsConfig other) {
         return new PostgresClaimsTable(other).definition();
     }

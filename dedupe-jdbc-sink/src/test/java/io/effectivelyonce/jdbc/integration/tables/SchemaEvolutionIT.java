@@ -7,6 +7,8 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
@@ -84,6 +86,26 @@ class SchemaEvolutionIT {
         assertThat(postgres.rows(
                         "SELECT conname FROM pg_constraint WHERE conrelid = 'orders'::regclass AND contype = 'p'"))
                 .containsExactly("orders_pkey");
+    }
+
+    @Test
+    void printsSqlThatWorksForNameWithLineBreak() {
+        String name = "a\n\"\\\u001b";
+        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, " + IdentifierSyntax.POSTGRES.quoted(name) + " real)");
+        Schema wider = SchemaBuilder.struct().field(name, Schema.FLOAT64_SCHEMA).build();
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = upserts().set("auto.evolve", "true").start()) {
+            task.write(row(0, 0, new Struct(wider).put(name, 0.123456789012)));
+
+            assertThat(log.text()).doesNotContain("\u001b");
+            postgres.run(log.text().split("run: ", 2)[1].lines().findFirst().orElseThrow());
+        }
+        String literal = PrintedSql.literal(IdentifierSyntax.POSTGRES, name);
+        assertThat(literal).doesNotContain("\n", "\u001b");
+        assertThat(postgres.rows(
+                        "SELECT atttypid::regtype FROM pg_attribute WHERE attrelid = 'orders'::regclass AND attname = "
+                                + literal))
+                .containsExactly("double precision");
     }
 
     @Test

@@ -1,0 +1,51 @@
+package io.effectivelyonce.database;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.effectivelyonce.core.PrintableText;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Keeps names in the SQL of a message from beginning a new line or controlling a terminal. */
+public final class PrintedSql {
+    private static final Pattern QUOTED_NAME = Pattern.compile("\"(?:[^\"]++|\"\")*+\"");
+
+    private PrintedSql() {}
+
+    /**
+     * Escapes the invisible characters of a message. A name in double quotes gets PostgreSQL's escapes, so that pasted
+     * SQL still means that name. MySQL has no escapes for names.
+     */
+    public static String of(String message) {
+        return PrintableText.isPrintable(message)
+                ? message
+                : PrintableText.of(QUOTED_NAME
+                        .matcher(message)
+                        .replaceAll(name -> Matcher.quoteReplacement(escaped(name.group()))));
+    }
+
+    private static String escaped(String quotedName) {
+        if (PrintableText.isPrintable(quotedName)) {
+            return quotedName;
+        }
+        StringBuilder escaped = new StringBuilder("U&");
+        quotedName.codePoints().forEach(each -> {
+            String character = Character.toString(each);
+            boolean isKept = each != '\\' && PrintableText.isPrintable(character);
+            escaped.append(isKept ? character : "\\+%06X".formatted(each));
+        });
+        return escaped.toString();
+    }
+
+    /** Returns a literal for the text that has only visible characters, and means the same with any settings. */
+    public static String literal(IdentifierSyntax syntax, String text) {
+        String quoted = "'" + text.replace("'", "''") + "'";
+        if (PrintableText.isPrintable(text) && text.indexOf('\\') < 0) {
+            return quoted;
+        }
+        return syntax == IdentifierSyntax.POSTGRES
+                ? "E" + PrintableText.of(quoted.replace("\\", "\\\\"))
+                : "_utf8mb4 x'" + HexFormat.of().formatHex(text.getBytes(UTF_8)) + "'";
+    }
+}
