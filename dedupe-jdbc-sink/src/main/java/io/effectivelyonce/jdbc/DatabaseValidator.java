@@ -6,6 +6,7 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
+import io.effectivelyonce.jdbc.config.HoldOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
@@ -13,6 +14,7 @@ import io.effectivelyonce.jdbc.config.RetentionOptions;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.dialect.Dialect;
+import io.effectivelyonce.jdbc.holds.HeldRecordsTable;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.table.TableModeContext;
 import io.effectivelyonce.jdbc.table.TableValidator;
@@ -51,6 +53,14 @@ final class DatabaseValidator {
         }
         if (config.offsets().isPresent()) {
             checkTable(connection, config.offsets().get());
+        }
+        if (config.holdsKeys()) {
+            HeldRecordsTable table = dialect.heldRecordsTable().orElseThrow();
+            database.run(
+                    connection,
+                    HoldOptions.TABLE,
+                    "looking at the " + table,
+                    () -> table.problem(connection, PluginTable.Traces.NONE));
         }
         dialect.validate(database, connection);
     }

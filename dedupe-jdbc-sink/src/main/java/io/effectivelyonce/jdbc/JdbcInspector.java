@@ -10,6 +10,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
+import io.effectivelyonce.jdbc.holds.StoredHolds;
 import io.effectivelyonce.jdbc.mode.WriteMode;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
@@ -22,6 +23,7 @@ import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.HeldRecords;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.SinkInspector;
@@ -79,6 +81,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     private final OnDemandConnection database;
     private final WriteMode mode;
     private final Optional<StoredClaims> claims;
+    private final Optional<HeldRecords> holds;
 
     private JdbcInspector(Map<String, String> props, JdbcSinkConfig config) {
         super(props, new JdbcRecordConverter(config)::convertEvent, Optional.of(config.eventId()));
@@ -89,6 +92,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         Dialect dialect = Dialects.of(claiming);
         this.claims = dialect.claimsTable()
                 .map(table -> new StoredClaims(claiming, database, table, dialect.offsetsTable(), dialect::claimsOnly));
+        this.holds = dialect.heldRecordsTable().map(table -> new StoredHolds(table, database, this::eventId));
     }
 
     @Override
@@ -213,6 +217,16 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     @Override
     public Optional<DedupeTable> table() {
         return claims.map(DedupeTable.class::cast);
+    }
+
+    @Override
+    public Optional<HeldRecords> heldRecords() {
+        return holds;
+    }
+
+    @Override
+    public boolean preservesKeyOrder() {
+        return config.holdsKeys();
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Writes records to the server on its own threads, and batches, orders and retries them as that server requires.
@@ -21,6 +22,14 @@ public interface SinkWriter<E> {
      * server.
      */
     void write(List<PendingRecord<E>> entries);
+
+    /**
+     * Returns an event that stands for a record whose conversion has failed, if the writer is to reject that record in
+     * its turn. Otherwise the task rejects it at once.
+     */
+    default Optional<E> eventForInvalid(SinkRecord record, RecordException error) {
+        return Optional.empty();
+    }
 
     /** Returns the results since the last call, in any order. */
     List<WriteResult<E>> takeResults();

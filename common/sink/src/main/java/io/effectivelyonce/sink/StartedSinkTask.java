@@ -253,9 +253,9 @@ public final class StartedSinkTask<E> {
                 trace(record, Outcome.FILTERED);
             }
         } catch (RecordException error) {
-            reject(tracker.add(assignment, record, null, memory.of(record)), error);
+            rejectUnconverted(assignment, record, error, entries);
         } catch (StackOverflowError | OutOfMemoryError e) {
-            reject(tracker.add(assignment, record, null, memory.of(record)), MemoryErrorClassifier.exception(e));
+            rejectUnconverted(assignment, record, MemoryErrorClassifier.exception(e), entries);
         } catch (RuntimeException e) {
             tracker.add(assignment, record, null, 0);
             stopAt(RedactedException.taskFailure(
@@ -263,6 +263,16 @@ public final class StartedSinkTask<E> {
                             + e.getClass().getName()
                             + "); please report this. Its message is left out because it may contain values",
                     e));
+        }
+    }
+
+    private void rejectUnconverted(
+            PartitionAssignment assignment, SinkRecord record, RecordException error, List<PendingRecord<E>> entries) {
+        Optional<E> event = writer.eventForInvalid(record, error);
+        if (event.isPresent()) {
+            entries.add(tracker.add(assignment, record, event.get(), memory.of(record) + RecordMemory.ofReport(error)));
+        } else {
+            reject(tracker.add(assignment, record, null, memory.of(record)), error);
         }
     }
 
@@ -308,6 +318,9 @@ public final class StartedSinkTask<E> {
                 checkAndComplete(done.entry(), done.outcome());
             } else if (result instanceof WriteResult.Rejected<E> rejected && tracker.isPending(rejected.entry())) {
                 reject(rejected.entry(), rejected.error());
+            } else if (result instanceof WriteResult.RejectedBefore<E>) {
+                tracker.complete(result.entry());
+                LOG.trace("Record {}: still a dead letter", result.entry());
             } else if (result instanceof WriteResult.Dropped<E>) {
                 tracker.complete(result.entry());
                 LOG.trace("Record {}: dropped from memory, to be read again", result.entry());

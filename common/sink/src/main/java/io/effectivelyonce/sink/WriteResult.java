@@ -25,6 +25,9 @@ public sealed interface WriteResult<E> {
      */
     record Rejected<E>(PendingRecord<E> entry, RecordException error) implements WriteResult<E> {}
 
+    /** The record is still a dead letter from an earlier delivery, so it is neither reported nor counted again. */
+    record RejectedBefore<E>(PendingRecord<E> entry) implements WriteResult<E> {}
+
     /**
      * The record was not written, and is removed from memory. The writer must keep an earlier record of the partition
      * pending, and later report {@link ReadAgain} for that earlier record.

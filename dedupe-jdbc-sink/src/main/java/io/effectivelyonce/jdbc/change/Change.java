@@ -7,7 +7,7 @@ import io.effectivelyonce.sink.RecordException;
 import java.util.List;
 import java.util.Optional;
 
-/** What one event writes to the database. All changes of a connector have the same type. */
+/** What one event writes to the database. All valid changes of a connector have the same type. */
 public sealed interface Change {
     /** Estimates the bytes that the change's own objects take. The values in those objects belong to the record. */
     long memory();
@@ -89,6 +89,36 @@ public sealed interface Change {
                     .map(StatementRun::statement)
                     .distinct()
                     .anyMatch(statement -> OmittedColumns.omits(statement.sql(), table, column, position));
+        }
+
+        @Override
+        public Optional<RowChange> versionedRow() {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Stands for a record that couldn't be converted. It is never written, and only waits for its turn to be rejected.
+     */
+    record Invalid(RecordException error) implements Change {
+        @Override
+        public long memory() {
+            return 0;
+        }
+
+        @Override
+        public boolean isDeletion() {
+            return false;
+        }
+
+        @Override
+        public boolean hasTargetOf(Change other) {
+            return false;
+        }
+
+        @Override
+        public boolean omits(String table, String column, int position) {
+            return false;
         }
 
         @Override

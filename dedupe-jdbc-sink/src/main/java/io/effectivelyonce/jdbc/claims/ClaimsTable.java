@@ -8,14 +8,18 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventId;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The table in which the sink claims events, keyed by event id and consumer. If claims expire, a second table holds the
@@ -101,6 +105,24 @@ public abstract class ClaimsTable extends PluginTable {
     /** Returns the ids that already have a claim, each with the time of its claim if the table stores that. */
     protected abstract Map<EventId, Optional<Instant>> find(Connection connection, List<EventId> ids)
             throws SQLException;
+
+    /**
+     * Does the same for the texts of ids, and returns them in their stored form. A text that doesn't fit the table's
+     * type of id can't have a claim.
+     */
+    public Map<String, Optional<Instant>> findTexts(Connection connection, Collection<String> ids) throws SQLException {
+        Map<String, Optional<Instant>> found = new HashMap<>();
+        find(connection, ids.stream().flatMap(this::valid).toList()).forEach((id, time) -> found.put(id.text(), time));
+        return found;
+    }
+
+    Stream<EventId> valid(String id) {
+        try {
+            return Stream.of(config.type().parse(id));
+        } catch (RecordException e) {
+            return Stream.empty();
+        }
+    }
 
     /** Deletes the id's claim if it was made before this time. Returns the number of deleted rows. */
     protected abstract int forget(Connection connection, EventId id, Instant before) throws SQLException;

@@ -5,7 +5,6 @@ import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.sharing.Attempt;
-import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Evidence;
@@ -18,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Lets the CLI read, add and remove the claims of one consumer. */
@@ -89,11 +87,10 @@ public final class StoredClaims implements DedupeTable {
         if (!exists()) {
             return Map.of();
         }
-        List<EventId> valid = ids.stream().flatMap(this::valid).toList();
         Map<String, Evidence> found = new HashMap<>();
-        database.run("reading claims table " + claims.table(), connection -> table.find(connection, valid))
+        database.run("reading claims table " + claims.table(), connection -> table.findTexts(connection, ids))
                 .forEach((id, time) ->
-                        found.put(id.text(), new Evidence(Finding.APPLIED, "claimed in " + claims.table(), time)));
+                        found.put(id, new Evidence(Finding.APPLIED, "claimed in " + claims.table(), time)));
         return found;
     }
 
@@ -125,7 +122,7 @@ public final class StoredClaims implements DedupeTable {
 
     @Override
     public void removeClaim(String id, Instant appliedBefore) {
-        valid(id)
+        table.valid(id)
                 .forEach(event -> database.run(
                         "removing the claim", connection -> table.forget(connection, event, appliedBefore)));
     }
@@ -136,14 +133,5 @@ public final class StoredClaims implements DedupeTable {
             return LocalDate.MIN;
         }
         return database.run("reading the retention cutoff", table::cutoff).orElse(LocalDate.MIN);
-    }
-
-    /** An id that doesn't fit the table's id type is left out, because such an id can't have a claim. */
-    private Stream<EventId> valid(String id) {
-        try {
-            return Stream.of(claims.type().parse(id));
-        } catch (RecordException e) {
-            return Stream.empty();
-        }
     }
 }

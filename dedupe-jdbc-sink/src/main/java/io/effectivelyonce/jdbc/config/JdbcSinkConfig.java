@@ -149,6 +149,12 @@ public record JdbcSinkConfig(
         return !redrives && !purpose.isDetached();
     }
 
+    /** Returns whether this task lets a rejected record hold its key. A task of the CLI never does. */
+    public boolean holdsKeys() {
+        return !purpose.isDetached()
+                && holds.filter(HoldsConfig::preservesKeyOrder).isPresent();
+    }
+
     /** Returns whether table mode writes a row only for a higher version. */
     public boolean hasVersions() {
         return table.flatMap(TableConfig::versioning).isPresent();

@@ -8,6 +8,8 @@ import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.claims.TransactionStarter;
+import io.effectivelyonce.jdbc.holds.HeldRecordsTable;
+import io.effectivelyonce.jdbc.holds.HeldRows;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.table.TableModeContext;
@@ -23,17 +25,27 @@ public interface Dialect {
     /** Returns the connector's offsets table, or empty if offsets are not stored in the database. */
     Optional<OffsetsTable> offsetsTable();
 
+    /** Returns the table of held records, which may not exist, or empty if events are not claimed. */
+    Optional<HeldRecordsTable> heldRecordsTable();
+
     /** Returns whether this task writes to the offsets table. The CLI's task only reads it, and never creates it. */
     boolean storesOffsets();
 
-    /** Checks the claims table and the offsets table, and creates them if that is allowed. */
-    default void prepareSinkTables(Connection connection, boolean connectedBefore) throws DatabaseException {
+    /**
+     * Checks the sink's own tables, and creates them if that is allowed.
+     *
+     * @return the rows of the held records, if the task has to respect them
+     */
+    default Optional<HeldRows> prepareSinkTables(Connection connection, boolean connectedBefore)
+            throws DatabaseException {
         if (claimsTable().isPresent()) {
             claimsTable().get().prepare(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
         }
         if (storesOffsets()) {
             offsetsTable().orElseThrow().prepare(connection, connectedBefore, PluginTable.Traces.NONE);
         }
+        Optional<HeldRecordsTable> holds = heldRecordsTable();
+        return holds.isPresent() ? holds.get().forTask(connection, connectedBefore) : Optional.empty();
     }
 
     /**

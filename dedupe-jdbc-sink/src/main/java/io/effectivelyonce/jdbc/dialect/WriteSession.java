@@ -4,6 +4,7 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.change.ChangeWriter;
 import io.effectivelyonce.jdbc.claims.TransactionStarter;
+import io.effectivelyonce.jdbc.holds.HeldRows;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.offsets.WrittenOffsets;
 import java.sql.SQLException;
@@ -26,6 +27,11 @@ public interface WriteSession extends AutoCloseable {
      * accessed in the current transaction. The sink must have an offsets table.
      */
     PartitionStarts.Rows partitionStartRows();
+
+    /** Returns the rows of the held records, if the task has to respect them. */
+    default Optional<HeldRows> heldRows() {
+        return Optional.empty();
+    }
 
     /** Returns what the offsets table shows of the records that were written, if the session has such a table. */
     default Optional<WrittenOffsets> writtenOffsets() {

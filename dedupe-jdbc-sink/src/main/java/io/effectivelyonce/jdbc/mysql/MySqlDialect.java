@@ -16,6 +16,8 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.holds.HeldRecordsTable;
+import io.effectivelyonce.jdbc.holds.HeldRows;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlClaimsTable;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlOffsetsTable;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionControl;
@@ -57,6 +59,11 @@ public final class MySqlDialect implements Dialect {
         return config.claims().map(MySqlClaimsTable::new);
     }
 
+    @Override
+    public Optional<HeldRecordsTable> heldRecordsTable() {
+        return claimsTable().map(claims -> new HeldRecordsTable(config, claims));
+    }
+
     /** Returns the connector's offsets table, even to a task of the CLI, which only reads it. */
     @Override
     public Optional<OffsetsTable> offsetsTable() {
@@ -82,8 +89,9 @@ public final class MySqlDialect implements Dialect {
         if (!problems.isEmpty()) {
             throw DatabaseException.configuration(String.join("; ", problems));
         }
-        prepareSinkTables(connection, connectedBefore);
-        return new MySqlSession(config, connection, others, prepareChangeWriter(connection, others, connectedBefore));
+        Optional<HeldRows> heldRows = prepareSinkTables(connection, connectedBefore);
+        return new MySqlSession(
+                config, connection, others, prepareChangeWriter(connection, others, connectedBefore), heldRows);
     }
 
     /**

@@ -11,6 +11,7 @@ import io.effectivelyonce.jdbc.change.ChangeWriter;
 import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.JdbcSession;
+import io.effectivelyonce.jdbc.holds.HeldRows;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlOffsetsTable;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionControl;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStarter;
@@ -39,9 +40,14 @@ final class MySqlSession extends JdbcSession {
     /** When {@link #closed} was last called, which the writer does before each transaction. */
     private long lastUse = System.nanoTime();
 
-    MySqlSession(JdbcSinkConfig config, Connection connection, ConnectionFactory others, ChangeWriter changes)
+    MySqlSession(
+            JdbcSinkConfig config,
+            Connection connection,
+            ConnectionFactory others,
+            ChangeWriter changes,
+            Optional<HeldRows> heldRows)
             throws SQLException {
-        super(DatabaseKind.MYSQL, connection, config.connectorOffsets().map(MySqlOffsetsTable::new));
+        super(DatabaseKind.MYSQL, connection, config.connectorOffsets().map(MySqlOffsetsTable::new), heldRows);
         boolean callsProcedures =
                 config.statements().stream().anyMatch(each -> each.sql().verb().equals("CALL"));
         this.transactions = new MySqlTransactionControl(connection, callsProcedures);

@@ -10,6 +10,8 @@ import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.holds.HeldRecordsTable;
+import io.effectivelyonce.jdbc.holds.HeldRows;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresClaimsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
@@ -40,6 +42,11 @@ public final class PostgresDialect implements Dialect {
     }
 
     @Override
+    public Optional<HeldRecordsTable> heldRecordsTable() {
+        return claimsTable().map(claims -> new HeldRecordsTable(config, claims));
+    }
+
+    @Override
     public Optional<OffsetsTable> offsetsTable() {
         return config.connectorOffsets().map(PostgresOffsetsTable::new);
     }
@@ -53,8 +60,8 @@ public final class PostgresDialect implements Dialect {
     public WriteSession open(Connection connection, RefreshableConnectionConfig others, boolean connectedBefore)
             throws SQLException, DatabaseException {
         new PoolerDetector(others.current()).adapt(connection);
-        prepareSinkTables(connection, connectedBefore);
-        return new PostgresSession(config, connection, others, connectedBefore, offsetsTable());
+        Optional<HeldRows> heldRows = prepareSinkTables(connection, connectedBefore);
+        return new PostgresSession(config, connection, others, connectedBefore, offsetsTable(), heldRows);
     }
 
     @Override

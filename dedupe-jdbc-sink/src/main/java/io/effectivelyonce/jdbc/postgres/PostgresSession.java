@@ -17,6 +17,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.dialect.CommitLoop;
 import io.effectivelyonce.jdbc.dialect.JdbcSession;
+import io.effectivelyonce.jdbc.holds.HeldRows;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresTransactionStarter;
 import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
@@ -71,9 +72,10 @@ final class PostgresSession extends JdbcSession {
             Connection connection,
             RefreshableConnectionConfig others,
             boolean connectedBefore,
-            Optional<OffsetsTable> offsets)
+            Optional<OffsetsTable> offsets,
+            Optional<HeldRows> heldRows)
             throws SQLException, DatabaseException {
-        super(DatabaseKind.POSTGRES, connection, offsets);
+        super(DatabaseKind.POSTGRES, connection, offsets, heldRows);
         this.executor = connection.unwrap(BaseConnection.class).getQueryExecutor();
         LockTimeout lockTimeout = new LockTimeout(connection, config.givesWay());
         this.statements = PostgresStatements.describe(connection, config, lockTimeout);

@@ -19,6 +19,7 @@ public enum RepeatReason {
     EXCLUSIVE_LOCK_NEEDED("the deletion of missing rows of table %s needs another lock"),
     SLOW_CALL("the procedure of %s took so long that a handler may have hidden a lock timeout"),
     COUNTER_ROW_NEEDED("the offsets table needs a counter row"),
+    KEY_HELD_BY_OTHER_TASK("another task has held a record of the same key"),
     PARTITION_REVOKED("a partition was revoked"),
     COMMIT_CANCELLED("the COMMIT was cancelled"),
     WITHOUT_LOOP("the record is written without the loop"),

@@ -29,6 +29,11 @@ public record JdbcEvent(Optional<EventId> id, Optional<Instant> time, Change cha
         return change.errorIfRowExists().isPresent();
     }
 
+    /** Returns why the record couldn't be converted, if it only waits for its turn to be rejected. */
+    Optional<RecordException> error() {
+        return change instanceof Change.Invalid invalid ? Optional.of(invalid.error()) : Optional.empty();
+    }
+
     /** Returns the UTC day on which the event happened. */
     public Optional<LocalDate> day() {
         return time.map(at -> LocalDate.ofInstant(at, ZoneOffset.UTC));

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.writer;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.claims.ClaimsCleanerThread;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -17,8 +18,11 @@ import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.QueuedSinkWriter;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.limit.InFlightLimit;
+import io.effectivelyonce.sink.redrive.DeadLetterConverter;
 import io.effectivelyonce.sink.replay.TooOldRecordHandler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Hands records on to the threads that write them. Each thread has a queue and a connection, and writes one transaction
@@ -41,6 +46,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     private static final long BYTES_HELD = 56L << 20;
 
     private final JdbcSinkConfig config;
+    private final WriterContext context;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final Optional<ClaimsCleanerThread> cleaner;
 
@@ -82,24 +88,20 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
                 () -> cleaner.flatMap(ClaimsCleanerThread::oldestDay));
         InFlightLimit limit =
                 new InFlightLimit(config.batchSize() * config.writers(), taskMetrics, scheduler::nanoTime);
-        startThreads(
-                new WriterContext(
-                        config,
-                        scheduler,
-                        tolerance,
-                        results,
-                        offsets,
-                        limit,
-                        metrics,
-                        new GivingWayWarning(),
-                        /* hasWritten= */ new AtomicBoolean()),
-                sources,
-                taskName,
-                taskMetrics);
+        this.context = new WriterContext(
+                config,
+                scheduler,
+                tolerance,
+                results,
+                offsets,
+                limit,
+                metrics,
+                new GivingWayWarning(),
+                /* hasWritten= */ new AtomicBoolean());
+        startThreads(sources, taskName, taskMetrics);
     }
 
-    private void startThreads(
-            WriterContext context, Supplier<SessionSource> sources, String taskName, TaskMetrics taskMetrics) {
+    private void startThreads(Supplier<SessionSource> sources, String taskName, TaskMetrics taskMetrics) {
         ExplanationLog explanations = new ExplanationLog();
         AtomicBoolean connectedBefore = new AtomicBoolean();
         TooOldRecordHandler tooOld = new TooOldRecordHandler(config.tooOld(), taskMetrics);
@@ -146,6 +148,21 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             byQueue.computeIfAbsent(queue, first -> new ArrayList<>()).add(record);
         }
         byQueue.forEach(BatchQueue::add);
+    }
+
+    @Override
+    public Optional<JdbcEvent> eventForInvalid(SinkRecord record, RecordException error) {
+        return context.holdsKeyAfter(record, error)
+                ? Optional.of(new JdbcEvent(idOfInvalid(record), Optional.empty(), new Change.Invalid(error)))
+                : Optional.empty();
+    }
+
+    private Optional<EventId> idOfInvalid(SinkRecord record) {
+        try {
+            return config.eventId().select(config.redrives() ? DeadLetterConverter.original(record) : record);
+        } catch (RecordException e) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -38,7 +38,8 @@ final class NextRecordsProbe {
             boolean orOthers,
             Function<PendingRecord<JdbcEvent>, TransactionResult> dryRun) {
         List<PendingRecord<JdbcEvent>> all = following
-                .filter(record -> record.assignment().isActive())
+                .filter(record ->
+                        record.assignment().isActive() && record.event().error().isEmpty())
                 // A duplicate of the failed event would fail too, and make the table look faulty.
                 .filter(record -> record.event().id().isEmpty()
                         || !record.event().id().equals(failed.event().id()))

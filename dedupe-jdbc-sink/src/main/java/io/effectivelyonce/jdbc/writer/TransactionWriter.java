@@ -102,6 +102,37 @@ final class TransactionWriter {
         }
     }
 
+    /** Lets the holds read and change their table, in a transaction that applies no event. */
+    KeyHolds.Result writeHolds(
+            WriteSession session,
+            List<PendingRecord<JdbcEvent>> records,
+            Optional<OffsetUpdates> offsets,
+            KeyHolds holds)
+            throws DatabaseException {
+        startTiming(records);
+        boolean committing = false;
+        boolean committed = false;
+        try {
+            if (offsets.isPresent()) {
+                offsetSteps.beforeTransaction(session, records, offsets.get());
+            }
+            session.transactionStarter().begin(offsets, Attempt.ALONE);
+            if (offsets.isPresent()) {
+                verifyOffsets(session, offsets.get());
+            }
+            KeyHolds.Result result = holds.write(session.heldRows().orElseThrow(), records, offsets);
+            committing = true;
+            fenced(session, records, () -> {
+                session.commit();
+                return 0;
+            });
+            committed = true;
+            return result;
+        } finally {
+            end(session, committing, committed);
+        }
+    }
+
     private Failure classify(DatabaseException error) {
         return replacesRows ? FailurePolicy.withReplacedRows(error) : FailurePolicy.withRecords(error);
     }

@@ -4,10 +4,12 @@ import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.sink.ErrorTolerance;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.ResultQueue;
 import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Holds the objects that all writers of a task share.
@@ -25,4 +27,10 @@ record WriterContext(
         InFlightLimit limit,
         WriterMetrics metrics,
         GivingWayWarning givingWay,
-        AtomicBoolean hasWritten) {}
+        AtomicBoolean hasWritten) {
+
+    /** Returns whether a record with this error becomes a dead letter that holds its key. */
+    boolean holdsKeyAfter(SinkRecord record, RecordException error) {
+        return config.holdsKeys() && record.key() != null && !tolerance.stopsAt(error);
+    }
+}

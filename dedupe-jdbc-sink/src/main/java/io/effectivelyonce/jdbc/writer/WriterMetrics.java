@@ -19,7 +19,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Records the metrics of a task's writers. */
@@ -59,6 +61,13 @@ public final class WriterMetrics {
             "The beginning of the UTC day of the oldest partition of the claims, in milliseconds since 1970; 0 without"
                     + " partitions.");
 
+    private static final Metric HELD = Metric.of(
+            "held-records",
+            "Dead letters of the whole consumer name that hold their key with preserve.key.order=true. A repair shows"
+                    + " within 30 seconds.");
+    private static final Metric OLDEST_HOLD = Metric.of(
+            "oldest-hold-age-ms", "Milliseconds since the oldest of the held records was held; 0 if there is none.");
+
     /** Lists the metrics that this sink has in addition to the metrics of all sinks. */
     static final List<Metric> METRICS = BatchMetrics.and(
             RETRIES,
@@ -69,7 +78,9 @@ public final class WriterMetrics {
             EVENT_TO_COMMIT_AVG,
             EVENT_TO_COMMIT_MAX,
             HORIZON,
-            OLDEST_DAY);
+            OLDEST_DAY,
+            HELD,
+            OLDEST_HOLD);
 
     private final BatchMetrics batches;
     private final LongAdder deadlocks = new LongAdder();
@@ -78,6 +89,11 @@ public final class WriterMetrics {
     private final WindowedStat eventToCommit = new WindowedStat();
     private final TaggedCounter retries;
     private final TaskMetrics metrics;
+
+    /** These two lists have a value of each writer. All writers read the same table, so the highest value counts. */
+    private final List<LongSupplier> heldRecords = new CopyOnWriteArrayList<>();
+
+    private final List<LongSupplier> holdAges = new CopyOnWriteArrayList<>();
 
     public WriterMetrics(TaskMetrics metrics) {
         this.metrics = metrics;
@@ -89,6 +105,17 @@ public final class WriterMetrics {
 
         metrics.register(EVENT_TO_COMMIT_AVG, eventToCommit::average);
         metrics.register(EVENT_TO_COMMIT_MAX, eventToCommit::max);
+        metrics.register(HELD, () -> highest(heldRecords));
+        metrics.register(OLDEST_HOLD, () -> highest(holdAges));
+    }
+
+    private static long highest(List<LongSupplier> values) {
+        return values.stream().mapToLong(LongSupplier::getAsLong).max().orElse(0);
+    }
+
+    void addHolds(LongSupplier count, LongSupplier oldestAgeMillis) {
+        heldRecords.add(count);
+        holdAges.add(oldestAgeMillis);
     }
 
     /** Registers the metrics for the retention cutoff and for the oldest day that still has claims. */

@@ -17,6 +17,7 @@ import io.effectivelyonce.jdbc.guarantees.crashes.AbstractRandomEventsIT;
 import io.effectivelyonce.jdbc.guarantees.crashes.AbstractRandomRowsIT;
 import io.effectivelyonce.jdbc.guarantees.errors.AbstractExpectedRowsIT;
 import io.effectivelyonce.jdbc.guarantees.errors.AbstractExtremeValuesIT;
+import io.effectivelyonce.jdbc.guarantees.errors.AbstractKeyOrderIT;
 import io.effectivelyonce.jdbc.guarantees.errors.AbstractPoisonIT;
 import io.effectivelyonce.jdbc.guarantees.errors.AbstractUnlistedErrorsIT;
 import io.effectivelyonce.jdbc.guarantees.statements.AbstractGeneratedIdsIT;
@@ -94,6 +95,13 @@ abstract class AbstractGuaranteesIT {
     @Nested
     class TableFiles extends AbstractTableFilesIT {
         TableFiles() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class KeyOrder extends AbstractKeyOrderIT {
+        KeyOrder() {
             super(server());
         }
     }

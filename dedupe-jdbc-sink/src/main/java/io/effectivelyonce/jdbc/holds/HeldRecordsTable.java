@@ -1,0 +1,114 @@
+package io.effectivelyonce.jdbc.holds;
+
+import io.effectivelyonce.database.DatabaseCheck.Check;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.PluginTable;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.claims.ClaimsTable;
+import io.effectivelyonce.jdbc.config.DedupeOptions;
+import io.effectivelyonce.jdbc.config.HoldsConfig;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.sink.config.TaskPurpose;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/** Defines and checks the table of held records, whose rows {@link HeldRow} describes. */
+public final class HeldRecordsTable extends PluginTable {
+    private static final String KEY = "consumer, topic, key_hash, key_position";
+
+    /** This index finds the row of a record that is read again. */
+    private static final String BY_OFFSET = "consumer, topic, key_hash, record_offset, key_position";
+
+    private final JdbcSinkConfig config;
+    private final ClaimsTable claims;
+
+    /** The configuration must have claims. */
+    public HeldRecordsTable(JdbcSinkConfig config, ClaimsTable claims) {
+        super(
+                config.connection().database(),
+                "table of held records",
+                config.holds().map(HoldsConfig::table).orElseThrow(),
+                unless(config.claims().orElseThrow().create(), DedupeOptions.CREATE));
+        this.config = config;
+        this.claims = claims;
+    }
+
+    private boolean isMySql() {
+        return database.kind() == DatabaseKind.MYSQL;
+    }
+
+    private List<String> columns() {
+        return List.of(
+                isMySql() ? "consumer varbinary(255)" : "consumer text",
+                isMySql() ? "topic varbinary(249)" : "topic text",
+                "key_hash bigint",
+                "key_position bigint",
+                isMySql() ? "record_partition int" : "record_partition integer",
+                "record_offset bigint",
+                isMySql() ? "event_id varbinary(1024)" : "event_id text",
+                isMySql() ? "state varbinary(8)" : "state text",
+                isMySql() ? "reported tinyint" : "reported boolean",
+                "held_at_ms bigint");
+    }
+
+    @Override
+    protected List<String> definitions() {
+        List<String> columns = columns().stream()
+                .map(column -> column.startsWith("event_id") ? column : column + " NOT NULL")
+                .toList();
+        return List.of("CREATE TABLE IF NOT EXISTS " + name.sql() + " (" + String.join(", ", columns)
+                + ", PRIMARY KEY (" + KEY + "), "
+                + (isMySql() ? "KEY (" + BY_OFFSET + ")) ENGINE=InnoDB" : "UNIQUE (" + BY_OFFSET + "))"));
+    }
+
+    private Optional<String> layoutProblem(Connection connection) throws SQLException {
+        return layoutProblem(connection, name, columns(), KEY.split(", ", -1));
+    }
+
+    @Override
+    protected Optional<String> defect(Connection connection) throws SQLException {
+        return Check.first(
+                () -> layoutProblem(connection).map(this::unlikeDefinition),
+                () -> unreliability(connection, name, "INSERT", "UPDATE").map(this::unlikeDefinition),
+                () -> privilegeProblem(connection, name, "INSERT", "SELECT", "UPDATE", "DELETE"));
+    }
+
+    @Override
+    protected String loss() {
+        return "has disappeared since this task used it: with an empty table, later records would overtake the dead"
+                + " letters of their keys. Restore the table under this name";
+    }
+
+    /**
+     * Returns the rows that a task has to respect, and checks or creates the table if the task adds rows. A repair gets
+     * none, because the CLI has chosen the order of its records. This method must be called outside of transactions.
+     *
+     * @param connectedBefore whether this task has opened a session before
+     */
+    public Optional<HeldRows> forTask(Connection connection, boolean connectedBefore) throws DatabaseException {
+        if (config.holdsKeys()) {
+            prepare(connection, connectedBefore, Traces.NONE);
+            return Optional.of(rows(connection));
+        }
+        try {
+            boolean keepsOrder = config.purpose() == TaskPurpose.CONNECTOR || config.purpose() == TaskPurpose.SKIP;
+            return keepsOrder && isReadable(connection) ? Optional.of(rows(connection)) : Optional.empty();
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord(database.kind(), "looking at " + this, e);
+        }
+    }
+
+    /** A table that this role may not read, or that has other columns, belongs to somebody else. */
+    boolean isReadable(Connection connection) throws SQLException {
+        return exists(connection)
+                && database.isGranted(connection, name, "SELECT")
+                && layoutProblem(connection).isEmpty();
+    }
+
+    HeldRows rows(Connection connection) {
+        return new SqlHeldRows(connection, name, config.claims().orElseThrow().consumer(), claims);
+    }
+}

@@ -1,0 +1,283 @@
+package io.effectivelyonce.jdbc.writer;
+
+import io.effectivelyonce.jdbc.config.HoldOptions;
+import io.effectivelyonce.jdbc.holds.HeldRow;
+import io.effectivelyonce.jdbc.holds.HeldRow.State;
+import io.effectivelyonce.jdbc.holds.HeldRows;
+import io.effectivelyonce.jdbc.holds.HeldRows.Lookup;
+import io.effectivelyonce.jdbc.holds.KeyRows;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.event.EventId;
+import io.effectivelyonce.sink.inspect.HeldKey;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides, in one transaction, what becomes of the records whose keys are held or about to be held. {@link #decide} has
+ * the whole rule. Nothing is final before the transaction has committed.
+ *
+ * <p>The decisions assume that each record which may be written will be written. So the writer must ask again after a
+ * failure.
+ */
+final class HoldDecisions {
+    /** Followers are counted under this reason. */
+    private static final String REASON = "held";
+
+    /**
+     * A record that needs a decision.
+     *
+     * @param error why the record is rejected, if its conversion or its write has failed
+     */
+    record Candidate(PendingRecord<JdbcEvent> record, HeldKey key, Optional<RecordException> error) {
+        Optional<String> id() {
+            return record.event().id().map(EventId::text);
+        }
+
+        int partition() {
+            return record.assignment().partition().partition();
+        }
+    }
+
+    /** A follower whose dead letter is about to be sent. */
+    record Follower(PendingRecord<JdbcEvent> record, HeldRow row) {}
+
+    private final HeldRows table;
+    private final WriterContext context;
+    private final int limit;
+    private final int heldBefore;
+    private final Map<HeldKey, KeyRows> keys;
+    private final Set<String> claimed;
+
+    /** The keys that have no row which holds them, neither a stored one nor a new one. */
+    private final Set<HeldKey> freeKeys = new HashSet<>();
+
+    /** The keys that have a record which is still to be written. */
+    private final Set<HeldKey> beingWritten = new HashSet<>();
+
+    private final List<PendingRecord<JdbcEvent>> toWrite = new ArrayList<>();
+    private final List<WriteResult<JdbcEvent>> rejections = new ArrayList<>();
+    private final List<HeldRow> added = new ArrayList<>();
+    private final List<Follower> followers = new ArrayList<>();
+    private List<PendingRecord<JdbcEvent>> undecided = List.of();
+    private boolean hasReachedLimit;
+
+    private HoldDecisions(HeldRows table, List<Candidate> candidates, WriterContext context, int heldBefore)
+            throws SQLException {
+        this.table = table;
+        this.context = context;
+        this.limit = context.config().holds().orElseThrow().limit();
+        this.heldBefore = heldBefore;
+        this.keys = KeyRows.read(table, lookups(candidates));
+        this.claimed = table.claimed(
+                candidates.stream().flatMap(each -> each.id().stream()).toList());
+        keys.keySet().stream().filter(key -> keys.get(key).first().isEmpty()).forEach(freeKeys::add);
+    }
+
+    /**
+     * Decides for the leading records of a part, and for at least one.
+     *
+     * @param candidates those of the records that need a decision. All others are written.
+     * @param heldBefore how many records the consumer holds
+     */
+    static HoldDecisions make(
+            HeldRows table,
+            List<PendingRecord<JdbcEvent>> part,
+            List<Candidate> candidates,
+            WriterContext context,
+            int heldBefore)
+            throws SQLException {
+        HoldDecisions decisions = new HoldDecisions(table, candidates, context, heldBefore);
+        Map<PendingRecord<JdbcEvent>, Candidate> byRecord =
+                candidates.stream().collect(Collectors.toMap(Candidate::record, candidate -> candidate));
+        for (int i = 0; i < part.size(); i++) {
+            Candidate candidate = byRecord.get(part.get(i));
+            if (candidate == null) {
+                decisions.toWrite.add(part.get(i));
+            } else if (!decisions.decide(candidate)) {
+                decisions.undecided = part.subList(i, part.size());
+                break;
+            }
+        }
+        return decisions;
+    }
+
+    /** Returns the records that the writer writes next. */
+    List<PendingRecord<JdbcEvent>> toWrite() {
+        return toWrite;
+    }
+
+    /** Returns the records after those, for which the writer has to ask again. */
+    List<PendingRecord<JdbcEvent>> undecided() {
+        return undecided;
+    }
+
+    List<WriteResult<JdbcEvent>> rejections() {
+        return rejections;
+    }
+
+    /** Returns the new rows, which the caller inserts. */
+    List<HeldRow> added() {
+        return added;
+    }
+
+    List<Follower> followers() {
+        return followers;
+    }
+
+    Set<HeldKey> freeKeys() {
+        return freeKeys;
+    }
+
+    boolean hasReachedLimit() {
+        return hasReachedLimit;
+    }
+
+    /** Each record can release a row of its key, so one more row is needed to see whether the key stays held. */
+    private static List<Lookup> lookups(List<Candidate> candidates) {
+        Map<HeldKey, LongSummaryStatistics> offsets = candidates.stream()
+                .collect(Collectors.groupingBy(
+                        Candidate::key,
+                        LinkedHashMap::new,
+                        Collectors.summarizingLong(each -> each.record().offset())));
+        List<Lookup> lookups = new ArrayList<>();
+        offsets.forEach((key, range) ->
+                lookups.add(new Lookup(key, (int) range.getCount() + 1, range.getMin(), range.getMax())));
+        return lookups;
+    }
+
+    /**
+     * Decides for the next record.
+     *
+     * @return false if the decision has to wait until the earlier records are written, or if the task stops here
+     */
+    private boolean decide(Candidate candidate) throws SQLException {
+        KeyRows key = keys.get(candidate.key());
+        Optional<HeldRow> own = ownRow(candidate, key);
+        boolean holdsNothing = candidate.id().filter(claimed::contains).isPresent()
+                || own.filter(row -> !row.isOpen()).isPresent();
+        if (holdsNothing) {
+            candidate.error().ifPresentOrElse(error -> reject(candidate, error), () -> toWrite.add(candidate.record()));
+            return true;
+        }
+        Optional<HeldRow> first = key.first();
+        if (first.isEmpty() && key.mayHaveMore()) {
+            return false;
+        }
+        boolean isInTurn = first.isEmpty()
+                || first.equals(own)
+                || candidate
+                        .id()
+                        .filter(id -> first.get().eventId().equals(Optional.of(id)) || key.isAssumedClaimed(id))
+                        .isPresent();
+        if (isInTurn && candidate.error().isEmpty()) {
+            write(candidate, key, own);
+            return true;
+        }
+        // An earlier record of the key may still be rejected, and its row must then come first.
+        if (beingWritten.contains(candidate.key())) {
+            return false;
+        }
+        return isInTurn ? holdAsHead(candidate, key, own) : holdAsFollower(candidate, key, own, first.get());
+    }
+
+    /** A row with the record's offset but another id is from another topic of the same name. */
+    private static Optional<HeldRow> ownRow(Candidate candidate, KeyRows key) {
+        return key.at(candidate.partition(), candidate.record().offset()).stream()
+                .filter(row -> row.eventId().isEmpty() || row.eventId().equals(candidate.id()))
+                .findFirst();
+    }
+
+    private void write(Candidate candidate, KeyRows key, Optional<HeldRow> own) throws SQLException {
+        toWrite.add(candidate.record());
+        beingWritten.add(candidate.key());
+        candidate.id().ifPresent(key::assumeClaimed);
+        if (own.isPresent() && !own.get().eventId().equals(candidate.id())) {
+            // The record has got an id through a change of the connector, and its claim must release the row.
+            table.setEventId(own.get(), candidate.id().orElseThrow());
+        }
+    }
+
+    private boolean holdAsHead(Candidate candidate, KeyRows key, Optional<HeldRow> own) throws SQLException {
+        RecordException error = candidate.error().orElseThrow();
+        if (own.isPresent()) {
+            table.setState(own.get(), State.REJECTED);
+        } else if (isFull()) {
+            return stopAtLimit(candidate);
+        } else {
+            add(candidate, key, State.REJECTED);
+        }
+        reject(candidate, error);
+        return true;
+    }
+
+    private boolean holdAsFollower(Candidate candidate, KeyRows key, Optional<HeldRow> own, HeldRow first) {
+        RecordException error = candidate
+                .record()
+                .event()
+                .named(new RecordException(RecordException.FOLLOWS + first.coordinates() + " ("
+                                + HoldOptions.PRESERVE_KEY_ORDER + "=true); re-drive or dismiss that record")
+                        .withReason(REASON));
+        if (!context.config().holdsKeys()) {
+            reject(candidate, error);
+        } else if (own.filter(HeldRow::reported).isPresent()) {
+            rejections.add(new WriteResult.RejectedBefore<>(candidate.record()));
+        } else if (context.tolerance().stopsAt(error)) {
+            return stopAt(candidate, error);
+        } else if (own.isEmpty() && isFull()) {
+            return stopAtLimit(candidate);
+        } else {
+            followers.add(new Follower(candidate.record(), own.orElseGet(() -> add(candidate, key, State.WAITING))));
+            reject(candidate, error);
+        }
+        return true;
+    }
+
+    private boolean isFull() {
+        return heldBefore + added.size() >= limit;
+    }
+
+    private HeldRow add(Candidate candidate, KeyRows key, State state) {
+        HeldRow row = key.add(
+                candidate.partition(),
+                candidate.record().offset(),
+                candidate.id(),
+                state,
+                context.scheduler().millis());
+        added.add(row);
+        freeKeys.remove(candidate.key());
+        return row;
+    }
+
+    private void reject(Candidate candidate, RecordException error) {
+        rejections.add(new WriteResult.Rejected<>(candidate.record(), error));
+    }
+
+    private boolean stopAtLimit(Candidate candidate) {
+        hasReachedLimit = true;
+        return stopAt(
+                candidate,
+                new RecordException(
+                        RecordException.Reaction.FAIL,
+                        "the record would be held, but " + limit + " records are held already, which is the limit of "
+                                + HoldOptions.LIMIT + "; re-drive or dismiss their dead letters, or raise that option,"
+                                + " and restart the task"));
+    }
+
+    /** The task stops at a record only when all earlier records are written, and no later record is decided. */
+    private boolean stopAt(Candidate candidate, RecordException error) {
+        if (toWrite.isEmpty()) {
+            reject(candidate, error);
+        }
+        return false;
+    }
+}
