@@ -38,9 +38,11 @@ class AdviceIT extends AbstractOffsetsIT {
     @Test
     void listsStepsBeforeUpgrade() throws Exception {
         jdbcSink();
-        config.keySet().removeAll(List.of("consumer.override.isolation.level", "dedupe.consumer"));
+        useQueue();
         set("statements.pay.sql=update NAME set amount = :amount", "statements.pay.when.in=Paid");
         set("connection.url=" + stack.database.jdbcUrl().replace("127.0.0.1", "0.0.0.0"));
+        config.keySet()
+                .removeAll(List.of("consumer.override.isolation.level", "dedupe.consumer", "preserve.key.order"));
         pay(1);
 
         JsonNode found = run("preview --upgrade --json " + configFile())
@@ -49,7 +51,7 @@ class AdviceIT extends AbstractOffsetsIT {
                 .path("connectors")
                 .path(name);
 
-        assertThat(found.path("refused")).hasSize(3);
+        assertThat(found.path("refused")).hasSize(4);
         assertThat(found.path("remaining")).singleElement().asString().contains(name + ":0:0", "type");
         found.path("add")
                 .properties()
@@ -57,6 +59,7 @@ class AdviceIT extends AbstractOffsetsIT {
         assertThat(config)
                 .containsEntry("consumer.override.isolation.level", "read_committed")
                 .containsEntry("dedupe.consumer", name)
+                .containsEntry("preserve.key.order", "false")
                 .containsEntry("statements.pay.rows", "any");
         assertThat(config.get("connection.url")).endsWith("?sslmode=prefer");
         config.remove("statements.pay.when.in");
