@@ -123,6 +123,17 @@ groups:
           summary: '{{ $labels.connector }} rejected records'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadletters
 
+      - alert: KeyHeldTooLong
+        # Set how long the events of one key may wait for a repair; here an hour.
+        expr: |
+          max by (connector) (kafka_connect_plugins_oldest_hold_age_ms
+            or last_over_time(kafka_connect_plugins_oldest_hold_age_ms[3m]) unless on (instance) up == 1) / 1000 > 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.connector }} has held back the events of a key for {{ $value | humanizeDuration }}'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#keyheldtoolong
+
       - alert: UnknownRequests
         expr: |
           sum by (connector, choice) (increase(kafka_connect_plugins_unknown_total[10m])) > 0

@@ -254,6 +254,12 @@ cases:
     series:
       kafka_connect_plugins_oldest_unpublished_age_ms{connector="backlog", task="0"}: [40, 70000]
 
+  - name: a key stays held
+    alert: {alertname: KeyHeldTooLong, severity: warning, connector: ledger}
+    minutes: 5
+    series:
+      kafka_connect_plugins_oldest_hold_age_ms{connector="ledger", task="0"}: [60000, 3700000]
+
   - name: a rebalance doesn't end
     alert: {alertname: ConnectRebalancing, severity: warning, job: connect, instance: worker}
     minutes: 5

@@ -59,3 +59,18 @@ tests:
       - {series: 'kafka_connect_plugins_claims_oldest_ms{connector="c", task="0"}', values: '0x80'}
     alert_rule_test:
       - {eval_time: 51h, alertname: ExpiredClaimsStay, exp_alerts: []}
+
+  - name: a key that is repaired in its third hour
+    interval: 1h
+    input_series:
+      - {series: 'kafka_connect_plugins_oldest_hold_age_ms{connector="c", task="0"}', values: '1800000 5400000 9000000 0'}
+    alert_rule_test:
+      - {eval_time: 0h, alertname: KeyHeldTooLong, exp_alerts: []}
+      - eval_time: 2h
+        alertname: KeyHeldTooLong
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: c}
+            exp_annotations:
+              summary: "c has held back the events of a key for 2h 30m 0s"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#keyheldtoolong
+      - {eval_time: 3h, alertname: KeyHeldTooLong, exp_alerts: []}

@@ -80,6 +80,7 @@ final class MonitoringFiles {
                 .replace("168 * 3600000", "20000")
                 // A busy machine doesn't manage twenty rebalances in the minute that counts as an hour.
                 .replace("rebalances_total[1h]) > 20", "rebalances_total[1h]) > 2")
+                .replace("/ 1000 > 3600", "/ 1000 > 10")
                 .replace("> 1073741824", "> " + SLOT_LIMIT)
                 .replace("_seconds_ago > 30", "_seconds_ago > 10"));
         return spans.replaceAll(

@@ -154,6 +154,7 @@ class MonitoringIT {
         for (FailureScenarios each : troubles) {
             expected.add(new Raised("ConnectTaskFailed", each.name("broken")));
             expected.add(new Raised("DeadLetters", each.name("troubled")));
+            expected.add(new Raised("KeyHeldTooLong", each.name("troubled")));
             expected.add(new Raised("DuplicatesJump", each.name("troubled")));
             expected.add(new Raised("UnknownRequests", each.name("doubtful")));
             expected.add(new Raised("NearlyEverythingStale", each.name("frozen")));
