@@ -18,6 +18,22 @@ create table processed_offsets (
     primary key (consumer, topic, partition)
 );
 
+-- The dead letters of sink-business, each of which holds back the later events of its order until it is repaired.
+create table held_records (
+    consumer         text not null,
+    topic            text not null,
+    key_hash         bigint not null,
+    key_position     bigint not null,
+    record_partition int not null,
+    record_offset    bigint not null,
+    event_id         text,
+    state            text not null,
+    reported         boolean not null,
+    held_at_ms       bigint not null,
+    primary key (consumer, topic, key_hash, key_position),
+    unique (consumer, topic, key_hash, record_offset, key_position)
+);
+
 -- The last version of each row that sink-tables has deleted, so that an older change can't restore it.
 create table deleted_rows (
     table_name text not null,

@@ -27,7 +27,7 @@ class GuaranteesPageTest {
                 .map(each -> each.group(1))
                 .toList();
 
-        assertThat(guarantees).hasSize(11);
+        assertThat(guarantees).hasSize(12);
         for (String guarantee : guarantees) {
             Stream<String> rows = page.lines().filter(line -> line.startsWith("| " + guarantee + " | "));
             assertThat(rows)

@@ -162,7 +162,7 @@ final class Scenarios {
     }
 
     private static void switchOver(Trial trial) {
-        trial.config.putAll(Map.of("dedupe.mode", "none", "offsets.mode", "none"));
+        trial.config.putAll(Map.of("dedupe.mode", "none", "offsets.mode", "none", "preserve.key.order", "false"));
         deliver(trial);
         trial.sink.restartWith(Map.of("dedupe.mode", "table", "offsets.mode", trial.isControl ? "none" : "table"));
         trial.publish(EVENTS);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,8 @@ class ControlsIT {
     static void runAllSinks(Pipeline pipeline) throws SQLException, IOException {
         controls = new Controls(pipeline);
         controls.shippedTables("shipped", config -> {});
-        controls.shippedTables("no-claims", config -> config.put("dedupe.mode", "none"));
+        controls.shippedTables(
+                "no-claims", config -> config.putAll(Map.of("dedupe.mode", "none", "preserve.key.order", "false")));
         for (Defect defect : Defect.values()) {
             controls.tables(defect);
         }

@@ -258,6 +258,7 @@ abstract class AbstractOutboxProceduresIT {
                         "pk.fields", "id",
                         "fields.whitelist", "label",
                         "dedupe.mode", "none",
+                        "preserve.key.order", "false",
                         "version.from", "offset",
                         "version.column", "version"));
         awaitStreaming();

@@ -202,8 +202,10 @@ class BadInputIT {
         return "{\"orderId\": \"%s\", \"customer\": \"ann\", \"totalCents\": 5, \"lines\": []}".formatted(order(order));
     }
 
+    /** Each record has a key of its own, because the sample holds the key of a rejected record. */
     private void send(String value, String type, String eventId) throws ExecutionException, InterruptedException {
-        ProducerRecord<String, String> record = new ProducerRecord<>(name, 0, "key", value);
+        ProducerRecord<String, String> record =
+                new ProducerRecord<>(name, 0, UUID.randomUUID().toString(), value);
         add(record.headers(), "eventType", type);
         add(record.headers(), "id", eventId);
         producer.send(record).get();

@@ -57,8 +57,9 @@ class RedriveIT {
                         .get();
             }
             register(TOPIC, TOPIC, Map.of());
-            await().atMost(LIMIT).until(() -> watch.count(QUEUE) > 0);
-            awaitPayments("p50", "p60");
+            // The sample holds the key, so the third payment waits in the queue behind the second.
+            await().atMost(LIMIT).until(() -> watch.count(QUEUE) > 1);
+            awaitPayments("p50");
             pipeline.business().run("alter table " + TOPIC + " drop constraint repaired_later");
 
             register(QUEUE, QUEUE, Map.of("redrive.dead.letters", "true"));

@@ -68,6 +68,11 @@ final class GoLivePipeline implements AutoCloseable {
         return options(0, sink);
     }
 
+    /** Returns the option that the page gives a JDBC sink with statements. */
+    static Map<String, String> keyOrder() throws IOException {
+        return options(1, "");
+    }
+
     private static Map<String, String> options(int block, String sink) throws IOException {
         String options = PageConfig.blocks(PAGE, "json").get(block).replace("NAME", sink);
         return JSON.readValue("{" + options + "}", new TypeReference<Map<String, String>>() {});
@@ -86,7 +91,8 @@ final class GoLivePipeline implements AutoCloseable {
         migrate();
         Map<String, String> billing = PageConfig.of(STATEMENTS).get(0).options();
         billing.putAll(Map.of("connection.user", "connect", "connection.password", "secret"));
-        billing.putAll(options(1, sinks.get(0)));
+        billing.putAll(keyOrder());
+        billing.putAll(options(2, sinks.get(0)));
         Map<String, String> search =
                 PageConfig.of("guides/elasticsearch.md").get(0).options();
         search.put("index.name.format", name);
@@ -102,7 +108,7 @@ final class GoLivePipeline implements AutoCloseable {
                 create role connect login password 'secret';
                 grant insert on invoices to connect;
                 grant select, update on stock to connect;""");
-        for (String file : List.of("claims.sql", "offsets.sql")) {
+        for (String file : List.of("claims.sql", "offsets.sql", "held-records.sql")) {
             Path tables = CHECKOUT.configs().resolve("tables/postgresql");
             sql("billing", Files.readString(tables.resolve(file)).replace("-- grant", "grant"));
         }

@@ -100,7 +100,7 @@ final class MySqlGuidePipeline implements AutoCloseable {
     }
 
     void goLive() throws IOException {
-        for (String file : List.of("outbox-source.sql", "claims.sql", "offsets.sql")) {
+        for (String file : List.of("outbox-source.sql", "claims.sql", "offsets.sql", "held-records.sql")) {
             String tables = CHECKOUT.text("tables/mysql/" + file).replace("-- grant", "grant");
             shell.paste("mariadb " + name + " <<'END'\n" + tables + "END");
         }

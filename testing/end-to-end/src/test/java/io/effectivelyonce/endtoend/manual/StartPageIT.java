@@ -156,7 +156,7 @@ class StartPageIT {
     /** Gives the README's sink a queue, sends this payment with an invalid amount, and types the README's repair. */
     private static void repair(String payment) throws IOException, InterruptedException {
         Map<String, String> queue = GoLivePipeline.sinkOptions("readme-payments");
-        queue.put("preserve.key.order", "false");
+        queue.putAll(GoLivePipeline.keyOrder());
         String options = new ObjectMapper().writeValueAsString(queue);
         typed("curl -f -X PATCH -H 'Content-Type: application/json' --data '" + options
                 + "' $CONNECT/connectors/payments/config");
