@@ -273,7 +273,7 @@ groups:
         expr: max by (connector) (effectively_once:needs_attention{kind="queue"})
         labels: {severity: warning}
         annotations:
-          summary: 'The queue of {{ $labels.connector }} has lost dead letters, or will lose open ones'
+          summary: 'The queue of {{ $labels.connector }} has lost dead letters, or can lose them'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadlettersexpire
 
       - alert: OffsetsExpired

@@ -121,7 +121,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: "The queue of c has lost dead letters, or will lose open ones"
+              summary: "The queue of c has lost dead letters, or can lose them"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadlettersexpire
 
   - name: dead letters that stay open

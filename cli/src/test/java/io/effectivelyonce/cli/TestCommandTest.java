@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.effectivelyonce.http.HttpInspector;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.TestTarget;
 import java.io.IOException;
@@ -68,6 +69,25 @@ class TestCommandTest {
 
         String request = "/orders/order-1 a1 null {\"amount\":42.50}";
         assertThat(requests).containsExactly(request, request);
+    }
+
+    @Test
+    void keepsOnlyHeadersAndParametersFromRecord() {
+        Map<String, String> configured = Map.of(
+                "http.api.url", "https://shop/${header.path?}?key=secret&order=${key}&token=${env:A&B}",
+                "reconcile.url", "https://shop/${key}?key=secret",
+                "headers", "X-Key:secret|X-Tenant:${value.tenant}|X-Token:${env:TOKEN}|Content-Type:text/xml",
+                "sensitive.headers", "X-Other:secret",
+                "http.headers.authorization", "Bearer secret");
+        TestTarget target = new TestTarget("http://test", Optional.empty(), Optional.empty(), Optional.empty());
+
+        Map<String, String> redirected = new HttpInspector.Provider().redirect(configured, target);
+
+        assertThat(redirected)
+                .containsEntry("http.api.url", "http://test/${header.path?}?order=${key}")
+                .containsEntry("reconcile.url", "http://test/${key}")
+                .containsEntry("headers", "X-Tenant:${value.tenant}|Content-Type:text/xml");
+        assertThat(redirected.values()).noneMatch(value -> value.contains("secret"));
     }
 
     @Test
@@ -253,7 +273,8 @@ class TestCommandTest {
                 idempotency.key.header=Idempotency-Key
                 key.window.ms=86400000
                 behavior.on.too.old=apply
-                http.api.url=${env:SERVICE_URL}/orders/${key}
+                http.api.url=${env:SERVICE_URL}/orders/${key}?key=secret
+                headers=X-Key:${env:SERVICE_KEY}
                 auth.type=BEARER
                 bearer.token=${env:SERVICE_KEY}
                 """);

@@ -11,6 +11,7 @@ import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
 import io.effectivelyonce.http.config.RequestOptions;
 import io.effectivelyonce.http.config.TableOptions;
+import io.effectivelyonce.http.config.TestRequests;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.RequestConverter;
 import io.effectivelyonce.sink.config.TaskPurpose;
@@ -82,8 +83,10 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
                         option,
                         (name, url) -> url.isBlank()
                                 ? url
-                                : ORIGIN.matcher(url.strip()).replaceFirst(origin));
+                                : ORIGIN.matcher(TestRequests.withoutFixedParameters(url.strip()))
+                                        .replaceFirst(origin));
             }
+            TestRequests.removeFixedHeaders(props);
             return props;
         }
     }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.deadletters.DeadLetterPages;
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
@@ -13,7 +14,6 @@ import io.effectivelyonce.cli.output.ReportTable;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.DeadLetterRetention;
-import io.effectivelyonce.cli.status.Notice;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,10 +81,8 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
                 report.message("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
                         + evidence.decisions().readError().get() + ".");
             }
-            // Without open dead letters, the notice is urgent only if Kafka has already removed dead letters.
-            Optional<Notice> removed = DeadLetterRetention.of(sink, /* hasOpenDeadLetters= */ false)
-                    .filter(Notice::urgent);
-            removed.ifPresent(notice -> report.message(notice.text() + "."));
+            Optional<String> removed = DeadLetterRetention.removed(sink, DeadLetterQueue.ranges(sink));
+            removed.ifPresent(text -> report.message(text + "."));
             known &= removed.isEmpty() && evidence.queue().withoutHeaders() == 0;
         }
         List<Open> all = bySink.values().stream().flatMap(List::stream).toList();

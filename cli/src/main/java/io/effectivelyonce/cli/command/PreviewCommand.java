@@ -93,7 +93,7 @@ final class PreviewCommand extends AbstractCommand {
             report.json("shared", String.join(". ", review.shared()));
         }
         try {
-            return preview(sink, report);
+            return ExitCodes.okIf(preview(sink, report) && review.isHarmless());
         } finally {
             // These findings also hold if no record can be previewed.
             review.changed().ifPresent(lines -> report.lines("changed", lines));
@@ -142,8 +142,8 @@ final class PreviewCommand extends AbstractCommand {
                 check.remaining());
     }
 
-    /** Prints each result as soon as it is known, because the next question can fail. */
-    private int preview(Sink sink, Report report) {
+    /** Returns whether all is valid. Each result is printed at once, because the next question can fail. */
+    private boolean preview(Sink sink, Report report) {
         List<String> refused = sink.connector().isFromFile() ? RefusedOptions.of(sink) : List.of();
         report.sentences("refused", refused);
         if (!refused.isEmpty() && CommandException.fails(sink::inspector)) {
@@ -162,7 +162,7 @@ final class PreviewCommand extends AbstractCommand {
         report.field("id", sink.records().id(record));
         RecordPreview preview = RecordPreview.of(sink, record);
         print(preview, List.of(record.headers().toArray()), report);
-        return ExitCodes.okIf(refused.isEmpty() && !colliding.urgent() && preview.outcome() != Outcome.INVALID);
+        return refused.isEmpty() && !colliding.urgent() && preview.outcome() != Outcome.INVALID;
     }
 
     /** Leaves out the findings that validation has already named. */

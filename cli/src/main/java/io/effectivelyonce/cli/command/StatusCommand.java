@@ -9,6 +9,7 @@ import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.status.ConnectorStatus;
 import io.effectivelyonce.cli.status.PrometheusText;
 import io.effectivelyonce.cli.status.StatusQuery;
+import io.effectivelyonce.cli.verify.CapturedTables;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -16,7 +17,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -100,7 +104,11 @@ final class StatusCommand extends AbstractCommand {
     private int runOnce(Cluster cluster, Report report) {
         List<RuntimeException> failures = new CopyOnWriteArrayList<>();
         List<Connector> chosen = cluster.connectors(connectors);
-        List<ConnectorStatus> all = new StatusQuery(cluster, failures::add).of(chosen);
+        Supplier<Set<String>> topicsOfTables = () -> CapturedTables.topicsOf(
+                Stream.concat(chosen.stream().filter(Connector::isFromFile), cluster.deployed().stream())
+                        .toList(),
+                cluster);
+        List<ConnectorStatus> all = new StatusQuery(cluster, topicsOfTables, failures::add).of(chosen);
         print(all, report);
         if (!failures.isEmpty()) {
             throw failures.get(0);

@@ -9,8 +9,10 @@ import io.effectivelyonce.cli.verify.Verification;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -38,6 +40,12 @@ final class VerifyCommand extends AbstractQueryCommand {
             description = "Compare the sink's tables or indices with the tables that they are copied from.")
     boolean rows;
 
+    @Option(
+            names = "--leave-out",
+            paramLabel = "TABLE",
+            description = "With --rows, don't compare this table of the source, such as public.logs. Repeatable.")
+    Set<String> leftOut = new HashSet<>();
+
     @Option(names = "--rate", paramLabel = "N", description = "Check at most this many records or rows a second.")
     Optional<Integer> rate = Optional.empty();
 
@@ -55,11 +63,16 @@ final class VerifyCommand extends AbstractQueryCommand {
         if (rows && (connectors.isEmpty() || since.isPresent())) {
             throw CommandException.usage("--rows compares all rows of one sink; name it, and leave out --since");
         }
+        if (!rows && !leftOut.isEmpty()) {
+            throw CommandException.usage("--leave-out needs --rows");
+        }
         int examples = json ? EXAMPLES_IN_JSON : EXAMPLES_IN_TEXT;
         Verification verification =
                 new Verification(cluster, report, rate, values, verbose ? Integer.MAX_VALUE : examples);
         Instant start = since.orElse(Instant.now().minus(Duration.ofDays(1)));
         return ExitCodes.okIf(
-                rows ? verification.checkRows(connectors) : verification.checkEvents(connectors, start, acknowledged));
+                rows
+                        ? verification.checkRows(connectors, leftOut)
+                        : verification.checkEvents(connectors, start, acknowledged));
     }
 }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,6 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
@@ -91,15 +91,7 @@ public final class KafkaAdmin implements AutoCloseable {
      * even if it exists.
      */
     public boolean mayDescribe(String topic) {
-        return result(
-                client.describeTopics(List.of(topic))
-                        .topicNameValues()
-                        .get(topic)
-                        .toCompletionStage()
-                        .handle((description, failure) -> !(failure instanceof AuthorizationException
-                                || (failure != null && failure.getCause() instanceof AuthorizationException)))
-                        .toCompletableFuture(),
-                "Describe on topic " + topic);
+        return allows(AclOperation.DESCRIBE, topic).orElse(true);
     }
 
     /** Kafka doesn't list a topic that this principal may not describe, so such a topic doesn't count as missing. */
@@ -112,24 +104,31 @@ public final class KafkaAdmin implements AutoCloseable {
 
     /** Returns whether this principal may read the topics. Of an absent topic, only Describe can be checked. */
     public boolean mayRead(Collection<String> topics) {
-        Set<String> existing = topics();
+        return topics.stream()
+                .allMatch(topic -> allows(AclOperation.READ, topic).orElse(true));
+    }
+
+    /**
+     * Returns whether this principal may do that with the topic, or empty if the brokers don't say. They don't for an
+     * absent topic, and not every service that speaks Kafka's protocol reports the operations.
+     */
+    public Optional<Boolean> allows(AclOperation operation, String topic) {
         DescribeTopicsOptions options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
-        for (String topic : topics) {
-            if (existing.contains(topic)) {
-                Future<TopicDescription> request = client.describeTopics(List.of(topic), options)
-                        .topicNameValues()
-                        .get(topic);
-                // Not every service that speaks Kafka's protocol reports the operations.
-                Set<AclOperation> allowed =
-                        result(request, "Describe on topic " + topic).authorizedOperations();
-                if (allowed != null && !allowed.contains(AclOperation.READ)) {
-                    return false;
-                }
-            } else if (!mayDescribe(topic)) {
-                return false;
-            }
-        }
-        return true;
+        CompletionStage<Optional<Boolean>> request = client.describeTopics(List.of(topic), options)
+                .topicNameValues()
+                .get(topic)
+                .toCompletionStage()
+                .thenApply(found ->
+                        Optional.ofNullable(found.authorizedOperations()).map(all -> all.contains(operation)))
+                .exceptionallyCompose(failure -> {
+                    if (failure.getCause() instanceof AuthorizationException) {
+                        return CompletableFuture.completedFuture(Optional.of(false));
+                    }
+                    return failure.getCause() instanceof UnknownTopicOrPartitionException
+                            ? CompletableFuture.completedFuture(Optional.empty())
+                            : CompletableFuture.failedFuture(failure);
+                });
+        return result(request.toCompletableFuture(), "Describe on topic " + topic);
     }
 
     /** Creates a compacted topic with one partition, unless the topic exists. */

@@ -3,24 +3,31 @@ package io.effectivelyonce.cli.kafka;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 
 /**
  * The settings of a topic by which Kafka removes its records.
  *
  * @param time the topic's {@code retention.ms}; empty if Kafka removes no record because of its age
+ * @param isByDefault whether a limit on age or size is the brokers' default, which nobody has chosen for this topic
  */
-public record TopicRetention(Optional<Duration> time, boolean bySize, boolean compacts) {
+public record TopicRetention(Optional<Duration> time, boolean bySize, boolean compacts, boolean isByDefault) {
     static TopicRetention of(Config topic) {
         String policy = topic.get("cleanup.policy") == null
                 ? "delete"
                 : topic.get("cleanup.policy").value();
         boolean deletes = policy.contains("delete");
         long millis = deletes ? number(topic, "retention.ms") : -1;
+        boolean isByDefault = Stream.of("retention.ms", "retention.bytes")
+                .anyMatch(key -> number(topic, key) >= 0
+                        && topic.get(key).source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
         return new TopicRetention(
                 millis < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis)),
                 deletes && number(topic, "retention.bytes") >= 0,
-                policy.contains("compact"));
+                policy.contains("compact"),
+                deletes && isByDefault);
     }
 
     private static long number(Config topic, String key) {

@@ -20,13 +20,20 @@ import org.apache.kafka.common.KafkaException;
  *
  * @param shared a warning for each deployed sink whose events the file would take
  * @param changed the harmful edits; empty unless a file was compared, so that no outage is taken for a harmless file
+ * @param hasFailed whether the operator has named a Connect that could not be asked
  */
-public record ConfigReview(List<String> shared, Optional<List<String>> changed, List<String> advice) {
+public record ConfigReview(
+        List<String> shared, Optional<List<String>> changed, List<String> advice, boolean hasFailed) {
+
+    /** Returns whether the file may be deployed, as far as its differences from the deployed connectors go. */
+    public boolean isHarmless() {
+        return !hasFailed && shared.isEmpty() && changed.orElse(List.of()).isEmpty();
+    }
 
     /** The argument {@code given} makes the record that the operator has supplied in a file, if there is one. */
     public static ConfigReview of(Sink sink, Optional<Supplier<ConsumerRecord<byte[], byte[]>>> given) {
         if (sink.connector().isDeployed()) {
-            return withoutComparison(sink, TopicAdvice.of(sink));
+            return withoutComparison(sink, TopicAdvice.of(sink), /* hasFailed= */ false);
         }
         List<Connector> deployed;
         try {
@@ -40,9 +47,9 @@ public record ConfigReview(List<String> shared, Optional<List<String>> changed, 
             // probably as unreachable as Connect, and asking it for advice would only add a timeout.
             if (given.isPresent()) {
                 sink.skipped("the topics", "Connect wasn't reached, and the record comes from a file");
-                return withoutComparison(sink, List.of());
+                return withoutComparison(sink, List.of(), sink.cluster().hasConnect());
             }
-            return withoutComparison(sink, TopicAdvice.of(sink));
+            return withoutComparison(sink, TopicAdvice.of(sink), sink.cluster().hasConnect());
         }
         Optional<Replacement> replacement = Replacement.by(sink, deployed);
         List<String> changed = new ArrayList<>();
@@ -54,7 +61,8 @@ public record ConfigReview(List<String> shared, Optional<List<String>> changed, 
         return new ConfigReview(
                 CopiedSinkCheck.warnings(sink, deployed),
                 Optional.of(changed),
-                advice(sink, inUse, TopicAdvice.of(sink)));
+                advice(sink, inUse, TopicAdvice.of(sink)),
+                /* hasFailed= */ false);
     }
 
     /** The preview of the record reports a value that can't be read. */
@@ -62,8 +70,8 @@ public record ConfigReview(List<String> shared, Optional<List<String>> changed, 
         return CommandException.valueOr(() -> record.stream().map(Supplier::get).toList(), List.of());
     }
 
-    private static ConfigReview withoutComparison(Sink sink, List<String> topicAdvice) {
-        return new ConfigReview(List.of(), Optional.empty(), advice(sink, sink.connector(), topicAdvice));
+    private static ConfigReview withoutComparison(Sink sink, List<String> topicAdvice, boolean hasFailed) {
+        return new ConfigReview(List.of(), Optional.empty(), advice(sink, sink.connector(), topicAdvice), hasFailed);
     }
 
     private static List<String> advice(Sink sink, Connector inUse, List<String> topicAdvice) {

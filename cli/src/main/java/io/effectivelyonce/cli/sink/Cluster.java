@@ -69,6 +69,11 @@ public final class Cluster implements AutoCloseable {
         return report;
     }
 
+    /** Returns whether the operator has given Connect's address. */
+    public boolean hasConnect() {
+        return options.connect.isPresent();
+    }
+
     public synchronized ConnectClient connect() {
         if (connect == null) {
             String address = options.connect.orElseThrow(() -> CommandException.usage(

@@ -20,26 +20,37 @@ public final class DeadLetterRetention {
      * Returns empty if the sink has no dead letter queue, or if the queue has lost nothing and keeps its records
      * forever.
      */
-    public static Optional<Notice> of(Sink sink, boolean hasOpenDeadLetters) {
+    static Optional<Notice> of(Sink sink, boolean hasOpenDeadLetters) {
         List<OffsetRange> ranges = DeadLetterQueue.ranges(sink);
-        if (ranges.isEmpty()) {
-            return Optional.empty();
+        Optional<String> removed = removed(sink, ranges);
+        if (ranges.isEmpty() || removed.isPresent()) {
+            return removed.flatMap(text -> notice(text, true));
         }
         String queue = ranges.get(0).partition().topic();
-        long removed = ranges.stream().mapToLong(OffsetRange::from).sum();
-        if (removed > 0) {
-            String text = "Kafka has removed " + removed + " of the dead letters in " + queue + ", open or not. Find"
-                    + " their records with "
-                    + PrintedCommand.of("verify", sink.name()).with("--since beginning")
-                    + "; when those and the other dead letters are closed, " + SharedQueue.replacement(sink);
-            return notice(text, true);
-        }
         Optional<TopicRetention> retention = sink.admin().retention(queue);
         if (retention.isEmpty()) {
             return notice(
-                    "it isn't known whether " + queue + " keeps its dead letters; grant DESCRIBE_CONFIGS on it", false);
+                    "it isn't known whether " + queue + " keeps its dead letters; grant DescribeConfigs on it", true);
         }
-        return removalWarning(retention.get(), queue, hasOpenDeadLetters);
+        // A limit that the operator has set on the topic is urgent only while it threatens a dead letter. A compacted
+        // queue also refuses records without a key.
+        boolean urgent = hasOpenDeadLetters
+                || retention.get().isByDefault()
+                || retention.get().compacts();
+        return removalWarning(retention.get(), queue, urgent);
+    }
+
+    /** Says how many dead letters Kafka has removed from the queue with these ranges, if it has removed any. */
+    public static Optional<String> removed(Sink sink, List<OffsetRange> ranges) {
+        long removed = ranges.stream().mapToLong(OffsetRange::from).sum();
+        if (removed == 0) {
+            return Optional.empty();
+        }
+        return Optional.of("Kafka has removed " + removed + " of the dead letters in "
+                + ranges.get(0).partition().topic()
+                + ", open or not. Find their records with "
+                + PrintedCommand.of("verify", sink.name()).with("--since beginning")
+                + "; when those and the other dead letters are closed, " + SharedQueue.replacement(sink));
     }
 
     private static Optional<Notice> removalWarning(TopicRetention retention, String queue, boolean urgent) {

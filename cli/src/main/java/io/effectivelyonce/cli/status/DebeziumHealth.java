@@ -38,6 +38,12 @@ final class DebeziumHealth {
     private static final String INVALIDATED =
             "SELECT 1 FROM pg_replication_slots WHERE slot_name = ? AND wal_status = 'lost'";
 
+    /** Finds nothing if the slot is in danger. The limit of 1 GB is that of the alert ReplicationSlotBehind. */
+    private static final String LOG_OF_SAFE_SLOT = """
+            SELECT pg_size_pretty(kept) FROM pg_replication_slots, pg_wal_lsn_diff(
+                CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END, restart_lsn) AS kept
+            WHERE slot_name = ? AND kept < least(safe_wal_size, 1024 ^ 3)""";
+
     /** Finds the transaction for which the creation of a slot waits. A prepared transaction has no process. */
     private static final String SLOT_BLOCKER = """
             SELECT CASE pid WHEN 0 THEN 'a transaction in pg_prepared_xacts' ELSE 'the transaction of process ' || pid END
@@ -152,10 +158,23 @@ final class DebeziumHealth {
                     "wait for that transaction, or end it; the connector then starts by itself");
         }
         if (reported.isPresent()) {
-            return reported.get();
+            return reported.get().state() == Health.State.STOPPED
+                    ? stopped(connection, slot, reported.get())
+                    : reported.get();
         }
         Optional<Health> unpublished = new PublicationHealth(connection, options, snapshotPage).check();
         return unpublished.isPresent() ? unpublished.get() : checkGrants(connection, options);
+    }
+
+    /** The runbook stops sources on purpose, which does no harm while the slot can keep their changes. */
+    private static Health stopped(Connection connection, String slot, Health reported) throws SQLException {
+        Optional<String> safeSize = Sql.text(connection, LOG_OF_SAFE_SLOT, slot);
+        if (safeSize.isPresent()) {
+            return reported.onPurpose("the replication slot " + slot + " keeps " + safeSize.get() + " of log for it");
+        }
+        String why = "the replication slot " + slot + " is missing, or keeps more than 1 GB of log or half of"
+                + " max_slot_wal_keep_size";
+        return new Health(Health.State.STOPPED, why, reported.remedy());
     }
 
     static String snapshotPage(Connector connector) {

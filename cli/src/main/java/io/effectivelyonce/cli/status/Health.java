@@ -59,6 +59,11 @@ public record Health(State state, String why, String remedy, Optional<Instant> s
         return new Health(State.CANNOT_KNOW, why, "check that server, or ask from a worker's machine");
     }
 
+    /** Returns this state of a stopped connector as one that needs no attention, but says how to end it. */
+    Health onPurpose(String whyHarmless) {
+        return alwaysShown(state, whyHarmless + "; to start it, " + remedy);
+    }
+
     boolean needsAttention() {
         return !remedy.isEmpty();
     }

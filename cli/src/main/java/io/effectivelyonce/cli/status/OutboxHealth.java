@@ -2,7 +2,6 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Polling;
-import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.source.OutboxInspector;
 import io.effectivelyonce.source.OutboxStatus;
@@ -51,16 +50,19 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
     }
 
     /**
-     * A source that doesn't run is stuck if rows wait for it. A failed source keeps the state FAILED, which already
-     * needs attention.
+     * The table keeps the rows of a source that an operator has stopped, so that needs no attention. A source without a
+     * worker is stuck if rows wait for it.
      */
     private Health halted(Health reported) {
+        Health.State state = reported.state();
+        if (state == Health.State.STOPPED) {
+            return reported.onPurpose(rows.line());
+        }
         if (rows.unpublished() == 0) {
             return reported;
         }
-        Health.State state = reported.state();
-        String cause = reported.why().isEmpty() ? "the connector is " + Texts.word(state) : reported.why();
-        return withBacklog(state == Health.State.FAILED ? state : Health.State.STUCK, cause + "; ", reported.remedy());
+        String cause = reported.why().isEmpty() ? "" : reported.why() + "; ";
+        return withBacklog(state == Health.State.UNASSIGNED ? Health.State.STUCK : state, cause, reported.remedy());
     }
 
     /**

@@ -12,10 +12,12 @@ import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.sink.task.CommitMetadata;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,8 +36,14 @@ import org.apache.kafka.common.TopicPartition;
  * of the sink's topics, so a range that ends at 0 has never had a record.
  *
  * @param unresolved tells whether the operator has dealt with all dead letters
+ * @param topicsOfTables asks the sources for the topics of their tables
  */
-record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, UnresolvedEvents unresolved) {
+record SinkHealth(
+        Sink sink,
+        Backlog backlog,
+        ConnectorServers servers,
+        UnresolvedEvents unresolved,
+        Supplier<Set<String>> topicsOfTables) {
     /** Resumed tasks get this much time to start and to join their consumer group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
 
@@ -217,29 +225,31 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
 
     /**
      * Diagnoses an overdue record whose task has stored no recent metadata. A task that starts during an outage has no
-     * offset that could carry any. A record in a partition whose offset the CLI has just moved is reported only if
-     * there is no other.
+     * offset that could carry any. A record that is written, or in a partition whose offset the CLI has just moved, is
+     * reported only if there is no other.
      */
     private Optional<Health> overdueWithoutMetadata() {
-        Optional<Health> justMoved = Optional.empty();
+        Optional<Health> awaitingCommit = Optional.empty();
         for (ConsumerRecord<byte[], byte[]> record : backlog.waiting) {
             RecordPosition first = RecordPosition.of(record);
             Instant produced = Instant.ofEpochMilli(record.timestamp());
             if (produced.isBefore(backlog.overdueBefore)
                     && backlog.recentMetadata(first.partition()).isEmpty()) {
                 Optional<Instant> move = recentOffsetMove(first.partition());
-                if (move.isEmpty()) {
-                    return Optional.of(
-                            diagnoseServer(first).orElseGet(() -> behind(first)).withSince(produced));
+                // The server is the same for all partitions, so it is asked only once.
+                Optional<Health> ofServer = awaitingCommit.isEmpty() ? diagnoseServer(first) : Optional.empty();
+                if (ofServer.isPresent()) {
+                    return Optional.of(ofServer.get().withSince(move.orElse(produced)));
                 }
-                if (justMoved.isEmpty()) {
-                    justMoved = Optional.of(diagnoseServer(first)
-                            .orElseGet(SinkHealth::awaitingCommitAfterMove)
-                            .withSince(move.get()));
+                if (move.isEmpty() && !UncommittedWork.isWritten(sink, record, backlog.overdueBefore)) {
+                    return Optional.of(behind(first).withSince(produced));
                 }
+                String why = move.isPresent() ? "its offsets were just moved" : "its records are written";
+                awaitingCommit = awaitingCommit.or(() -> Optional.of(
+                        new Health(Health.State.MOVING, why + ", and its next commit is not due yet", "", move)));
             }
         }
-        return justMoved;
+        return awaitingCommit;
     }
 
     /** Returns when the CLI moved the partition's offset, if the resumed task's first commit is not due yet. */
@@ -268,10 +278,6 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
                 "ask again after the next commit; if the record is the same, see the worker's log");
     }
 
-    private static Health awaitingCommitAfterMove() {
-        return new Health(Health.State.MOVING, "its offsets were just moved, and its next commit is not due yet", "");
-    }
-
     /**
      * Runs the connector's validation against its server. The result is also empty if this machine lacks the
      * connector's secrets.
@@ -287,7 +293,8 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
 
     /**
      * Finds a topic that doesn't exist, or that is empty and probably misspelt. The sink is stuck if no topic matches
-     * its pattern, or if a topic is missing that it doesn't leave to the source. Anything else is only a remark.
+     * its pattern, or if a topic is missing that it doesn't leave to the source, or that is probably misspelt and
+     * belongs to no table of a source. Anything else is only a remark.
      */
     private Optional<Health> missingTopic() {
         if (sink.topics().isEmpty()) {
@@ -308,9 +315,20 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unresolv
             return Optional.of(Health.stuck(absent.get(), MISSING_TOPIC_REMEDY));
         }
         // The name may be misspelt although the topic exists, because brokers can create topics on demand.
+        UnaryOperator<String> emptiness = topic -> "nothing was ever written to " + topic;
+        if (leavesTopicsToSource() && firstMisspelling(neverWritten(), absence).isPresent()) {
+            List<String> withoutTable = new ArrayList<>(neverWritten());
+            withoutTable.removeAll(topicsOfTables.get());
+            Optional<String> misspelt = firstMisspelling(
+                    withoutTable, topic -> (missing.contains(topic) ? absence : emptiness).apply(topic));
+            if (misspelt.isPresent()) {
+                return Optional.of(Health.stuck(
+                        misspelt.get() + " No source that can be asked from here has a table for it",
+                        MISSING_TOPIC_REMEDY));
+            }
+        }
         Optional<String> empty = firstMisspelling(
-                neverWritten().stream().filter(existing::contains).toList(),
-                topic -> "nothing was ever written to " + topic);
+                neverWritten().stream().filter(existing::contains).toList(), emptiness);
         String why = Stream.concat(absent.stream(), empty.stream()).collect(Collectors.joining(", and "));
         return why.isEmpty() ? Optional.empty() : Optional.of(Health.alwaysShown(idleOrMoving(), why));
     }

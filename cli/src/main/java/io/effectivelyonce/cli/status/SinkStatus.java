@@ -15,6 +15,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Runs all checks of {@code status} for one sink: whether it makes progress, the events that need an operator, and the
@@ -32,11 +34,11 @@ final class SinkStatus {
     }
 
     /** Adds the lag, the notices and the gauges to the connector's status, and returns the sink's health. */
-    Health check() {
+    Health check(Supplier<Set<String>> topicsOfTables) {
         ConnectorServers servers = new ConnectorServers(
                 sink.connector(), sink.worker(), sink.cluster().report());
         UnresolvedEvents unresolved = new UnresolvedEvents(sink, servers, status);
-        Health health = new SinkHealth(sink, backlog, servers, unresolved).diagnose();
+        Health health = new SinkHealth(sink, backlog, servers, unresolved, topicsOfTables).diagnose();
         boolean works = health.state() == Health.State.IDLE || health.state() == Health.State.MOVING;
         status.lag = Optional.of(backlog.lag());
         Optional<Duration> timeNeeded = backlog.rate()
@@ -52,6 +54,7 @@ final class SinkStatus {
         reportCollisions();
         boolean hasOpenDeadLetters = !unresolved.areDeadLettersClosed && unresolved.queued > 0;
         DeadLetterRetention.of(sink, hasOpenDeadLetters).ifPresent(status::add);
+        QueueAccess.of(sink).ifPresent(status::add);
         if (works) {
             reportWarnings(servers);
         }

@@ -12,11 +12,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 
 /**
@@ -31,11 +33,16 @@ public final class StatusQuery {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Cluster cluster;
+    private final Supplier<Set<String>> topicsOfTables;
     private final Consumer<RuntimeException> onFailure;
     private final Instant end = Instant.now().plus(REBALANCE);
 
-    /** A failure goes to the handler, so that it doesn't hide the status of other connectors. */
-    public StatusQuery(Cluster cluster, Consumer<RuntimeException> onFailure) {
+    /**
+     * @param topicsOfTables asks the sources for the topics of their tables, also of those that have none yet
+     * @param onFailure gets each failure, so that it doesn't hide the status of other connectors
+     */
+    public StatusQuery(Cluster cluster, Supplier<Set<String>> topicsOfTables, Consumer<RuntimeException> onFailure) {
+        this.topicsOfTables = topicsOfTables;
         this.cluster = cluster;
         this.onFailure = onFailure;
     }
@@ -90,9 +97,9 @@ public final class StatusQuery {
     }
 
     /** Closes the sink's connections at once, because a query can check the same sink many times. */
-    private static Health check(Sink sink, ConnectorStatus status) {
+    private Health check(Sink sink, ConnectorStatus status) {
         try (sink) {
-            return new SinkStatus(sink, status).check();
+            return new SinkStatus(sink, status).check(topicsOfTables);
         }
     }
 }

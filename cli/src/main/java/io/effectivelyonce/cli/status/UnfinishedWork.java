@@ -21,7 +21,8 @@ public final class UnfinishedWork {
     private final ConnectorStatus status;
 
     public UnfinishedWork(Sink sink) {
-        this.status = new StatusQuery(sink.cluster(), failure -> {
+        // A misspelt topic leaves no work unfinished, so every topic of the sink counts as that of a table.
+        this.status = new StatusQuery(sink.cluster(), () -> Set.copyOf(sink.topics()), failure -> {
                     throw failure;
                 })
                 .of(sink.connector());

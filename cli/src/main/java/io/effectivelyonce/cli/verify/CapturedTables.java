@@ -8,14 +8,17 @@ import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.OnDemandConnection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -23,7 +26,7 @@ import java.util.regex.PatternSyntaxException;
  * The tables whose changes a Debezium connector publishes, according to its include and exclude lists, and the names of
  * their topics.
  */
-record CapturedTables(Connector debezium, WorkerConfig worker) {
+public record CapturedTables(Connector debezium, WorkerConfig worker) {
     private static final Pattern PATTERN_OPTIONS = Pattern.compile(".*\\.(in|ex)clude\\.list|message\\.key\\.columns");
 
     /**
@@ -33,6 +36,21 @@ record CapturedTables(Connector debezium, WorkerConfig worker) {
     static boolean areCapturedBy(Connector connector) {
         return Set.of(DEBEZIUM_POSTGRES, DEBEZIUM_MYSQL, OTHER_DEBEZIUM).contains(connector.kind())
                 && !connector.readsOutbox();
+    }
+
+    /** Returns the topics of all tables that these connectors capture, as far as their databases can be asked. */
+    public static Set<String> topicsOf(List<Connector> connectors, Cluster cluster) {
+        Set<String> topics = new HashSet<>();
+        for (Connector each :
+                connectors.stream().filter(CapturedTables::areCapturedBy).toList()) {
+            Supplier<List<String>> routed = () -> new CapturedTables(each, cluster.worker())
+                    .topics().stream()
+                            .map(topic -> CommandException.valueOr(
+                                    () -> FollowedTable.routed(each, topic, cluster.worker()), topic))
+                            .toList();
+            topics.addAll(cluster.report().check("the tables of " + each, routed, List.of()));
+        }
+        return topics;
     }
 
     /**

@@ -156,16 +156,34 @@ public final class Verification {
 
     /**
      * Compares the tables or indices of the first named connector with their sources, which the other names may give.
-     * Returns whether they are equal.
+     * Returns whether they are equal. A table that can't be compared fails the run, unless the operator leaves it out.
      */
-    public boolean checkRows(List<String> names) {
+    public boolean checkRows(List<String> names, Set<String> leftOut) {
         Sink sink = cluster.sink(names.get(0));
         // All source tables are looked up first, so that the command isn't refused after a long comparison.
         List<FollowedTable> followed = FollowedTable.all(sink, cluster.connectors(names.subList(1, names.size())));
         if (followed.isEmpty()) {
             throw CommandException.refused("no topic matches topics.regex of " + sink.name());
         }
-        followed.forEach(table -> compare(table, Optional.empty()));
+        List<String> sources =
+                followed.stream().map(table -> table.source().toString()).toList();
+        if (!sources.containsAll(leftOut)) {
+            throw CommandException.usage("--leave-out takes one of " + String.join(", ", sources));
+        }
+        for (FollowedTable table : followed) {
+            String source = table.source().toString();
+            tables.add(tally(source, sink.name(), tally -> {
+                if (leftOut.contains(source)) {
+                    tally.leaveOut("all of it, because of --leave-out");
+                    return;
+                }
+                RowCheck.run(this, table, Optional.empty(), tally);
+                if (tally.isWhollyLeftOut() || table.hasOtherKey()) {
+                    tally.addProblem("Its rows can't be compared. To accept that, add: "
+                            + PrintedCommand.option("--leave-out", source));
+                }
+            }));
+        }
         return conclude(
                 sum(tables, Grade.values()) == 0 || isAnyUncheckable(tables), "", "The copy equals its source.");
     }

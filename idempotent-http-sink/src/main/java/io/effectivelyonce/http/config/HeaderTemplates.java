@@ -5,6 +5,7 @@ import io.effectivelyonce.httpcommon.HeaderSyntax;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,10 +41,7 @@ final class HeaderTemplates {
 
     private HeaderTemplates(Map<String, String> props) {
         this.props = props;
-        String separator = text(RequestOptions.HEADER_SEPARATOR, RequestOptions.DEFAULT_SEPARATOR);
-        addList(RequestOptions.HEADERS, separator);
-        addList(SENSITIVE, text(SENSITIVE_SEPARATOR, separator));
-        addList(ADDITIONAL, ",");
+        separators(props).forEach(this::addList);
         addSingle(CONTENT_TYPE, "Content-Type");
         addSingle(AUTHORIZATION, "Authorization");
     }
@@ -66,7 +64,17 @@ final class HeaderTemplates {
         return problems;
     }
 
-    private String text(String key, String defaultValue) {
+    /** Returns the options that list headers, each with its separator. */
+    static Map<String, String> separators(Map<String, String> props) {
+        String separator = text(props, RequestOptions.HEADER_SEPARATOR, RequestOptions.DEFAULT_SEPARATOR);
+        Map<String, String> lists = new LinkedHashMap<>();
+        lists.put(RequestOptions.HEADERS, separator);
+        lists.put(SENSITIVE, text(props, SENSITIVE_SEPARATOR, separator));
+        lists.put(ADDITIONAL, ",");
+        return lists;
+    }
+
+    private static String text(Map<String, String> props, String key, String defaultValue) {
         String value = props.getOrDefault(key, "");
         return value.isEmpty() ? defaultValue : value;
     }
@@ -74,7 +82,8 @@ final class HeaderTemplates {
     /** Adds the headers of an option that lists several, as in {@code Accept:application/json|X-Tenant:shop}. */
     private void addList(String key, String separator) {
         try {
-            HeaderList.split(text(key, ""), separator).forEach(header -> add(key, header.getKey(), header.getValue()));
+            HeaderList.split(text(props, key, ""), separator)
+                    .forEach(header -> add(key, header.getKey(), header.getValue()));
         } catch (IllegalArgumentException e) {
             problems.put(
                     key, e.getMessage() + (key.equals(ADDITIONAL) ? ", or use headers for values with a comma" : ""));
@@ -83,8 +92,8 @@ final class HeaderTemplates {
 
     /** Adds the header with this name if the option with its value is set. */
     private void addSingle(String key, String name) {
-        if (!text(key, "").isBlank()) {
-            add(key, name, text(key, ""));
+        if (!text(props, key, "").isBlank()) {
+            add(key, name, text(props, key, ""));
         }
     }
 

@@ -143,7 +143,19 @@ public abstract class AbstractCommandIT {
         return stack.servers.connect().rest();
     }
 
+    /** Creates the sink's queue first, unless the test has done so. */
     protected void deploy() {
+        String queue = config.getOrDefault("errors.deadletterqueue.topic.name", "");
+        if (queue.startsWith("dead.")
+                && !stack.admin
+                        .listTopics()
+                        .names()
+                        .toCompletionStage()
+                        .toCompletableFuture()
+                        .join()
+                        .contains(queue)) {
+            stack.servers.kafka().createTopic(queue, 1, Map.of("retention.ms", "-1"));
+        }
         connect().put(name, config);
     }
 

@@ -91,6 +91,8 @@ final class SamplePipeline implements AutoCloseable {
                 .run(event("order", PAID.formatted("", "first")), event("product", "{\"name\":\"tea\"}"));
         List.of(ORDERS, "outbox.event.product", "outbox.event.email")
                 .forEach(topic -> stack.kafka().createTopic(topic, PARTITIONS));
+        List.of("business", "products", "emails")
+                .forEach(sink -> stack.kafka().createTopic("dead-letters." + sink, 1, Map.of("retention.ms", "-1")));
         for (String connector : CONNECTORS) {
             stack.connect().rest().put(Files.readString(sample(connector + ".json")));
         }

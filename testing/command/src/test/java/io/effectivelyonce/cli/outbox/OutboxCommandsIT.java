@@ -48,11 +48,13 @@ class OutboxCommandsIT extends AbstractCommandIT {
                 "insert into NAME (id, topic, payload, created_at) values ('a', 'NAME.missing', '{\"order\": 1}', now() - interval '1 hour')");
         assertThat(run("status NAME --json")
                         .exits(1)
-                        .prints("stuck", "the connector is paused; 1 unpublished row", "/resume")
+                        .prints("paused", "1 unpublished row", "/resume")
                         .json()
                         .at("/connectors/0/lag")
                         .asInt())
                 .isOne();
+        connect().stop(name);
+        run("status NAME").exits(0).prints("stopped", "1 unpublished row", "/resume");
 
         connect().resume(name);
         awaitStatus("stuck", "the topic " + name + ".missing doesn't exist");

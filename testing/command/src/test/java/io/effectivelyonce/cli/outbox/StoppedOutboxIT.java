@@ -455,7 +455,7 @@ class StoppedOutboxIT {
 
     private void resumeBeyondLimit(DeployedOutbox outbox, String state) throws Exception {
         awaitOldOffset();
-        outbox.awaitJson(1, state);
+        outbox.awaitJson(state.equals("stopped") ? 0 : 1, state);
         outbox.connect().resume(outbox.name);
         awaitRepaired(outbox);
     }

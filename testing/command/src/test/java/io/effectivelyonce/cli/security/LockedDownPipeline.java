@@ -90,7 +90,7 @@ final class LockedDownPipeline implements AutoCloseable {
     private void createTopics() {
         stack.servers.kafka().createTopic(TOPIC, 1);
         stack.servers.kafka().createTopic(QUARANTINE, 1);
-        SINKS.forEach(sink -> stack.servers.kafka().createTopic(queue(sink), 1));
+        SINKS.forEach(sink -> stack.servers.kafka().createTopic(queue(sink), 1, Map.of("retention.ms", "-1")));
         for (String kind : List.of("config", "offset", "status")) {
             stack.servers.kafka().createTopic("acl." + kind, 1, Map.of("cleanup.policy", "compact"));
             properties.put(kind + ".storage.topic", "acl." + kind);

@@ -40,7 +40,7 @@ class EditsIT extends AbstractCommandIT {
         awaitOffset(2);
 
         preview("event.id.from=key,header.id")
-                .exits(0)
+                .exits(1)
                 .prints("changed: event.id.from from 'topic,partition,offset' to 'key,header.id'", "second effect");
         assertHarmless(
                 "statements.pay.sql=insert into NAME values (:amount::int + 1)",

@@ -139,7 +139,9 @@ class AdviceIT extends AbstractOffsetsIT {
     @Test
     void correctsTopicAndQueue() throws Exception {
         String queue = "dead." + name;
-        stack.servers.kafka().createTopic(queue, 1, Map.of("message.timestamp.type", "LogAppendTime"));
+        stack.servers
+                .kafka()
+                .createTopic(queue, 1, Map.of("message.timestamp.type", "LogAppendTime", "retention.ms", "-1"));
         configureTopic(name, "cleanup.policy=compact,unclean.leader.election.enable=true,max.message.bytes=2000000");
         jdbcSink();
         useQueue();
@@ -215,11 +217,11 @@ class AdviceIT extends AbstractOffsetsIT {
         awaitStatus("not checked");
 
         for (String command : List.of("status NAME --verbose", "preview NAME")) {
-            Run run = run(command).exits(0).prints("unclean");
+            Run run = run(command).exits(command.startsWith("status") ? 1 : 0).prints("unclean");
             assertThat(run.err()).hasLineCount(1).contains("refuses DescribeConfigs on topic " + name + "-closed");
             assertThat(run.out()).doesNotContain("closed-a", "closed-b");
         }
-        assertThat(run("status NAME --json").exits(0).json().findPath("queue").asText())
+        assertThat(run("status NAME --json").exits(1).json().findPath("queue").asText())
                 .contains("it isn't known whether " + name + "-closed-queue keeps its dead letters");
     }
 
@@ -262,7 +264,7 @@ class AdviceIT extends AbstractOffsetsIT {
         // The topic is empty, so the preview itself fails.
         assertThat(preview().exits(3).err()).startsWith("effectively-once: warning: this file " + TAKES + name);
         Run accepted = run("preview --json --value-file " + stack.file("{\"amount\":1}") + " " + configFile());
-        assertThat(accepted.exits(0).json().path("shared").asText()).contains(TAKES, "consumer group");
+        assertThat(accepted.exits(1).json().path("shared").asText()).contains(TAKES, "consumer group");
         preview("topics=", "topics.regex=NAME").prints(TAKES);
         preview("topics=other-NAME").hides(TAKES);
         connect().stop(name);

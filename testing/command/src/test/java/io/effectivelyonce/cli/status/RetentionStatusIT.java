@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.cli.AbstractOffsetsIT;
 import io.effectivelyonce.cli.Run;
+import io.effectivelyonce.cli.SecuredStack;
 import java.io.BufferedReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,14 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
@@ -181,12 +189,15 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         jdbcSink();
         useQueue();
         String queue = "dead." + name;
+        stack.servers.kafka().createTopic(queue, 1);
         pay(1);
         deploy();
         awaitStatus("idle");
-        run("status NAME --verbose")
-                .exits(0)
+        run("status NAME")
+                .exits(1)
                 .prints("loses a dead letter when its event is 7 d old", "--add-config retention.ms=-1");
+        setRetention(queue, Duration.ofDays(30).toMillis());
+        awaitCommand().untilAsserted(() -> run("status NAME --verbose").exits(0).prints("its event is 30 d old"));
 
         pay(100);
         awaitOffset(2);
@@ -198,11 +209,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
                 .isEqualTo(1);
         run("status NAME --prometheus").prints(attention("queue"));
 
-        AlterConfigOp forever = new AlterConfigOp(new ConfigEntry("retention.ms", "-1"), AlterConfigOp.OpType.SET);
-        stack.admin
-                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, queue), List.of(forever)))
-                .all()
-                .get();
+        setRetention(queue, -1);
         awaitCommand()
                 .untilAsserted(() -> run("status NAME")
                         .exits(1)
@@ -214,6 +221,36 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         run("dead-letters list NAME").exits(1).prints("Kafka has removed 1 of the dead letters");
     }
 
+    private void setRetention(String topic, long millis) throws Exception {
+        AlterConfigOp change =
+                new AlterConfigOp(new ConfigEntry("retention.ms", Long.toString(millis)), AlterConfigOp.OpType.SET);
+        stack.admin
+                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(change)))
+                .all()
+                .get();
+    }
+
+    @Test
+    void failsIfSinkMayNotWriteItsQueue() throws Exception {
+        logInToKafka();
+        jdbcSink();
+        useQueue();
+        deploy();
+        awaitCommand().untilAsserted(() -> run("status NAME --verbose").exits(0).hides("queue:"));
+
+        AclBinding denial = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "dead." + name, PatternType.LITERAL),
+                new AccessControlEntry("User:" + SecuredStack.USER, "*", AclOperation.WRITE, AclPermissionType.DENY));
+        AclBinding rest = new AclBinding(
+                denial.pattern(), new AccessControlEntry("User:*", "*", AclOperation.ALL, AclPermissionType.ALLOW));
+        stack.admin.createAcls(List.of(denial, rest)).all().get();
+
+        awaitCommand()
+                .untilAsserted(() -> run("status NAME")
+                        .exits(1)
+                        .prints("Connect drops bad records", "refuses Write on topic dead." + name));
+    }
+
     @Test
     void acceptsRecreatedQueueAfterRejections() throws Exception {
         jdbcSink();
@@ -223,13 +260,13 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         awaitStatus("none applied");
         run("dead-letters dismiss NAME --all --execute").exits(0);
 
-        NewTopic queue = new NewTopic("dead." + name, 1, (short) 1);
+        NewTopic queue = new NewTopic("dead." + name, 1, (short) 1).configs(Map.of("retention.ms", "-1"));
         stack.admin.deleteTopics(List.of(queue.name())).all().get();
         await().atMost(LIMIT)
                 .ignoreExceptions()
                 .untilAsserted(
                         () -> stack.admin.createTopics(List.of(queue)).all().get());
-        awaitCommand().untilAsserted(() -> run("status NAME --verbose").exits(0).prints("loses a dead letter"));
+        awaitCommand().untilAsserted(() -> run("status NAME").exits(0));
     }
 
     @Test

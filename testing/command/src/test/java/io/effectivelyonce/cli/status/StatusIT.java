@@ -34,6 +34,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StatusIT extends AbstractCommandIT {
     @Test
@@ -128,7 +130,7 @@ class StatusIT extends AbstractCommandIT {
                 .get();
         String guess = "did you mean " + name + ".invoices?";
         set("consumer.override.allow.auto.create.topics=false", "topics=NAME,NAME.empty,NAME.invoice");
-        run("status " + configFile()).exits(0).prints("doesn't exist", guess);
+        run("status " + configFile()).exits(1).prints("doesn't exist", guess);
 
         set("topics=NAME,NAME.invoice,NAME.invoices");
         run("status " + configFile()).hides("did you mean", "stuck");
@@ -136,7 +138,7 @@ class StatusIT extends AbstractCommandIT {
         stack.servers.kafka().createTopic(name + ".invoice", 1);
         for (String topics : List.of("NAME.invoice", "NAME,NAME.empty,NAME.invoice")) {
             set("topics=" + topics);
-            run("status " + configFile()).exits(0).prints("nothing was ever written to " + name + ".invoice", guess);
+            run("status " + configFile()).exits(1).prints("nothing was ever written to " + name + ".invoice", guess);
         }
     }
 
@@ -310,6 +312,53 @@ class StatusIT extends AbstractCommandIT {
             set("connection.url=jdbc:postgresql://127.0.0.1:" + closed.port() + "/command");
             run("status " + configFile()).exits(1).prints("cannot-know", "127.0.0.1:" + closed.port());
         }
+    }
+
+    /** A file stands for a task that has restarted, because it has no commit and no metadata either. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void acceptsWrittenRecordsBeforeFirstCommit(boolean writesIndex) throws Exception {
+        if (writesIndex) {
+            searchSink();
+        } else {
+            jdbcSink();
+        }
+        long overdue = System.currentTimeMillis() - 60_000;
+        stack.producer
+                .send(new ProducerRecord<>(name, 0, overdue, "a", "{\"amount\":1,\"v\":1}"))
+                .get();
+        deploy();
+        awaitOffset(1);
+        connect().delete(name);
+        set("consumer.override.group.id=NAME-restarted");
+
+        run("status --verbose " + configFile()).exits(0).prints("moving", "its records are written");
+
+        stack.producer
+                .send(new ProducerRecord<>(name, 0, overdue, "b", "{\"amount\":2,\"v\":1}"))
+                .get();
+        run("status " + configFile()).exits(1).prints("behind");
+    }
+
+    @Test
+    void acceptsStoppedSourceOnlyWithItsSlot() throws Exception {
+        debezium();
+        set("topic.prefix=NAME", "plugin.name=pgoutput", "slot.name=NAME", "table.include.list=public.NAME");
+        set("publication.name=NAME", "publication.autocreate.mode=filtered");
+        sql("create table NAME (id int primary key)");
+        deploy();
+        String slot = "select 1 from pg_replication_slots where slot_name = '" + name + "' and ";
+        await().atMost(LIMIT)
+                .until(() -> !stack.database
+                        .rows(slot + "confirmed_flush_lsn is not null")
+                        .isEmpty());
+        connect().stop(name);
+        await().atMost(LIMIT).until(() -> stack.database.rows(slot + "active").isEmpty());
+
+        run("status NAME").exits(0).prints("stopped", "of log for it", "/resume");
+
+        stack.database.rows("select pg_drop_replication_slot('" + name + "')");
+        run("status NAME").exits(1).prints("stopped", "is missing");
     }
 
     @Test

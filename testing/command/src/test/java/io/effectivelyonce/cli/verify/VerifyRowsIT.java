@@ -154,7 +154,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
         connect().put(source(), source);
 
         run("verify NAME").exits(0).prints("all of it, because message.key.columns");
-        run("verify NAME --rows").exits(1).prints("Nothing was checked.");
+        run("verify NAME --rows").exits(1).prints("add: --leave-out public." + name);
     }
 
     @Test

@@ -101,6 +101,27 @@ class CopiesGuideIT {
     }
 
     @Test
+    void tellsEmptyTableFromMisspeltOne() throws Exception {
+        try (SampleCopy samples = samples("empty")) {
+            for (String table : List.of("stores", "invoices", "invoice")) {
+                samples.source.run("create table " + table + " (id int primary key, n int)");
+            }
+            samples.source.run("insert into stores values (1, 1)", "insert into invoices values (1, 1)");
+            samples.list("stores", "invoices", "invoice");
+            samples.startSource();
+            samples.startSinks("stores", "invoice");
+            samples.awaitCopied("stores", "n");
+            String status = samples.named("effectively-once status source-tables sink-tables sink-indices");
+
+            samples.shell.awaitOutput(status + " >status.txt && echo healthy || cat status.txt", "healthy");
+            samples.verify();
+
+            samples.source.run("drop table invoice");
+            samples.shell.pasteFailing(status, "did you mean empty.public.invoices?");
+        }
+    }
+
+    @Test
     @Execution(ExecutionMode.SAME_THREAD)
     void keepsCopiesThroughWidenedKey() throws Exception {
         try (SampleCopy samples = samples("widened");

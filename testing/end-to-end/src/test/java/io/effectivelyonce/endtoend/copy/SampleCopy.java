@@ -121,9 +121,10 @@ final class SampleCopy implements AutoCloseable {
     }
 
     /** Runs {@code verify --rows} for both sinks, which must succeed, and returns what it prints. */
-    String verify() throws IOException {
-        return shell.paste(
-                named("effectively-once verify sink-tables --rows; effectively-once verify sink-indices --rows"));
+    String verify(String... options) throws IOException {
+        return shell.paste(named(
+                "effectively-once verify sink-tables --rows %1$s; effectively-once verify sink-indices --rows %1$s"
+                        .formatted(String.join(" ", options))));
     }
 
     @Override

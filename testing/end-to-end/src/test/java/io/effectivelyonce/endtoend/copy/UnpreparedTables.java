@@ -91,7 +91,10 @@ final class UnpreparedTables {
         }
         awaitCopies();
         assertThat(check()).isEmpty();
-        assertThat(samples.verify()).contains("public.keyless: all of it, because message.key.columns names its key");
+        samples.shell.pasteFailing(
+                samples.named("effectively-once verify sink-tables --rows"), "add: --leave-out public.keyless");
+        assertThat(samples.verify("--leave-out public.keyless"))
+                .contains("public.keyless: all of it, because of --leave-out");
     }
 
     /** The connector then doesn't list these tables, so that the check can end without a note. */

@@ -108,10 +108,10 @@ final class ChangesGuide {
         try (Socket unanswered = new Socket()) {
             unanswered.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String address = "--connect http://127.0.0.1:" + unanswered.getLocalPort();
-            assertStops(job.replace("--json", "--json " + address), "Connect wasn't reached");
+            assertStops(job.replace("--connect \"$CONNECT\"", address), "Connect wasn't reached");
         }
         shell.paste("echo '{' > invalid.txt");
-        assertStops(job.replace("--json", "--json --value-file invalid.txt"), "The file is only the value");
+        assertStops(job.replace("preview", "preview --value-file invalid.txt"), "The file is only the value");
         shell.paste(job);
         shell.awaitOutput("config_of bakery-invoices | jq -r '.\"linger.ms\"'", "5");
     }
@@ -124,7 +124,7 @@ final class ChangesGuide {
     private void changeGroupAndName() throws IOException, SQLException {
         String preview = "effectively-once preview edited.json";
         editFile("bakery-mails", "\"consumer.override.group.id\": \"shop.business\"");
-        assertThat(shell.paste(preview)).contains("changed: ", "#change-the-consumer-group");
+        shell.pasteFailing(preview, "#change-the-consumer-group");
         shell.paste(PageConfig.blocks("reference/rest-api.md#Change the consumer group", "sh")
                 .get(0)
                 .replace("sink-business", "bakery-mails"));
@@ -132,7 +132,7 @@ final class ChangesGuide {
 
         String renaming = PageConfig.blocks(PAGE + "#Rename a connector", "sh").get(0);
         editFile("bakery-search", "\"name\": \"bakery-finder\"");
-        assertThat(shell.paste(preview)).contains("changed: ", "#rename-a-connector");
+        shell.pasteFailing(preview, "#rename-a-connector");
         shell.paste(renaming.replace("sink-business", "bakery-search").replace("sink-orders", "bakery-finder"));
         pasted.add(renaming);
         assertThat(shell.paste(preview)).doesNotContain("changed: ");

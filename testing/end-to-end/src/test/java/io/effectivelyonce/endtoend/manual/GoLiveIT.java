@@ -70,6 +70,7 @@ class GoLiveIT {
             worker.start();
 
             pipeline.awaitEffects(500);
+            pipeline.assertHealthy();
             assertThat(pipeline.verify()).contains("1 dismissed", "duplicate");
             pipeline.awaitEffects(500);
 

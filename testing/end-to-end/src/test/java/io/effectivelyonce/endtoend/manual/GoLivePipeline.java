@@ -178,6 +178,11 @@ final class GoLivePipeline implements AutoCloseable {
                 .toList();
     }
 
+    /** This doesn't wait for the sinks' next commit. */
+    void assertHealthy() throws IOException {
+        shell.paste("effectively-once status");
+    }
+
     void testQueues() throws IOException {
         shell.paste(command("kafka-console-producer", name).replace("TOPIC", topic));
         sinks.forEach(events::awaitReadBy);

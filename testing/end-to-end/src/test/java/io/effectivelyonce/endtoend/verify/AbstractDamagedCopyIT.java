@@ -151,7 +151,9 @@ abstract class AbstractDamagedCopyIT {
         }
         String verify = "verify " + sinkOf(source, copy) + " --json";
         CommandRun undamaged = CommandRun.on(stack.connect(), verify + " --rows");
-        softly.assertThat(undamaged.exitCode()).as("%s", undamaged).isZero();
+        boolean comparesAll =
+                tablesOf(source, copy).stream().map(source.tables::get).allMatch(copy::canCompare);
+        softly.assertThat(undamaged.exitCode()).as("%s", undamaged).isEqualTo(comparesAll ? 0 : 1);
         for (String table : tablesOf(source, copy)) {
             Damage damage = damages.get(table);
             copy.restore(table);

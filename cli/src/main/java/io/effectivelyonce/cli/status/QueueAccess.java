@@ -1,0 +1,47 @@
+package io.effectivelyonce.cli.status;
+
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.kafka.ClientSettings;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.Sink;
+import java.util.Optional;
+import org.apache.kafka.common.acl.AclOperation;
+
+/** Asks Kafka whether a sink may write its queue, because Connect drops a bad record that the queue refuses. */
+final class QueueAccess {
+    private static final String HARM = "Connect drops bad records while it can't write ";
+
+    private QueueAccess() {}
+
+    static Optional<Notice> of(Sink sink) {
+        // Kafka says nothing of an absent queue, which Connect creates when the first task starts.
+        return DeadLetterQueue.ranges(sink).stream()
+                .findAny()
+                .flatMap(range -> check(sink, range.partition().topic()));
+    }
+
+    private static Optional<Notice> check(Sink sink, String queue) {
+        if (sink.cluster().usesOperatorsLogin()) {
+            return unknown(queue, "run status with the sink's own login, on a worker's machine");
+        }
+        try {
+            ClientSettings login = sink.cluster().logins().producer(sink.connector());
+            Optional<Boolean> allowed = sink.cluster().admin(login).allows(AclOperation.WRITE, queue);
+            if (allowed.isEmpty()) {
+                return unknown(queue, "the brokers don't say, so send a test record; see docs/operating/go-live.md");
+            }
+            return allowed.get() ? Optional.empty() : refused(queue, login.missingGrant("Write on topic " + queue));
+        } catch (CommandException e) {
+            return refused(queue, "its producer's login could not be tried: " + e.getMessage());
+        }
+    }
+
+    private static Optional<Notice> refused(String queue, String why) {
+        return Optional.of(new Notice(Notice.Kind.QUEUE, HARM + queue + "; " + why, /* urgent= */ true));
+    }
+
+    private static Optional<Notice> unknown(String queue, String remedy) {
+        String text = "it isn't known whether the sink may write " + queue + "; " + remedy;
+        return Optional.of(new Notice(Notice.Kind.QUEUE, text, /* urgent= */ false));
+    }
+}
