@@ -139,7 +139,7 @@ class PreviewTest {
                     connection.url=""" + url);
             Path file = Files.writeString(folder.resolve("value.json"), value);
 
-            Run.of("preview", connector.toString(), "--value-file=" + file, "--key=k", "--connect=" + url)
+            Run.of("preview", connector.toString(), "--value-file=" + file, "--key=k")
                     .exits(0)
                     .prints("can't be checked from this machine: proxy.username", "outcome: accepted")
                     .hides("refused:");

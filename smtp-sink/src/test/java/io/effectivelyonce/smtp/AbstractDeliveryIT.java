@@ -137,9 +137,13 @@ abstract class AbstractDeliveryIT {
         assertThat(write(mails).count(Outcome.FILTERED)).isOne();
 
         assertThat(server.count("MAIL")).isOne();
-        assertThat(unknownMails())
-                .singleElement()
-                .satisfies(mail -> assertThat(mail.body()).contains(mail.eventId() + ".", "ann@example.com"));
+        try (SinkInspector<?> inspector = new SmtpInspector.Provider().inspect(config)) {
+            RequestsInDoubt unknown = inspector.requestsInDoubt().orElseThrow();
+            assertThat(unknown.list())
+                    .singleElement()
+                    .satisfies(
+                            mail -> assertThat(unknown.bodyOf(mail)).contains(mail.eventId() + ".", "ann@example.com"));
+        }
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.cli.output.ReportTable;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
@@ -32,20 +33,24 @@ final class ListDecisionsCommand extends AbstractQueryCommand {
 
     @Override
     int run(Cluster cluster, Report report) {
-        List<ReportRow> rows = new ArrayList<>();
         List<String> readErrors = new ArrayList<>();
-        for (Sink sink : cluster.sinks(connectors)) {
-            Decisions decisions = DecisionTopic.read(sink);
-            decisions
-                    .anyReadError()
-                    .ifPresent(why -> readErrors.add("cannot-know for " + sink.name() + ": " + why + "."));
-            decisions.all().stream()
-                    .filter(decision -> !decision.at().isBefore(since))
-                    .forEach(decision -> rows.add(row(sink, decision)));
+        boolean isEmpty = true;
+        List<Sink> sinks = cluster.sinks(connectors);
+        try (ReportTable table = report.beginTable("decisions")) {
+            for (Sink sink : sinks) {
+                Decisions decisions = DecisionTopic.read(sink);
+                decisions
+                        .anyReadError()
+                        .ifPresent(why -> readErrors.add("cannot-know for " + sink.name() + ": " + why + "."));
+                List<Decision> chosen = decisions.all().stream()
+                        .filter(decision -> !decision.at().isBefore(since))
+                        .toList();
+                chosen.forEach(decision -> table.add(row(sink, decision)));
+                isEmpty &= chosen.isEmpty();
+            }
         }
-        report.table("decisions", rows);
         readErrors.forEach(report::message);
-        if (rows.isEmpty() && readErrors.isEmpty()) {
+        if (isEmpty && readErrors.isEmpty()) {
             report.message("No decision is stored.");
         }
         return ExitCodes.okIf(readErrors.isEmpty());

@@ -4,12 +4,14 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.cli.output.ReportTable;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -22,15 +24,18 @@ final class ListUnknownCommand extends AbstractQueryCommand {
 
     @Override
     int run(Cluster cluster, Report report) {
-        List<ReportRow> rows = new ArrayList<>();
+        Map<Sink, List<RequestsInDoubt.Request>> bySink = new LinkedHashMap<>();
         for (Sink sink : cluster.sinks(connectors)) {
             if (!connectors.isEmpty() || !sink.option("delivery.table").isEmpty()) {
-                requests(sink).list().forEach(request -> rows.add(row(sink, request)));
+                bySink.put(sink, requests(sink).list());
             }
         }
-        report.field("unknown", rows.size());
-        report.table("requests", rows);
-        return ExitCodes.okIf(rows.isEmpty());
+        int count = bySink.values().stream().mapToInt(List::size).sum();
+        report.field("unknown", count);
+        try (ReportTable table = report.beginTable("requests")) {
+            bySink.forEach((sink, requests) -> requests.forEach(request -> table.add(row(sink, request))));
+        }
+        return ExitCodes.okIf(count == 0);
     }
 
     private ReportRow row(Sink sink, RequestsInDoubt.Request request) {
@@ -43,9 +48,10 @@ final class ListUnknownCommand extends AbstractQueryCommand {
             return row;
         }
         // Of a mail, the delivery table has only some headers, which aren't made from the templates of its body.
+        String body = requests(sink).bodyOf(request);
         return sink.deliveryKind() == DeliveryKind.MAIL
-                ? row.below("headers", sink.secrets().mask(request.body()))
-                : row.below("body", sink.secrets().maskBody(request.body()));
+                ? row.below("headers", sink.secrets().mask(body))
+                : row.below("body", sink.secrets().maskBody(body));
     }
 
     static RequestsInDoubt requests(Sink sink) {

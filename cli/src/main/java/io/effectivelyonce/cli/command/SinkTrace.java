@@ -9,7 +9,6 @@ import io.effectivelyonce.cli.evidence.RepairAdvice;
 import io.effectivelyonce.cli.evidence.SharedVersionComparison;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Sink;
@@ -62,8 +61,7 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
         List<Rejection> onlyQueued = evidence.queue().wanted().stream()
                 .filter(each -> !records.containsKey(each.original()))
                 .toList();
-        MemoryLimit limit = new MemoryLimit("the dead letters that match", "use dead-letters list");
-        onlyQueued.forEach(each -> limit.add(EventSearch.memoryFor(each.bytes())));
+        onlyQueued.forEach(each -> search.countInMemory(each.bytes()));
         DeadLetterPages.read(sink.reader(), onlyQueued)
                 .flatMap(List::stream)
                 .forEach(each -> records.putIfAbsent(RecordPosition.of(each.original()), each.original()));
@@ -147,6 +145,7 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
             sink.reader().forEach(sink.reader().ranges(sink.topics(), since), record -> {
                 if (related.size() < MOST_RELATED
                         && sink.records().id(record).filter(ids::contains).isPresent()) {
+                    search.countInMemory(RecordPosition.bytesOf(record));
                     related.put(RecordPosition.of(record), record);
                 }
             });

@@ -21,7 +21,6 @@ import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.PrintedCommand;
 import io.effectivelyonce.sink.Outcome;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -52,7 +51,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * <p>Only {@link #carryOut} changes anything.
  */
 final class SkipSteps {
-    private static final int WRITTEN_AT_ONCE = 500;
 
     /**
      * What would happen around a record.
@@ -448,11 +446,12 @@ final class SkipSteps {
         SinkEvidence resuming = stopped.withOffsets(resumeOffsets);
         OffsetRange partitionRange = rangeOf(position);
         long first = firstOffsetToWrite(resumeOffsets, partitionRange, position);
-        for (long from = first; from < position.offset(); from += WRITTEN_AT_ONCE) {
-            List<ConsumerRecord<byte[], byte[]>> earlier = new ArrayList<>();
-            OffsetRange part =
-                    partitionRange.notBefore(from).before(Math.min(from + WRITTEN_AT_ONCE, position.offset()));
-            sink.reader().read(List.of(part), earlier::addAll);
+        OffsetRange rest = partitionRange.notBefore(first).before(position.offset());
+        for (List<ConsumerRecord<byte[], byte[]>> earlier = sink.reader().firstBatch(rest);
+                !earlier.isEmpty();
+                earlier = sink.reader()
+                        .firstBatch(
+                                rest.notBefore(earlier.get(earlier.size() - 1).offset() + 1))) {
             resuming.assess(earlier).forEach(this::write);
         }
         RecordPosition next = new RecordPosition(position.partition(), position.offset() + 1);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -43,6 +44,12 @@ public final class ConnectHttp {
             + " If they are healthy, check --connect, and see the worker's log";
     private static final String STARTING = "is still starting, and runs no connector yet; if that lasts, check the"
             + " brokers, and see docs/reference/deployment.md#when-a-worker-is-killed";
+
+    /** A parsed response takes several times the memory of its text. */
+    private static final int MOST_BYTES = (int) Math.min(Runtime.getRuntime().maxMemory() / 16, 256 << 20);
+
+    @SuppressWarnings("ArrayRecordComponent") // Replies are never compared.
+    private record Reply(int statusCode, byte[] body) {}
 
     private final String address;
     private final Optional<String> authorization;
@@ -101,9 +108,17 @@ public final class ConnectHttp {
         return request;
     }
 
-    private HttpResponse<String> exchange(HttpRequest request, String meaningOfSilence) {
+    private Reply exchange(HttpRequest request, String meaningOfSilence) {
         try {
-            return client.send(request, HttpResponse.BodyHandlers.ofString());
+            HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            try (InputStream content = response.body()) {
+                byte[] body = content.readNBytes(MOST_BYTES + 1);
+                if (body.length > MOST_BYTES) {
+                    throw failure("responds with more than " + (MOST_BYTES >> 20)
+                            + " MB; check --connect, or raise the CLI's heap with -Xmx in JAVA_OPTS");
+                }
+                return new Reply(response.statusCode(), body);
+            }
         } catch (SSLException e) {
             throw failure(
                     "has no trusted certificate for this name; check the address, or give its authority with --ca-file");
@@ -119,7 +134,7 @@ public final class ConnectHttp {
     }
 
     /** Returns empty if the request should be repeated, and throws for any other error. */
-    private Optional<JsonNode> bodyUnlessBusy(HttpResponse<String> response) {
+    private Optional<JsonNode> bodyUnlessBusy(Reply response) {
         int status = response.statusCode();
         if (status == 401 || status == 403) {
             throw failure("refuses the login; check --user, and --password-file or EFFECTIVELY_ONCE_PASSWORD");

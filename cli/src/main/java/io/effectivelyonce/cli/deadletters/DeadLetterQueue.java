@@ -22,6 +22,9 @@ public final class DeadLetterQueue {
     /** This is the memory for one dead letter, without its event id and its reason. */
     private static final int BYTES_EACH = 250;
 
+    /** A command also keeps lists of the dead letters that it wants, and searches for their later records. */
+    private static final int BYTES_IF_WANTED = 500;
+
     private final String connector;
 
     /** The key is the original record's fingerprint. */
@@ -91,8 +94,7 @@ public final class DeadLetterQueue {
                         : BYTES_EACH + id.orElse("").length())
                 + (reasons.containsKey(reason) ? 0 : 100 + reason.length());
         if (isWanted) {
-            wantedLimit.add(bytes);
-            wanted.add(fingerprint);
+            wantedLimit.add(bytes + (wanted.add(fingerprint) ? BYTES_IF_WANTED : 0));
         } else if (!othersLimit.tryAdd(bytes)) {
             whole = false;
             return;

@@ -34,7 +34,8 @@ final class DecisionFormat {
     /** The key that version 0.2.0 wrote: the record's fingerprint (group 1), and the connector's name (group 2). */
     private static final Pattern OLD_KEY = Pattern.compile("(?s)([\\w.-]+:\\d+:\\d+:\\p{XDigit}+):(.*)");
 
-    private DecisionFormat() {}
+    /** The decisions of one command have the same author, consumer name and more, which are kept in memory once. */
+    private final Map<Object, Object> sharedParts = new HashMap<>();
 
     static ProducerRecord<byte[], byte[]> record(String topic, String connector, Decision decision) {
         ObjectNode json = JSON.createObjectNode()
@@ -62,7 +63,7 @@ final class DecisionFormat {
      *
      * @throws IllegalArgumentException if the record has an unknown format
      */
-    static Optional<Decision> parse(ConsumerRecord<byte[], byte[]> record, String connector) {
+    Optional<Decision> parse(ConsumerRecord<byte[], byte[]> record, String connector) {
         if (record.value() == null) {
             return Optional.empty();
         }
@@ -80,7 +81,7 @@ final class DecisionFormat {
         }
     }
 
-    private static Decision decisionOf(String key, JsonNode json, ConsumerRecord<byte[], byte[]> record) {
+    private Decision decisionOf(String key, JsonNode json, ConsumerRecord<byte[], byte[]> record) {
         Map<String, Long> ends = new HashMap<>();
         json.path("queue").forEachEntry((partition, end) -> ends.put(partition, end.asLong()));
         String kind = json.path("decision").asText().toUpperCase(Locale.ROOT).replace('-', '_');
@@ -92,16 +93,21 @@ final class DecisionFormat {
                 text(json, "record"),
                 text(json, "id"),
                 Instant.parse(json.path("at").asText()),
-                text(json, "by")
-                        .map(by -> new Decision.Author(by, json.path("note").asText())),
+                shared(text(json, "by")
+                        .map(by -> new Decision.Author(by, json.path("note").asText()))),
                 Optional.ofNullable(record.headers().lastHeader(VALUE)).map(Header::value),
-                text(json, "consumer"),
+                shared(text(json, "consumer")),
                 text(json, "claimed").map(Instant::parse),
-                Map.copyOf(ends),
+                shared(Map.copyOf(ends)),
                 text(json, "from")
                         .flatMap(RecordPosition::parse)
                         .map(first -> new OffsetRange(first.partition(), first.offset(), until)),
-                text(json, "reason"));
+                shared(text(json, "reason")));
+    }
+
+    @SuppressWarnings("unchecked") // Each part is the value of a key that is equal to it.
+    private <T> T shared(T part) {
+        return (T) sharedParts.computeIfAbsent(part, first -> first);
     }
 
     private static Optional<String> text(JsonNode json, String name) {

@@ -8,6 +8,7 @@ import io.effectivelyonce.cli.kafka.ClientSettings;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public final class DecisionTopic implements AutoCloseable {
 
     private static final String SUFFIX = ".resolved";
+
+    /** This is the memory for one decision in {@link Decisions}, without its event id and its corrected value. */
+    private static final int BYTES_EACH = 600;
 
     private final Sink sink;
     private final String topic;
@@ -80,14 +84,19 @@ public final class DecisionTopic implements AutoCloseable {
     private static Optional<String> read(Sink sink, String topic, Map<String, Decision> byKey) {
         List<RecordPosition> unreadable = new ArrayList<>();
         Map<String, Decision> found = new LinkedHashMap<>();
+        MemoryLimit limit = new MemoryLimit("the decisions in " + topic, "");
+        DecisionFormat format = new DecisionFormat();
         List<OffsetRange> ranges;
         try {
             ranges = sink.reader().ranges(List.of(topic));
             sink.reader().forEach(ranges, record -> {
                 // A later record of a key replaces the decision or withdraws it, and takes the later place.
-                found.remove(Texts.of(record.key()));
+                Optional.ofNullable(found.remove(Texts.of(record.key()))).ifPresent(old -> limit.add(-bytesOf(old)));
                 try {
-                    DecisionFormat.parse(record, sink.name()).ifPresent(each -> found.put(each.key(), each));
+                    format.parse(record, sink.name()).ifPresent(each -> {
+                        limit.add(bytesOf(each));
+                        found.put(each.key(), each);
+                    });
                 } catch (IllegalArgumentException e) {
                     unreadable.add(RecordPosition.of(record));
                 }
@@ -103,6 +112,12 @@ public final class DecisionTopic implements AutoCloseable {
                 .findFirst()
                 .map(position ->
                         "the decision at " + position + " has an unknown format; use the newest version of the CLI");
+    }
+
+    private static long bytesOf(Decision decision) {
+        return BYTES_EACH
+                + decision.eventId().orElse("").length()
+                + decision.value().map(value -> value.length).orElse(0);
     }
 
     private static String forbidden(Sink sink, String topic) {

@@ -26,6 +26,8 @@ public final class Decisions {
 
     private final List<Decision> all;
 
+    private final List<Decision> corrections;
+
     /** Why the decisions about dead letters can't all be read, if they can't. */
     private final Optional<String> readError;
 
@@ -47,6 +49,7 @@ public final class Decisions {
 
     Decisions(Collection<Decision> all, Optional<String> readError, Optional<String> skipsReadError) {
         this.all = List.copyOf(all);
+        this.corrections = all.stream().filter(each -> each.value().isPresent()).toList();
         this.skipsReadError = skipsReadError;
         this.readError = readError;
         for (int i = 0; i < this.all.size(); i++) {
@@ -130,7 +133,7 @@ public final class Decisions {
 
     /** Returns the last value with which an operator has corrected any record that has this one's key and value. */
     public Optional<byte[]> correctionOfEqual(ConsumerRecord<byte[], byte[]> record) {
-        return correctionAmong(all, record);
+        return correctionAmong(corrections, record);
     }
 
     private static Optional<byte[]> correctionAmong(List<Decision> decisions, ConsumerRecord<byte[], byte[]> record) {

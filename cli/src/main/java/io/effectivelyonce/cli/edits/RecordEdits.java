@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.RecordInspector;
 import io.effectivelyonce.cli.sink.Sink;
@@ -291,7 +292,11 @@ record RecordEdits(Sink before, Sink after) {
                 .map(range -> range.notBefore(range.until() - OFFSETS_PER_PARTITION))
                 .toList();
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        before.reader().forEach(tails, records::add);
+        MemoryLimit limit = new MemoryLimit("the latest records of " + tails.size() + " partitions", "");
+        before.reader().forEach(tails, record -> {
+            limit.add(RecordPosition.bytesOf(record));
+            records.add(record);
+        });
         return records;
     }
 }

@@ -7,6 +7,7 @@ import io.effectivelyonce.cli.edits.OptionEdits;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.InspectedRecord;
@@ -81,14 +82,20 @@ final class ConfigHistory {
             Cluster cluster = sink.cluster();
             TopicReader reader = cluster.reader(
                     cluster.firstThatMayRead(topic, List.of(sink::consumerSettings, cluster.logins()::worker)));
+            MemoryLimit limit = new MemoryLimit("the earlier configurations of " + sink.name(), "");
             reader.forEach(reader.ranges(topic), record -> {
                 if (key.equals(Texts.of(record.key())) && record.value() != null) {
+                    // Each configuration is parsed, and becomes a sink.
+                    limit.add(20L * RecordPosition.bytesOf(record));
                     stored.add(record);
                 }
             });
             return of(stored, sink);
         } catch (IOException | CommandException | KafkaException e) {
-            return unreadable(sink, e.getClass().getSimpleName(), "ask again with the worker's login");
+            return unreadable(
+                    sink,
+                    e.getClass().getSimpleName(),
+                    "ask again with the worker's login, or with more heap for a very long history");
         }
     }
 

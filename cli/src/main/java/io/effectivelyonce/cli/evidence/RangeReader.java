@@ -1,8 +1,11 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import java.util.ArrayList;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -13,13 +16,16 @@ import java.util.function.Predicate;
 final class RangeReader {
 
     /** After this many offsets, the reader checks whether too many records wait for the search for later records. */
-    private static final int SLICE = 50_000;
+    private static final int SLICE = 10_000;
 
     private final SinkEvidence evidence;
     private final LaterRecordSearch search;
     private final Consumer<RecordEvidence> action;
     private final SharedIdComparison ids = new SharedIdComparison();
-    private final List<RecordEvidence> comparedLast = new ArrayList<>();
+
+    /** These records are read a second time, because keeping them would take as much memory as the dead letters. */
+    private final Set<RecordPosition> comparedLast = new HashSet<>();
+
     private Consumer<List<RecordEvidence>> complete = batch -> {};
     private Predicate<RecordEvidence> addToSearch = record -> false;
     private Predicate<RecordEvidence> postpone = record -> false;
@@ -60,8 +66,25 @@ final class RangeReader {
             }
         }
         search.finish().forEach(action);
-        comparedLast.forEach(ids::compare);
-        comparedLast.forEach(action);
+        ranges.forEach(this::readComparedLast);
+    }
+
+    private void readComparedLast(OffsetRange range) {
+        LongSummaryStatistics offsets = comparedLast.stream()
+                .filter(range::contains)
+                .mapToLong(RecordPosition::offset)
+                .summaryStatistics();
+        if (offsets.getCount() == 0) {
+            return;
+        }
+        evidence.source().read(List.of(range.notBefore(offsets.getMin()).before(offsets.getMax() + 1)), batch -> {
+            List<RecordEvidence> gathered = evidence.gather(batch.stream()
+                    .filter(record -> comparedLast.contains(RecordPosition.of(record)))
+                    .toList());
+            complete.accept(gathered);
+            gathered.forEach(ids::compare);
+            gathered.forEach(action);
+        });
     }
 
     private void readSlice(OffsetRange slice) {
@@ -77,7 +100,7 @@ final class RangeReader {
 
     private void judge(RecordEvidence record) {
         if (SharedIdComparison.comesLast(record)) {
-            comparedLast.add(record);
+            comparedLast.add(record.position());
             return;
         }
         if (!ids.knowsIdOf(record) && postpone.test(record)) {

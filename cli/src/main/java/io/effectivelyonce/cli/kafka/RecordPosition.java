@@ -81,7 +81,10 @@ public record RecordPosition(TopicPartition partition, long offset) {
                 .record(record.timestamp(), TimestampType.NO_TIMESTAMP_TYPE, record.key(), record.value(), headers);
     }
 
-    /** Returns about how much memory the record takes. */
+    /**
+     * Returns about how much memory the record takes. This reads its headers, which until then keep the whole buffer of
+     * Kafka's response in memory.
+     */
     public static int bytesOf(ConsumerRecord<byte[], byte[]> record) {
         int bytes = 200 + length(record.key()) + length(record.value());
         for (Header header : record.headers()) {

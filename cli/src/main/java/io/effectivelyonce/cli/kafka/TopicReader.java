@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.kafka;
 
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.output.Report;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,11 @@ public final class TopicReader implements AutoCloseable {
     private static final Duration SILENCE = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(20);
 
+    /** A batch ends at either limit. It should be large, because it costs one query of a sink's target. */
+    private static final int BATCH_RECORDS = 2_000;
+
+    private static final long BATCH_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 64, 16 << 20);
+
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final ClientSettings settings;
     private final Report report;
@@ -46,7 +52,8 @@ public final class TopicReader implements AutoCloseable {
         all.put("fetch.max.wait.ms", 10);
         all.put("fetch.max.bytes", 8 << 20);
         all.put("receive.buffer.bytes", -1);
-        all.put("max.poll.records", 2_000);
+        // A poll decompresses this many records, however large they are.
+        all.put("max.poll.records", 50);
         this.consumer = new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         this.settings = settings;
         this.report = report;
@@ -102,10 +109,19 @@ public final class TopicReader implements AutoCloseable {
      */
     public List<ConsumerRecord<byte[], byte[]>> firstOfEach(List<OffsetRange> ranges) {
         List<ConsumerRecord<byte[], byte[]>> first = new ArrayList<>();
+        MemoryLimit limit = new MemoryLimit("the first records of " + ranges.size() + " partitions", "");
         readWhile(ranges, batch -> {
+            limit.add(RecordPosition.bytesOf(batch.get(0)));
             first.add(batch.get(0));
             return false;
         });
+        return first;
+    }
+
+    /** Returns as many of the range's first records as fit into one batch, and none only if it has none. */
+    public List<ConsumerRecord<byte[], byte[]>> firstBatch(OffsetRange range) {
+        List<ConsumerRecord<byte[], byte[]>> first = new ArrayList<>();
+        readWhile(List.of(range), batch -> !first.addAll(batch));
         return first;
     }
 
@@ -141,7 +157,7 @@ public final class TopicReader implements AutoCloseable {
         long lastAdvance = System.nanoTime();
         while (!unfinished.isEmpty()) {
             long before = offsetsLeft(unfinished);
-            ConsumerRecords<byte[], byte[]> polled = explained(() -> consumer.poll(POLL));
+            Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> polled = explained(this::pollBatch);
             unfinished.removeIf(range -> deliverAndCheckEnd(range, polled, wantsMore));
             if (offsetsLeft(unfinished) < before) {
                 lastAdvance = System.nanoTime();
@@ -153,12 +169,30 @@ public final class TopicReader implements AutoCloseable {
         }
     }
 
+    private Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> pollBatch() {
+        Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch = new HashMap<>();
+        int count = 0;
+        long bytes = 0;
+        ConsumerRecords<byte[], byte[]> polled;
+        do {
+            polled = consumer.poll(count == 0 ? POLL : Duration.ZERO);
+            for (TopicPartition partition : polled.partitions()) {
+                batch.computeIfAbsent(partition, absent -> new ArrayList<>()).addAll(polled.records(partition));
+            }
+            for (ConsumerRecord<byte[], byte[]> record : polled) {
+                bytes += record.serializedKeySize() + record.serializedValueSize();
+            }
+            count += polled.count();
+        } while (!polled.isEmpty() && count < BATCH_RECORDS && bytes < BATCH_BYTES);
+        return batch;
+    }
+
     /** Gives the predicate the polled records of the range, and returns whether the range is finished. */
     private boolean deliverAndCheckEnd(
             OffsetRange range,
-            ConsumerRecords<byte[], byte[]> polled,
+            Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> polled,
             Predicate<List<ConsumerRecord<byte[], byte[]>>> wantsMore) {
-        List<ConsumerRecord<byte[], byte[]>> batch = polled.records(range.partition()).stream()
+        List<ConsumerRecord<byte[], byte[]>> batch = polled.getOrDefault(range.partition(), List.of()).stream()
                 .filter(record -> record.offset() < range.until())
                 .toList();
         boolean finished =

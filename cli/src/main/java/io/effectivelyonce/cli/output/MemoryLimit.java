@@ -2,16 +2,19 @@ package io.effectivelyonce.cli.output;
 
 /**
  * Counts the memory of one collection that grows with a topic or a table, and fails the command before the collection
- * has taken a third of the heap. Running out of memory would end the JVM without an explanation.
+ * has taken half of the heap. Running out of memory would end the JVM without an explanation.
  */
 public final class MemoryLimit {
-    private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 3;
+    private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 2;
 
     private final String what;
     private final String remedy;
     private long bytes;
 
-    /** @param what names the contents of the collection, in the plural */
+    /**
+     * @param what names the contents of the collection, in the plural
+     * @param remedy is empty if only a larger heap helps
+     */
     public MemoryLimit(String what, String remedy) {
         this.what = what;
         this.remedy = remedy;
@@ -31,9 +34,9 @@ public final class MemoryLimit {
     }
 
     public CommandException exceeded() {
+        long gigabytes = 4 * MOST_BYTES / (1 << 30) + 1;
         return new CommandException(what + " need more than " + (MOST_BYTES >> 20)
-                + " MB, which is a third of the CLI's heap; " + remedy
-                + ", or give the CLI more, as with JAVA_OPTS=-Xmx"
-                + (MOST_BYTES * 12 / (1 << 30) + 1) + "g");
+                + " MB, which is half of the CLI's heap; " + (remedy.isEmpty() ? "" : remedy + ", or ")
+                + "raise the heap, as with JAVA_OPTS=-Xmx" + gigabytes + "g");
     }
 }

@@ -7,11 +7,11 @@ import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Preview;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.RecordException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
@@ -68,10 +68,15 @@ public record RecordPreview(Outcome outcome, List<ReportRow> effects, String why
     }
 
     public static ConsumerRecord<byte[], byte[]> newest(Sink sink) {
-        List<ConsumerRecord<byte[], byte[]>> last = new ArrayList<>();
-        sink.reader().read(tails(sink), batch -> last.add(batch.get(batch.size() - 1)));
-        return last.stream()
-                .max(Comparator.comparingLong(ConsumerRecord::timestamp))
+        AtomicReference<ConsumerRecord<byte[], byte[]>> newest = new AtomicReference<>();
+        sink.reader()
+                .read(
+                        tails(sink),
+                        batch -> newest.accumulateAndGet(
+                                batch.get(batch.size() - 1),
+                                (known, last) ->
+                                        known == null || last.timestamp() >= known.timestamp() ? last : known));
+        return Optional.ofNullable(newest.get())
                 .orElseThrow(() ->
                         new CommandException(sink.topics() + " has no recent record; give --record or --value-file"));
     }

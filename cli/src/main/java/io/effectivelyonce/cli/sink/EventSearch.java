@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.sink.event.UuidParser;
 import java.time.Instant;
@@ -51,6 +52,9 @@ public final class EventSearch {
             paramLabel = "TIME",
             description = "Search only from this time on, such as 2h, 3d or 2026-12-01T08:00:00Z.")
     Instant since = Instant.EPOCH;
+
+    private final MemoryLimit memory =
+            new MemoryLimit("the records that match", "narrow the search with --since or --record");
 
     /** Caches the results of {@link #ids(RecordInspector)}. */
     private final Map<RecordInspector, Set<String>> storedIds = new HashMap<>();
@@ -125,7 +129,11 @@ public final class EventSearch {
             Collection<String> topics, TopicReader reader, Predicate<ConsumerRecord<byte[], byte[]>> condition) {
         List<ConsumerRecord<byte[], byte[]>> found = new ArrayList<>();
         reader.read(reader.ranges(topics, since), batch -> {
-            batch.stream().filter(condition).forEach(found::add);
+            for (ConsumerRecord<byte[], byte[]> record :
+                    batch.stream().filter(condition).toList()) {
+                countInMemory(RecordPosition.bytesOf(record));
+                found.add(record);
+            }
             if (found.size() > MOST) {
                 throw new CommandException("more than " + MOST + " records of " + String.join(", ", topics)
                         + " match; narrow the search with --since");
@@ -134,9 +142,9 @@ public final class EventSearch {
         return found;
     }
 
-    /** Returns the memory for a selected record of this size, whose value may also be converted and printed. */
-    public static long memoryFor(int bytes) {
-        return 2_000 + 2L * bytes;
+    /** Counts a record that a command keeps. It needs its size again when it is converted or printed. */
+    public void countInMemory(int bytes) {
+        memory.add(2_000 + 2L * bytes);
     }
 
     public boolean chooses(ConsumerRecord<byte[], byte[]> record, List<RecordInspector> sinks) {

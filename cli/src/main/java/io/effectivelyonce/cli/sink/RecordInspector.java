@@ -48,6 +48,7 @@ public final class RecordInspector {
     public static final String KEY_STAGE = "key.converter";
 
     private static final int BATCH = 2_000;
+    private static final long BATCH_BYTES = Runtime.getRuntime().maxMemory() / 128;
     private static final EventContent NO_CONTENT = new EventContent(0, 0);
     private static final ValueFormat PRINTED =
             new ValueFormat(/* compactMaps= */ true, /* numericDates= */ false, UnavailableValue.NONE);
@@ -202,10 +203,8 @@ public final class RecordInspector {
     /** Returns what the target shows of each record, in the order of the records. */
     public List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
         List<InspectedRecord> events = new ArrayList<>();
-        for (int from = 0; from < records.size(); from += BATCH) {
-            List<Decoded> batch = records.subList(from, Math.min(records.size(), from + BATCH)).stream()
-                    .map(this::tryDecode)
-                    .toList();
+        while (events.size() < records.size()) {
+            List<Decoded> batch = decodeBatch(records.subList(events.size(), records.size()));
             List<SinkRecord> reachingSink =
                     batch.stream().flatMap(each -> each.record().stream()).toList();
             // The result has one element for each record that reaches the sink, in their order.
@@ -215,6 +214,18 @@ public final class RecordInspector {
             }
         }
         return events;
+    }
+
+    /** Decodes the first of the records. A decoded record takes several times the memory of its bytes. */
+    private List<Decoded> decodeBatch(List<ConsumerRecord<byte[], byte[]>> records) {
+        List<Decoded> batch = new ArrayList<>();
+        long bytes = 0;
+        while (batch.size() < Math.min(records.size(), BATCH) && bytes < BATCH_BYTES) {
+            ConsumerRecord<byte[], byte[]> next = records.get(batch.size());
+            bytes += next.value() == null ? 0 : next.value().length;
+            batch.add(tryDecode(next));
+        }
+        return batch;
     }
 
     /** Returns what the sink's table of claims or deliveries has for an event id. */

@@ -22,6 +22,11 @@ import org.apache.kafka.common.KafkaException;
  * is in doubt.
  */
 final class UnresolvedEvents {
+    /** Connectors are checked in parallel, but queues of more than this many take turns, to share the memory. */
+    private static final int LONG_QUEUE = 5_000;
+
+    private static final Object TURN_OF_LONG_QUEUE = new Object();
+
     private static final String DELIVERY_URL = "delivery.connection.url";
 
     /** The number of dead letters in the queue, open or not. */
@@ -42,7 +47,7 @@ final class UnresolvedEvents {
         this.status = status;
         List<OffsetRange> queue = DeadLetterQueue.ranges(sink);
         this.queued = queue.stream().mapToLong(OffsetRange::size).sum();
-        Optional<Long> deadLetters = queued == 0 ? Optional.of(0L) : countDeadLetters();
+        Optional<Long> deadLetters = queued == 0 ? Optional.of(0L) : countDeadLettersInTurn();
         deadLetters.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.OPEN_DEAD_LETTERS, count));
         // Operators are advised to create the queue again once they have closed its dead letters.
         boolean isNew = !queue.isEmpty() && queue.stream().allMatch(range -> range.until() == 0);
@@ -64,6 +69,15 @@ final class UnresolvedEvents {
             return Optional.empty();
         }
         return count(Notice.Kind.UNKNOWN, sink.deliveryKind().pluralInDoubt(), "unknown list", this::requestsInDoubt);
+    }
+
+    private Optional<Long> countDeadLettersInTurn() {
+        if (queued <= LONG_QUEUE) {
+            return countDeadLetters();
+        }
+        synchronized (TURN_OF_LONG_QUEUE) {
+            return countDeadLetters();
+        }
     }
 
     private Optional<Long> countDeadLetters() {

@@ -13,7 +13,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * but the rows, so the rows that those records have changed are compared with the source.
  */
 final class CopiedTables {
-    /** If this many keys have changed in a table, the whole table is compared instead of those keys. */
+    /** Once this many keys are kept of all tables, the next table with a new key is compared whole instead. */
     private static final int MOST_KEYS = 100_000;
 
     private final Verification verification;
@@ -23,6 +23,9 @@ final class CopiedTables {
     private final Map<String, FollowedTable> followed = new TreeMap<>();
     /** The keys of the period's records by topic, each as its fields by name. */
     private final Map<String, Set<Map<String, String>>> changedKeys = new TreeMap<>();
+
+    private final Set<String> comparedWhole = new HashSet<>();
+    private int keptKeys;
 
     CopiedTables(Verification verification, Sink sink, Tally tally) {
         this.verification = verification;
@@ -58,8 +61,12 @@ final class CopiedTables {
 
     void rememberChangedKey(ConsumerRecord<byte[], byte[]> raw) {
         Set<Map<String, String>> keys = changedKeys.computeIfAbsent(raw.topic(), absent -> new HashSet<>());
-        if (keys.size() < MOST_KEYS) {
-            keys.add(Map.copyOf(sink.records().keyFields(raw)));
+        if (!comparedWhole.contains(raw.topic())
+                && keys.add(Map.copyOf(sink.records().keyFields(raw)))
+                && ++keptKeys >= MOST_KEYS) {
+            comparedWhole.add(raw.topic());
+            keptKeys -= keys.size();
+            keys.clear();
         }
     }
 
@@ -71,7 +78,7 @@ final class CopiedTables {
                         + ", whose rows without a record in the period only --rows compares"));
         changedKeys.forEach((topic, keys) -> {
             tally.leaveOut("the records of " + topic + ", whose rows were compared instead");
-            verification.compare(followed.get(topic), Optional.of(keys).filter(few -> few.size() < MOST_KEYS));
+            verification.compare(followed.get(topic), Optional.of(keys).filter(few -> !comparedWhole.contains(topic)));
         });
     }
 }

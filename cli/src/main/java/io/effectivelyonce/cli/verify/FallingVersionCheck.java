@@ -4,11 +4,11 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.outbox.OutboxTopics;
+import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.core.PrintedCommand;
-import java.nio.ByteBuffer;
+import io.effectivelyonce.sink.event.Fingerprint;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +23,27 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 final class FallingVersionCheck {
     private static final int NAMED_FALLS = 3;
 
+    /**
+     * A key takes about 100 bytes, so this many take a tenth of the heap. An application swaps two events of a key
+     * within moments, so a key that was quiet for longer can be forgotten.
+     */
+    private static final long MOST_KEYS = Runtime.getRuntime().maxMemory() / 1_000;
+
+    private static final int BYTES_OF_FALL = 300;
+
+    private record Key(String topic, long fingerprint) {}
+
     private record Fall(RecordPosition position, long version, long earlierVersion) {}
 
     private final Verification run;
     private final OutboxTopics outbox;
     private final String header;
 
-    /** The highest version of each key in the period so far, by topic. */
-    private final Map<String, Map<ByteBuffer, Long>> highest = new HashMap<>();
+    /** The highest version of each key in the period so far. The key that was seen longest ago comes first. */
+    private final Map<Key, Long> highest = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+
+    private final MemoryLimit memoryOfFalls =
+            new MemoryLimit("the events that follow a higher version", "begin later with --since");
 
     /** The first fall of each event id, unless the same event is known to have been published before. */
     private final Map<String, Fall> falls = new LinkedHashMap<>();
@@ -83,10 +96,13 @@ final class FallingVersionCheck {
             hasUnreadableVersion = true;
             return;
         }
-        long highestOfKey = highest.computeIfAbsent(record.topic(), topic -> new HashMap<>())
-                .merge(ByteBuffer.wrap(record.key()), version, Math::max);
-        if (version < highestOfKey) {
-            falls.putIfAbsent(id.get(), new Fall(RecordPosition.of(record), version, highestOfKey));
+        long highestOfKey = highest.merge(new Key(record.topic(), Fingerprint.of(record.key())), version, Math::max);
+        if (highest.size() > MOST_KEYS) {
+            highest.remove(highest.keySet().iterator().next());
+        }
+        if (version < highestOfKey && !falls.containsKey(id.get())) {
+            memoryOfFalls.add(BYTES_OF_FALL + id.get().length());
+            falls.put(id.get(), new Fall(RecordPosition.of(record), version, highestOfKey));
         }
     }
 

@@ -135,10 +135,12 @@ final class StalePeriodCheck {
      */
     private void removeOvertaken() {
         Map<Long, Long> highest = new HashMap<>();
+        possiblyStale.values().forEach(change -> highest.put(change.rowHash(), Long.MIN_VALUE));
         readWhileSuspectsRemain(
                 range -> range.notBefore(firstUnread.getOrDefault(range.partition(), 0L)),
-                (raw, write) -> highest.merge(write.rowHash(), write.version(), Math::max));
-        possiblyStale.values().removeIf(change -> highest.getOrDefault(change.rowHash(), 0L) > change.version());
+                (raw, write) ->
+                        highest.computeIfPresent(write.rowHash(), (row, known) -> Math.max(known, write.version())));
+        possiblyStale.values().removeIf(change -> highest.get(change.rowHash()) > change.version());
     }
 
     /** A record that repeats one from before the period was rightly dropped. */

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.verify;
 
+import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import java.util.ArrayList;
@@ -95,6 +96,7 @@ final class Tally {
     private final String name;
     private final String connector;
     private final int mostExamples;
+    private final MemoryLimit memoryOfExamples;
     private final boolean withValues;
     private final Map<Outcome, Long> counts = new LinkedHashMap<>();
     private final Map<Outcome, List<Example>> examples = new LinkedHashMap<>();
@@ -103,11 +105,13 @@ final class Tally {
     /** The reasons that were given to {@link #fail}. */
     private final Set<String> problems = new LinkedHashSet<>();
 
+    private boolean isMemoryFull;
     private long omittedExamples;
     private boolean isWhollyLeftOut;
 
     /** @param connector for a table, the name of the sink that copies it; otherwise the same as the name */
-    Tally(String name, String connector, int mostExamples, boolean withValues) {
+    Tally(String name, String connector, int mostExamples, MemoryLimit memoryOfExamples, boolean withValues) {
+        this.memoryOfExamples = memoryOfExamples;
         this.name = name;
         this.connector = connector;
         this.mostExamples = mostExamples;
@@ -129,8 +133,11 @@ final class Tally {
         add(grade, outcome, count);
         List<Example> known =
                 examples.computeIfAbsent(new Outcome(grade, Texts.word(outcome)), key -> new ArrayList<>());
-        if (known.size() < mostExamples) {
-            known.add(withValues ? example.get() : example.get().withoutValues());
+        if (known.size() < mostExamples && !isMemoryFull) {
+            Example kept = withValues ? example.get() : example.get().withoutValues();
+            // The checks need most of the memory themselves, so an example counts four times.
+            isMemoryFull = !memoryOfExamples.tryAdd(4L * (300 + kept.toString().length()));
+            known.add(kept);
         } else {
             omittedExamples++;
         }

@@ -4,8 +4,10 @@ import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.cli.output.ReportTable;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
@@ -54,6 +56,7 @@ public final class Verification {
 
     private final boolean withValues;
     private final int mostExamples;
+    private final MemoryLimit memoryOfExamples = new MemoryLimit("the examples", "");
     private final List<Tally> connectors = new ArrayList<>();
     private final List<Tally> tables = new ArrayList<>();
     private final List<Omission> uncheckedConnectors = new ArrayList<>();
@@ -208,7 +211,7 @@ public final class Verification {
      * connectors' results.
      */
     private Tally tally(String name, String connector, Consumer<Tally> check) {
-        Tally tally = new Tally(name, connector, mostExamples, withValues);
+        Tally tally = new Tally(name, connector, mostExamples, memoryOfExamples, withValues);
         report.nameInProgress(connector);
         try {
             check.accept(tally);
@@ -257,11 +260,12 @@ public final class Verification {
         }
         List<Tally> all = Stream.concat(connectors.stream(), tables.stream()).toList();
         String heading = connectors.isEmpty() ? "table" : "connector";
-        report.table(
-                "examples", all.stream().flatMap(each -> each.examples(heading)).toList());
+        try (ReportTable examples = report.beginTable("examples")) {
+            all.stream().flatMap(each -> each.examples(heading)).forEach(examples::add);
+        }
         long omitted = all.stream().mapToLong(Tally::omittedExamples).sum();
         if (omitted > 0) {
-            report.message("And " + omitted + " more; --verbose lists all.");
+            report.message("And " + omitted + " more; --verbose lists all that fit into the heap.");
         }
         List<Omission> leftOut = Stream.concat(all.stream().map(Tally::omission), uncheckedConnectors.stream())
                 .filter(each -> !each.parts().isEmpty())

@@ -65,6 +65,20 @@ class ConnectClientTest {
         assertThat(client.connectors()).isEmpty();
     }
 
+    @Test
+    void refusesEndlessResponse() {
+        worker.createContext("/connectors", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            byte[] spaces = " ".repeat(1 << 20).getBytes(UTF_8);
+            // The write fails when the client has closed the connection.
+            while (true) {
+                exchange.getResponseBody().write(spaces);
+            }
+        });
+
+        assertThatThrownBy(client::connectors).hasMessageContaining("responds with more than");
+    }
+
     private void answer(String path, int status, String json) {
         byte[] body = json.getBytes(UTF_8);
         worker.createContext(path, exchange -> {

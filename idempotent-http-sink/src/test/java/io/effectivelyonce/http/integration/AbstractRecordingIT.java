@@ -160,7 +160,7 @@ abstract class AbstractRecordingIT {
             task.write(mails.mail("a", "Grüße"));
             RequestsInDoubt.Request request = stored.list().get(0);
             String id = request.eventId();
-            assertThat(request.body()).isEqualTo("Grüße");
+            assertThat(stored.bodyOf(request)).isEqualTo("Grüße");
             assertThat(request.since()).isBetween(Instant.now().minusSeconds(600), Instant.now());
             assertThat(stored.find(List.of(id, "other"))).containsOnlyKeys(id);
 

@@ -5,11 +5,13 @@ import java.util.List;
 
 /** The HTTP requests or mails in a delivery table of which it is unknown whether the service carried them out. */
 public interface RequestsInDoubt {
-    /** A request, with its body as it was sent. */
-    record Request(String eventId, int attempt, Instant since, String body) {}
+    record Request(String eventId, int attempt, Instant since) {}
 
     /** Returns the requests in doubt, the oldest first. */
     List<Request> list();
+
+    /** Returns the body as it was sent, or an empty text if it is no longer stored. */
+    String bodyOf(Request request);
 
     /** Records whether the service carried out the request. Returns false if that attempt is no longer in doubt. */
     boolean decide(Request request, boolean done);

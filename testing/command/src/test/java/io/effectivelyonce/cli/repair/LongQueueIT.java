@@ -14,23 +14,24 @@ class LongQueueIT extends AbstractCommandIT {
 
     @Test
     void redrivesMoreBytesThanTheHeapHas() throws Exception {
-        rejectRecords(160, "x".repeat(500_000));
+        rejectRecords(140, "x".repeat(500_000));
         set("statements.pay.sql=insert into NAME values (:n)");
         sql("alter table NAME drop constraint small, add column place serial");
         deploy();
 
+        inSmallHeap("trace NAME --key k").exits(3).prints("half of the CLI's heap; narrow the search");
         Run redriven =
                 inSmallHeap("dead-letters redrive NAME --all --execute --json").exits(0);
 
-        assertThat(redriven.json().get("events")).hasSize(160);
-        assertThat(redriven.json().get("outcomes")).hasSize(160);
+        assertThat(redriven.json().get("events")).hasSize(140);
+        assertThat(redriven.json().get("outcomes")).hasSize(140);
         assertThat(stack.database.rows("select amount from " + name + " order by place"))
-                .isEqualTo(IntStream.range(0, 160).mapToObj(Integer::toString).toList());
+                .isEqualTo(IntStream.range(0, 140).mapToObj(Integer::toString).toList());
     }
 
     @Test
-    void countsNoClosedDeadLetterAgainstStatus() throws Exception {
-        rejectRecords(5_001, "");
+    void checksSinkWithManyClosedDeadLetters() throws Exception {
+        rejectRecords(5_001, "x".repeat(14_000));
         set("statements.pay.sql=insert into NAME values (:n)");
         sql("alter table NAME drop constraint small");
         deploy();
@@ -38,6 +39,7 @@ class LongQueueIT extends AbstractCommandIT {
         run("replay NAME --from beginning --execute").exits(0);
 
         awaitCommand().untilAsserted(() -> run("status NAME").exits(0));
+        inSmallHeap("verify NAME").exits(0).prints("5001 applied");
     }
 
     /** The records lack the field {@code amount}. */
@@ -45,7 +47,7 @@ class LongQueueIT extends AbstractCommandIT {
         jdbcSink();
         useQueue();
         for (int n = 0; n < count; n++) {
-            stack.producer.send(new ProducerRecord<>(name, "k" + n, "{\"n\":" + n + ",\"text\":\"" + padding + "\"}"));
+            stack.producer.send(new ProducerRecord<>(name, "k", "{\"n\":" + n + ",\"text\":\"" + padding + "\"}"));
         }
         stack.producer.flush();
         deploy();

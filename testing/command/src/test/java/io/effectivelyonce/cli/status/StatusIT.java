@@ -437,6 +437,19 @@ class StatusIT extends AbstractCommandIT {
         runAdvisedSql("is not in publication");
     }
 
+    @Test
+    void quotesNamesInAdvisedSql() throws Exception {
+        sql("create table \"NAME \"\"a\"\"; drop 'b'\" (id int primary key)");
+        debezium();
+        set(
+                "plugin.name=pgoutput",
+                "publication.name=NAME \"EU\";",
+                "table.include.list=public.NAME .*",
+                "slot.name=NAME");
+
+        runAdvisedSql("doesn't exist");
+    }
+
     private void runAdvisedSql(String finding) throws SQLException {
         Run found = run("status --json " + configFile()).exits(1).prints(finding);
         sql(found.json().at("/connectors/0/do").asText().replaceFirst(".*?run (.*?)(\\. The changes .*)?$", "$1"));
