@@ -59,6 +59,7 @@ public final class ValuesBench implements Callable<Integer> {
         if (SmallWorker.all(() -> null).keySet().stream().anyMatch(options::takesPart)) {
             measureWorker();
         }
+        new LongQueues(options, milliseconds).measure();
         Report report = new Report("values", options.quick() ? "quick" : "full", "milliseconds", milliseconds);
         report.figure("heap_megabytes", Runtime.getRuntime().maxMemory() / (1024.0 * 1024));
         return options.tell(report);
