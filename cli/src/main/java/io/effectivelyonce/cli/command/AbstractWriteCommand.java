@@ -1,16 +1,16 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.evidence.Holds;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
-import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.Risks;
-import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.ReportTable;
-import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.core.PrintedCommand;
+import io.effectivelyonce.sink.inspect.HeldKey;
+import io.effectivelyonce.sink.inspect.HeldRecord;
 import io.effectivelyonce.sink.task.DetachedTask;
-import java.util.Iterator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
@@ -35,27 +35,25 @@ abstract class AbstractWriteCommand extends AbstractRepairCommand {
         events.refuseUnlessAccepted(outOfOrder.with(force), report);
     }
 
-    /**
-     * Returns the exit code. If a write fails with an exception, the outcomes of the earlier writes are still printed.
-     */
-    int writeEach(Stream<RecordEvidence> records, int count, Function<RecordEvidence, DetachedTask.Result> write) {
-        int tried = 0;
-        int done = 0;
-        report.beginProgress("Writing");
-        try (ReportTable outcomes = report.beginSummary("outcomes", row -> row.has("why"))) {
-            for (Iterator<RecordEvidence> next = records.iterator(); next.hasNext(); ) {
-                RecordEvidence record = next.next();
-                DetachedTask.Result result = write.apply(record);
-                outcomes.add(record.row()
-                        .cell("outcome", result.outcome() == Outcome.STALE ? RecordState.SUPERSEDED : result.outcome())
-                        .field("outcome", result.outcome())
-                        .below("why", RecordPosition.removedFrom(result.reason())));
-                report.progress("Writing", ++tried, count);
-                done += Repairs.succeeded(result) ? 1 : 0;
+    /** Returns the exit code. Held records are written in the order of their rows, and their followers stay held. */
+    int writeEach(List<RecordEvidence> records, Function<RecordEvidence, DetachedTask.Result> write) {
+        Map<HeldRecord, RecordEvidence> held = new HashMap<>();
+        records.forEach(record -> record.hold().ifPresent(row -> held.put(row, record)));
+        Stream<RecordEvidence> ordered = Stream.concat(
+                records.stream().filter(record -> record.hold().isEmpty()),
+                records.get(0).sink().holds().inOrder(held.keySet()).stream().map(held::get));
+        try (Writes writes = new Writes(this)) {
+            writes.expect(records.size());
+            ordered.forEach(record -> writes.write(record, write));
+            if (!held.isEmpty()) {
+                Set<HeldKey> keys = HeldKeyRepair.keysOf(held.keySet());
+                Holds.of(sink).readyAmong(keys).stream()
+                        .findFirst()
+                        .ifPresent(next -> report.message("Later records still hold the key. Write them with: "
+                                + PrintedCommand.of("dead-letters redrive", sink.name())
+                                        .with("--record", Holds.positionOf(next))));
             }
-            return ExitCodes.okIf(done == count);
-        } finally {
-            report.message(done + " of " + count + " have their effect.");
+            return writes.finish();
         }
     }
 }

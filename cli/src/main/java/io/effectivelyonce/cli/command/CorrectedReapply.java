@@ -59,8 +59,8 @@ final class CorrectedReapply {
         refuseIfUnwritable(corrected, isStored);
 
         Optional<Long> resumeOffset = skip.resumeOffset(position);
-        boolean isPassed =
-                resumeOffset.filter(offset -> offset > position.offset()).isPresent();
+        boolean isPassed = original.hold().isPresent()
+                || resumeOffset.filter(offset -> offset > position.offset()).isPresent();
         boolean isWritten = isStored && corrected.state().isDone();
         boolean awaitsResume =
                 isWritten && sink.connector().is("STOPPED") && resumeOffset.equals(Optional.of(position.offset() + 1));
@@ -117,7 +117,7 @@ final class CorrectedReapply {
         command.steps.startTask(/* appliesTooOld= */ command.force);
         Repairs repairs = command.repairs(corrected.sink());
         return command.writeEach(
-                Stream.of(corrected), 1, each -> repairs.write(each, Decision.Kind.CORRECTED, command.force));
+                List.of(corrected), each -> repairs.write(each, Decision.Kind.CORRECTED, command.force));
     }
 
     private int repairInPlace(SkipSteps skip, RecordEvidence original, boolean isWritten) {

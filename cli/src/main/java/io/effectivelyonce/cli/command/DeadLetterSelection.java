@@ -2,6 +2,8 @@ package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
+import io.effectivelyonce.cli.evidence.HeldRecordReader;
+import io.effectivelyonce.cli.evidence.Holds;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
@@ -12,14 +14,20 @@ import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.PrintedCommand;
+import io.effectivelyonce.sink.inspect.HeldKey;
+import io.effectivelyonce.sink.inspect.HeldRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -37,6 +45,9 @@ final class DeadLetterSelection {
     /** How many of the selected records that have been assessed are in each state. */
     final Map<RecordState, Long> states = new EnumMap<>(RecordState.class);
 
+    /** The rows of the selected dead letters that have been assessed. */
+    private final Set<HeldRecord> assessedRows = new HashSet<>();
+
     boolean isGiven() {
         return all || !reason.isEmpty() || !search.isEmpty();
     }
@@ -45,11 +56,9 @@ final class DeadLetterSelection {
     SinkEvidence read(Sink sink, Report report) {
         AtomicLong earlier = new AtomicLong();
         SinkEvidence evidence = new SinkEvidence(sink, original -> {
-            boolean chosen = search.isEmpty() || search.chooses(original, List.of(sink.records()));
-            boolean isEarlier = search.since().isAfter(Instant.EPOCH)
-                    && original.timestamp() < search.since().toEpochMilli();
-            earlier.addAndGet(chosen && isEarlier ? 1 : 0);
-            return chosen && !isEarlier;
+            boolean chosen = chooses(original, sink);
+            earlier.addAndGet(chosen && isEarlier(original) ? 1 : 0);
+            return chosen && !isEarlier(original);
         });
         if (earlier.get() > 0) {
             report.message(
@@ -71,9 +80,64 @@ final class DeadLetterSelection {
         deadLetters.assess(each -> {
             if (each.rejection().orElseThrow().reason().contains(reason)) {
                 states.merge(each.state(), 1L, Long::sum);
+                each.hold().ifPresent(assessedRows::add);
                 action.accept(each);
             }
         });
+    }
+
+    /**
+     * Returns the rows of the selected records that hold their keys. This must follow {@link #assess}, and adds the
+     * rows whose dead letters are gone or still on their way.
+     */
+    Set<HeldRecord> held(Sink sink, SinkEvidence evidence) {
+        Holds holds = evidence.holds();
+        Set<HeldRecord> chosen = holds.all().stream()
+                .filter(row -> assessedRows.contains(row) || names(row, sink))
+                .collect(Collectors.toSet());
+        if (!reason.isEmpty()) {
+            return chosen.stream().filter(assessedRows::contains).collect(Collectors.toSet());
+        }
+        HeldRecordReader reader = new HeldRecordReader(evidence, sink.reader());
+        List<HeldRecord> gone = new ArrayList<>();
+        reader.read(holds.all().stream()
+                        .filter(row -> reader.deadLettersOf(row).isEmpty())
+                        .toList())
+                .forEach(held -> {
+                    if (held.record().isEmpty()) {
+                        gone.add(held.row());
+                    } else if (chooses(held.record().get().raw(), sink)
+                            && !isEarlier(held.record().get().raw())) {
+                        chosen.add(held.row());
+                    }
+                });
+        // Of a record that Kafka has removed, only the key's other records show the key.
+        Set<HeldKey> keys = HeldKeyRepair.keysOf(chosen);
+        gone.stream()
+                .filter(row -> search.isEmpty() || (!search.keys().isEmpty() && keys.contains(row.key())))
+                .filter(row -> !row.heldAt().isBefore(search.since()))
+                .forEach(chosen::add);
+        return chosen;
+    }
+
+    /** Returns whether --record or --id names the row. */
+    boolean names(HeldRecord row, Sink sink) {
+        return search.recordPositions().contains(Holds.positionOf(row))
+                || row.eventId().filter(search.ids(sink.records())::contains).isPresent();
+    }
+
+    /** A dismissal or a correction is meant for a follower only if --record or --id names it. */
+    boolean isUnnamedFollower(RecordEvidence record, Sink sink) {
+        return record.isFollower() && !search.names(record.raw(), sink.records());
+    }
+
+    private boolean chooses(ConsumerRecord<byte[], byte[]> record, Sink sink) {
+        return search.isEmpty() || search.chooses(record, List.of(sink.records()));
+    }
+
+    private boolean isEarlier(ConsumerRecord<byte[], byte[]> record) {
+        return search.since().isAfter(Instant.EPOCH)
+                && record.timestamp() < search.since().toEpochMilli();
     }
 
     /** Returns the selected dead letters that meet the condition. */

@@ -29,7 +29,7 @@ final class FileTargetOptions {
         }
         if (rehearse) {
             refuseRealTarget(sink);
-            steps.storeNoDecisions();
+            steps.rehearse();
             report.message("This is a rehearsal, so no decision is kept, and no dead letter is closed.");
         } else if (!sameTarget && sink.connector().isFromFile()) {
             refuseOtherTarget(sink);

@@ -312,8 +312,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
         steps.startTask(/* appliesTooOld= */ true);
         Repairs repairs = repairs(evidence);
         return writeEach(
-                toWrite.stream(),
-                toWrite.size(),
+                toWrite,
                 each -> isConfirmedForRepeat(each)
                         ? repairs.repeat(each, appliedBefore.orElseThrow().toInstant())
                         : repairs.write(each, Decision.Kind.REAPPLIED, force));

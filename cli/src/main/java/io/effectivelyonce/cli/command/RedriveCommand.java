@@ -4,6 +4,8 @@ import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
+import io.effectivelyonce.cli.evidence.HeldRecordReader;
+import io.effectivelyonce.cli.evidence.HeldWrites;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.RepairAdvice;
@@ -17,13 +19,19 @@ import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.ReportTable;
 import io.effectivelyonce.core.PrintedCommand;
 import io.effectivelyonce.sink.event.VersionedWrite;
+import io.effectivelyonce.sink.inspect.HeldRecord;
+import io.effectivelyonce.sink.task.DetachedTask;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,66 +62,140 @@ final class RedriveCommand extends AbstractWriteCommand {
     @Mixin
     FileTargetOptions fileTarget = new FileTargetOptions();
 
+    private SinkEvidence evidence;
+    private DeadLetterEvidence deadLetters;
+    private HeldKeyRepair heldKeys;
+    private Optional<Correction> correction;
+
+    /** The chosen open dead letters that hold no key. */
+    private List<Rejection> open;
+
+    /** The chosen records that hold their keys, and their followers, in the order in which they are written. */
+    private List<HeldRecord> held;
+
+    /** Those of the held records that get the corrected value. */
+    private Set<HeldRecord> heldToCorrect = Set.of();
+
+    /** A closed dead letter among the chosen ones that has had its effect with the corrected value. */
+    private Optional<RecordPosition> correctedBefore = Optional.empty();
+
     @Override
     int repair() {
         fileTarget.check(sink, steps, report);
-        Optional<Correction> value = valueFile.map(file -> new Correction(sink, connector, file));
-        SinkEvidence evidence = selection.readToChange(sink, report);
-        DeadLetterEvidence deadLetters = new DeadLetterEvidence(evidence, sink.reader());
-        List<Rejection> open = selection.matching(deadLetters, RecordEvidence::isOpen);
-        if (open.isEmpty()) {
+        choose();
+        int count = open.size() + held.size();
+        if (count == 0) {
+            heldKeys.resumeIfInterrupted();
             // Naming dead letters that have all had their effect is a success, so that the command can be repeated.
             return selection.noneIsOpen(RecordState::isDone, report);
         }
-        Optional<RecordEvidence> corrected = value.map(correction -> checkCorrection(deadLetters, open, correction));
-        UnaryOperator<RecordEvidence> toWrite =
-                each -> value.map(given -> given.applyTo(each)).orElse(each);
-        RiskCount risks = printPlan(deadLetters, open, toWrite);
+        Optional<RecordEvidence> corrected = correction.flatMap(this::checkCorrection);
+        RiskCount risks = printPlan();
         corrected
                 .filter(first -> first.invalid().isEmpty())
-                .ifPresent(first -> value.get().printEffects(first, report));
+                .ifPresent(first -> correction.get().printEffects(first, report));
         refuseRisks(risks);
-        String what = valueFile
-                .map(file -> "this record with the value in " + file)
-                .orElse(open.size() == 1 ? "this record" : "these " + open.size() + " records");
-        String plan = "apply " + what + ". The CLI writes from this machine with the configuration of " + sink.name()
-                + ", after any later events of the same key";
-        if (!execute.confirms(plan, report)) {
+        if (!execute.confirms(plan(corrected.isPresent()), report)) {
             return ExitCodes.OK;
         }
         steps.requireDecisions();
         steps.startTask(force);
-        Decision.Kind kind = value.isPresent() ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN;
-        return writeEach(
-                deadLetters.withContents(open),
-                open.size(),
-                each -> repairs(evidence).write(toWrite.apply(each), kind, force));
+        try (Writes writes = new Writes(this)) {
+            writes.expect(open.size());
+            deadLetters.withContents(open).forEach(each -> writes.write(each, this::write));
+            heldKeys.write(evidence, held, writes, this::write);
+            // Keys of which only followers were chosen have their head still, and so are left as they are.
+            heldKeys.finish(HeldKeyRepair.keysOf(held), writes);
+            return writes.finish();
+        }
     }
 
-    private RiskCount printPlan(
-            DeadLetterEvidence deadLetters, List<Rejection> open, UnaryOperator<RecordEvidence> toWrite) {
+    private void choose() {
+        correction = valueFile.map(file -> new Correction(sink, connector, file));
+        evidence = selection.readToChange(sink, report);
+        deadLetters = new DeadLetterEvidence(evidence, sink.reader());
+        heldKeys = new HeldKeyRepair(this, evidence, outOfOrder.with(force));
+        open = selection.matching(deadLetters, each -> {
+            if (each.state().isDone()
+                    && correction.filter(value -> value.isStoredFor(each)).isPresent()) {
+                correctedBefore = Optional.of(each.position());
+            }
+            return each.isOpen()
+                    && each.hold().isEmpty()
+                    && !(correction.isPresent() && selection.isUnnamedFollower(each, sink));
+        });
+        Set<HeldRecord> chosen = selection.held(sink, evidence);
+        held = evidence.holds().withFollowers(chosen);
+        if (correction.isPresent()) {
+            heldToCorrect = chosen.stream()
+                    .filter(row -> !row.isFollower() || selection.names(row, sink))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    private boolean getsCorrection(RecordEvidence record) {
+        return correction.isPresent()
+                && record.hold().map(heldToCorrect::contains).orElse(true);
+    }
+
+    private RecordEvidence toWrite(RecordEvidence record) {
+        return getsCorrection(record) ? correction.orElseThrow().applyTo(record) : record;
+    }
+
+    private DetachedTask.Result write(RecordEvidence record) {
+        Decision.Kind kind = getsCorrection(record) ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN;
+        return repairs(evidence).write(toWrite(record), kind, force);
+    }
+
+    private String plan(boolean corrects) {
+        int count = open.size() + held.size();
+        String what = count == 1 ? "this record" : "these " + count + " records";
+        if (corrects) {
+            int followers = held.size() - heldToCorrect.size();
+            what = "this record with the value in " + valueFile.orElseThrow()
+                    + (followers == 0 ? "" : ", and then the " + followers + " held behind it");
+        }
+        String writer = ". The CLI writes from this machine with the configuration of " + sink.name();
+        return held.isEmpty() && !heldKeys.wasInterrupted()
+                ? "apply " + what + writer + ", after any later events of the same key"
+                : "apply " + what + ", and " + heldKeys.planForConnector() + writer;
+    }
+
+    private RiskCount printPlan() {
         RiskCount risks = new RiskCount();
         Map<RecordState, Long> states = new EnumMap<>(RecordState.class);
         List<RecordPosition> restamped = new ArrayList<>();
         UnaryOperator<RecordEvidence> notingTimestamp = original -> {
-            RecordEvidence record = toWrite.apply(original);
+            RecordEvidence record = toWrite(original);
             if (sink.records().refusesTimestampOf(record.recordToWrite())) {
                 restamped.add(record.position());
             }
             return record;
         };
-        try (ReportTable events = report.beginSummary("events", row -> row.has("risk"))) {
-            // This adds to each record's evidence the later record that it would undo, which its row shows as a risk.
-            deadLetters.prepareWriting(open, notingTimestamp, each -> {
-                Risks ofRecord = new RepairAdvice(each).risksOfRedriving();
+        HeldWrites order = evidence.prepareWritingHeld(held);
+        try (ReportTable events = report.beginSummary("events", row -> row.has("risk") || row.has("why"))) {
+            Consumer<RecordEvidence> print = each -> {
+                Risks ofRecord = each.isOpen() ? new RepairAdvice(each).risksOfRedriving() : Risks.NONE;
                 risks.add(ofRecord);
                 states.merge(each.state(), 1L, Long::sum);
                 events.add(row(each, ofRecord));
+            };
+            // This adds to each record's evidence the later record that it would undo, which its row shows as a risk.
+            deadLetters.prepareWriting(open, notingTimestamp, print);
+            new HeldRecordReader(evidence, sink.reader()).read(held).forEach(each -> {
+                if (each.record().isPresent()) {
+                    RecordEvidence record = notingTimestamp.apply(each.record().get());
+                    order.prepare(record);
+                    print.accept(record);
+                } else {
+                    risks.add(Risks.NONE);
+                    events.add(HeldKeyRepair.rowOf(each.row()).below("why", heldKeys.whyMissing(each.row())));
+                }
             });
         }
         report.json(
                 "found", ReplayPlan.states(states).stream().map(ReportRow::json).toList());
-        refuseTimestampsOfQueue(restamped, open.size());
+        refuseTimestampsOfQueue(restamped, open.size() + held.size());
         return risks;
     }
 
@@ -139,20 +221,40 @@ final class RedriveCommand extends AbstractWriteCommand {
                 .below("correction", record.correction().map(value -> "it is written with a corrected value"));
     }
 
-    /** Returns the first open dead letter with the corrected value. All of them must be duplicates of one event. */
-    private RecordEvidence checkCorrection(
-            DeadLetterEvidence deadLetters, List<Rejection> open, Correction correction) {
-        RecordEvidence first = deadLetters.withContents(open).findFirst().orElseThrow();
-        correction.requireFormatOfTopic(first);
-        if (!deadLetters
-                .withContents(open)
-                .skip(1)
-                .allMatch(other -> areDuplicates(first, other, correction.value()))) {
-            throw CommandException.usage(
-                    "--value-file corrects one event, and " + open.size() + " dead letters are chosen; use --record");
+    /**
+     * Returns the first record that gets the corrected value, or empty if only followers are left. All that get it must
+     * be duplicates of one event.
+     */
+    private Optional<RecordEvidence> checkCorrection(Correction value) {
+        Optional<RecordEvidence> first = toCorrect().findFirst();
+        if (first.isEmpty()) {
+            report.message("No open record gets the corrected value. Only --record or --id chooses a follower for it.");
+            return first;
         }
-        deadLetters.withContents(open).map(correction::applyTo).forEach(correction::refuseIfBodyIsStored);
-        return correction.applyTo(first);
+        value.requireFormatOfTopic(first.get());
+        if (!toCorrect().skip(1).allMatch(other -> areDuplicates(first.get(), other, value.value()))) {
+            throw CommandException.usage("--value-file corrects one event, and " + (open.size() + heldToCorrect.size())
+                    + " dead letters are chosen; use --record");
+        }
+        // A repeated command would otherwise give its value to a follower that the first run has made the head.
+        boolean isNewHead =
+                first.get().hold().filter(row -> !selection.names(row, sink)).isPresent();
+        if (isNewHead && correctedBefore.isPresent()) {
+            throw CommandException.refused(
+                    "nothing was changed, because this value has already corrected " + correctedBefore.get()
+                            + ". If it is right for " + first.get().position() + " too, use --record");
+        }
+        toCorrect().map(value::applyTo).forEach(value::refuseIfBodyIsStored);
+        return first.map(value::applyTo);
+    }
+
+    private Stream<RecordEvidence> toCorrect() {
+        return Stream.concat(
+                deadLetters.withContents(open),
+                new HeldRecordReader(evidence, sink.reader())
+                        .read(evidence.holds().inOrder(heldToCorrect))
+                        .flatMap(each -> each.record().stream())
+                        .filter(RecordEvidence::isOpen));
     }
 
     /** Returns whether two records are equal, and the sink would give only one of their corrections an effect. */

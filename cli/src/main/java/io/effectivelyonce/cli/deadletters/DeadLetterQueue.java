@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.MemoryLimit;
 import io.effectivelyonce.cli.sink.Sink;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -112,6 +113,10 @@ public final class DeadLetterQueue {
 
     private RecordPosition shared(RecordPosition position) {
         return new RecordPosition(partitions.computeIfAbsent(position.partition(), first -> first), position.offset());
+    }
+
+    public Collection<Rejection> all() {
+        return rejections.values();
     }
 
     /** Returns the wanted dead letters, open or not, in any order. */

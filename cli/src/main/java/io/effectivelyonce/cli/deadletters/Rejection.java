@@ -49,6 +49,11 @@ public record Rejection(
         return reason.startsWith("task.put" + DeadLetter.FAILS_WITH);
     }
 
+    /** Returns whether the record was not tried, because its key was held. */
+    public boolean isOfFollower() {
+        return reason.startsWith(RecordException.FOLLOWS);
+    }
+
     public Rejection because(String newer) {
         return new Rejection(original, queuedAt, bytes, newer, eventId, times, doubt);
     }

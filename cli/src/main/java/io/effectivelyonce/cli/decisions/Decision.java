@@ -23,7 +23,7 @@ import java.util.UUID;
  * @param consumerName the name under which the sink recorded events at that time
  * @param claimedAt the time of the claim that a dismissal wrote or that {@code reapply} removed
  * @param queueEnds the end offsets of the dead letter queue at that time, which show whether a dead letter is newer
- *     than the decision
+ *     than the decision. A stop has the sink's committed offsets here
  * @param removed the lost offsets, if the decision is about a loss and not about one record
  * @param reason the error with which the sink rejected the record when the CLI wrote it
  */
@@ -57,7 +57,9 @@ public record Decision(
         REJECTED,
         /** Kafka removed offsets before the sink had processed them. The CLI stores this finding; nobody decided it. */
         LOST,
-        ACKNOWLEDGED;
+        ACKNOWLEDGED,
+        /** A repair is stopping the connector for a moment. It withdraws this decision before it resumes. */
+        STOPPED;
 
         /** Returns whether the CLI writes the record to the sink's target for this kind of decision. */
         public boolean writes() {

@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.HeldKey;
 import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.List;
@@ -35,6 +36,21 @@ interface EvidenceSource {
 
     /** Returns names of which two records share one if they have the same key. */
     Set<Object> keyNames(ConsumerRecord<byte[], byte[]> record);
+
+    /** Returns the held records, which are read only once. */
+    default Holds holds() {
+        return new Holds(List.of());
+    }
+
+    /** Returns the key that the record would hold, if it has one. */
+    default Optional<HeldKey> heldKey(ConsumerRecord<byte[], byte[]> record) {
+        return Optional.empty();
+    }
+
+    /** Returns whether the order of a record with a key counts only within that key. */
+    default boolean preservesKeyOrder() {
+        return false;
+    }
 
     /** Returns a topic that the connector doesn't read, but that has been read under its consumer name. */
     Optional<String> otherTopicOfConsumer();

@@ -56,6 +56,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
                 .or(() -> byDeadLetter(record))
                 .or(() -> byReplayWithoutTrace(record))
                 .or(() -> byDismissalOrWrite(record))
+                .or(() -> byHold(record))
                 .or(() -> byOffsets(record))
                 .orElseGet(() -> ofCommittedPast(record));
     }
@@ -137,7 +138,24 @@ public record Judgement(RecordState state, String why, Gap gap) {
     }
 
     private static Optional<Judgement> byDeadLetter(RecordEvidence record) {
-        return reasonOfCurrentDeadLetter(record).flatMap(reason -> is(RecordState.REJECTED, reason));
+        // A follower's dead letter names the head of its time, which may have been repaired since.
+        return reasonOfCurrentDeadLetter(record)
+                .flatMap(reason -> record.hold().isPresent() && reason.startsWith(RecordException.FOLLOWS)
+                        ? byHold(record)
+                        : is(RecordState.REJECTED, reason));
+    }
+
+    /** A row shows that the sink has rejected its record, even if the dead letter is gone or still on its way. */
+    private static Optional<Judgement> byHold(RecordEvidence record) {
+        String asFirst = record.isFollower()
+                ? "it holds its key, and waits only for its re-drive"
+                : "it holds its key, and the queue lacks its dead letter";
+        return record.hold()
+                .flatMap(row -> is(
+                        RecordState.REJECTED,
+                        record.heldBehind()
+                                .map(first -> RecordException.FOLLOWS + Holds.positionOf(first))
+                                .orElse(asFirst)));
     }
 
     /** A dead letter stops counting once a write, a dismissal or a replay with an unknown result has followed it. */

@@ -120,7 +120,8 @@ final class LaterRecordSearch {
         if (scope == Scope.ALL || withRemark.add(record.position().partition())) {
             seekAnyKey(small, among, /* ownPartitionOnly= */ scope != Scope.ALL);
         }
-        if (scope != Scope.NONE && writes.get().version().isEmpty()) {
+        boolean isOrderedByKey = scope == Scope.KEY && sink.source().preservesKeyOrder();
+        if (scope != Scope.NONE && !isOrderedByKey && writes.get().version().isEmpty()) {
             record.context().otherTopic = sink.source().otherTopicOfConsumer();
         }
         return true;
@@ -146,6 +147,7 @@ final class LaterRecordSearch {
     private RecordEvidence add(RecordEvidence record, Scope scope) {
         record.context().scope = scope;
         record.context().later = Optional.empty();
+        record.context().waitsFor = record.heldBehind();
         return addToKeepOrder(record);
     }
 
@@ -186,7 +188,11 @@ final class LaterRecordSearch {
      * A version normally keeps a record from overwriting. The record passes the version check all the same if its
      * document is absent, or has the same version with contents that the record would replace.
      */
-    private static Scope scopeOf(RecordEvidence record, WriteSet writes) {
+    private Scope scopeOf(RecordEvidence record, WriteSet writes) {
+        if (sink.source().preservesKeyOrder()
+                && sink.source().heldKey(record.recordToWrite()).isPresent()) {
+            return Scope.KEY;
+        }
         return writes.version().isEmpty() || record.mayPassVersionCheck() ? writes.scope() : Scope.NONE;
     }
 

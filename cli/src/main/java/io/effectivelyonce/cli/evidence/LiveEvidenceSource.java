@@ -9,6 +9,7 @@ import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.HeldKey;
 import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.Collections;
@@ -37,6 +38,9 @@ final class LiveEvidenceSource implements EvidenceSource {
 
     /** Null until its first use. */
     private List<String> otherTopics;
+
+    /** Null until its first use. */
+    private Holds holds;
 
     private boolean cannotReadVersions;
 
@@ -77,6 +81,24 @@ final class LiveEvidenceSource implements EvidenceSource {
     @Override
     public Set<Object> keyNames(ConsumerRecord<byte[], byte[]> record) {
         return sink.records().keyNames(record);
+    }
+
+    @Override
+    public Holds holds() {
+        if (holds == null) {
+            holds = Holds.of(sink);
+        }
+        return holds;
+    }
+
+    @Override
+    public Optional<HeldKey> heldKey(ConsumerRecord<byte[], byte[]> record) {
+        return sink.records().heldKey(record);
+    }
+
+    @Override
+    public boolean preservesKeyOrder() {
+        return sink.inspector().preservesKeyOrder();
     }
 
     /** The stored offsets also know a connector that was deleted, and Connect also knows one that stores none. */

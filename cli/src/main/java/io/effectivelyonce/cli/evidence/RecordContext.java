@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.sink.inspect.HeldRecord;
 import io.effectivelyonce.sink.inspect.WriteSet.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,12 @@ import java.util.Optional;
 final class RecordContext {
     /** This is set at creation if the sink has any dead letter or decision. */
     Optional<String> fingerprint = Optional.empty();
+
+    /** This is set at creation to the row with which the record holds its key. */
+    Optional<HeldRecord> hold = Optional.empty();
+
+    /** This is set before a repair to an earlier record that holds the key, and that the repair doesn't write. */
+    Optional<HeldRecord> waitsFor = Optional.empty();
 
     /** This is set at creation if an earlier configuration explains why the target lacks the effect. */
     Optional<Judgement> byConfigHistory = Optional.empty();

@@ -10,6 +10,7 @@ import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.SinkOffsets.ReadState;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.HeldRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +64,9 @@ public record RecordEvidence(
         Optional<String> id = original.id().or(corrected::id);
         RecordContext context = new RecordContext();
         context.fingerprint = fingerprint;
+        Optional<Rejection> rejection =
+                fingerprint.flatMap(known -> sink.decisions().latestRejection(known, sink.queue()));
+        context.hold = sink.holds().at(original.position()).filter(row -> isRowOf(row, original, rejection, sink));
         context.byConfigHistory = sink.source().configHistory().judge(original, sink.offsets());
         if (sink.offsets().of(original.position()) == ReadState.COMMITTED_PAST
                 && fingerprint.flatMap(sink.queue()::rejection).isEmpty()) {
@@ -75,9 +79,22 @@ public record RecordEvidence(
                 correction,
                 /* target= */ corrected.evidence(),
                 sink.decisions().about(fingerprint, id),
-                fingerprint.flatMap(known -> sink.decisions().latestRejection(known, sink.queue())),
+                rejection,
                 sink.offsets().of(original.position()),
                 context);
+    }
+
+    /**
+     * A recreated topic has other records at the same positions. A dead letter may have another id than its row has,
+     * because the connector has been changed since.
+     */
+    private static boolean isRowOf(
+            HeldRecord row, InspectedRecord record, Optional<Rejection> rejection, SinkEvidence sink) {
+        if (row.eventId().isPresent() && row.eventId().equals(record.id())) {
+            return true;
+        }
+        return (row.eventId().isEmpty() || rejection.isPresent())
+                && sink.source().heldKey(record.raw()).equals(Optional.of(row.key()));
     }
 
     /**
@@ -220,6 +237,31 @@ public record RecordEvidence(
         return Findings.hidesEffect(target.finding(), this::consumerName);
     }
 
+    // What the holds show.
+
+    /** Returns the row with which the record holds its key. */
+    public Optional<HeldRecord> hold() {
+        return context.hold;
+    }
+
+    /** Returns whether the sink has never tried the record, because its key was held. */
+    public boolean isFollower() {
+        return hold().map(HeldRecord::isFollower)
+                .orElseGet(() -> rejection.filter(Rejection::isOfFollower).isPresent());
+    }
+
+    /** Returns the first record that holds the key, if this one would overtake it. This needs the record's value. */
+    public Optional<HeldRecord> heldBehind() {
+        Holds holds = sink.holds();
+        if (hold().isPresent()) {
+            HeldRecord first = holds.first(hold().get().key());
+            return Optional.of(first).filter(row -> !Holds.eventOf(row).equals(Holds.eventOf(hold().get())));
+        }
+        return holds.isEmpty()
+                ? Optional.empty()
+                : sink.source().heldKey(raw()).flatMap(key -> holds.before(key, this));
+    }
+
     // What the decisions and the dead letter show.
 
     RecordHistory history() {
@@ -291,9 +333,11 @@ public record RecordEvidence(
         return judgement().gap() == Judgement.Gap.MISSING;
     }
 
-    /** Returns whether the record has a dead letter, and has since neither had its effect nor been dismissed. */
+    /**
+     * Returns whether the record has a dead letter or is held, and has since neither had its effect nor been dismissed.
+     */
     public boolean isOpen() {
-        return rejection.isPresent() && !state().isDone() && state() != RecordState.DISMISSED;
+        return (rejection.isPresent() || hold().isPresent()) && !state().isDone() && state() != RecordState.DISMISSED;
     }
 
     /** Returns when the target recorded the event, or else when an operator dismissed or wrote the record. */

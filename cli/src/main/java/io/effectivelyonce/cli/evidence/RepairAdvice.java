@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.core.PrintedCommand;
 import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.HeldRecord;
 import java.util.Optional;
 
 /**
@@ -96,13 +97,20 @@ public record RepairAdvice(RecordEvidence record) {
             case LIST_UNKNOWN -> Optional.of(PrintedCommand.of("unknown list", connector));
             case SKIP -> Optional.of(PrintedCommand.of("skip", connector));
             case PREVIEW -> Optional.of(forRecord("preview", connector));
-            case REDRIVE -> Optional.of(forRecord("dead-letters redrive", connector));
+            case REDRIVE ->
+                Optional.of(PrintedCommand.of("dead-letters redrive", connector)
+                        .with("--record", head().map(Holds::positionOf).orElse(record.position())));
             case REPLAY -> Optional.of(PrintedCommand.of("replay", connector).with("--from beginning"));
             case DISMISS -> Optional.of(forRecord("dead-letters dismiss", connector));
             case REAPPLY -> Optional.of(forRecord("reapply", connector));
             case NONE -> Optional.empty();
         };
         return command.map(PrintedCommand::toString);
+    }
+
+    /** A follower is re-driven with the first record of its key. */
+    private Optional<HeldRecord> head() {
+        return record.hold().flatMap(row -> record.heldBehind());
     }
 
     private PrintedCommand forRecord(String subcommand, String connector) {
@@ -119,7 +127,7 @@ public record RepairAdvice(RecordEvidence record) {
             case SKIP ->
                 Optional.of("repair the cause and restart the task, or correct the record with reapply --value-file, if"
                         + " you can. A skipped record has no effect");
-            case REDRIVE -> precautionForRedrive(connector);
+            case REDRIVE -> head().isPresent() ? Optional.empty() : precautionForRedrive(connector);
             case REPLAY ->
                 Optional.of(
                         "go on only if nobody has deleted documents on purpose. An index refuses a deleted one for the"

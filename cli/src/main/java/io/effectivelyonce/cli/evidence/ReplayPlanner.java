@@ -31,9 +31,12 @@ final class ReplayPlanner {
         ReplayPlan plan = new ReplayPlan();
         Set<UnversionedRow> harmful = harmfulRows();
         LaterRecordSearch search = new LaterRecordSearch(sink, /* isWritten= */ this::getsFirstEffectFromReplay);
+        HeldWrites held = sink.prepareWritingHeld(sink.holds().all().stream()
+                .filter(row -> ranges.stream().anyMatch(range -> range.contains(Holds.positionOf(row))))
+                .toList());
         new RangeReader(sink, search, action.andThen(record -> plan.add(record, isLeftOpen)))
                 .beforeJudging(batch -> UnversionedRow.lookUp(batch, sink.source(), harmful))
-                .addingToSearch(record -> addIfLaterRecordMatters(record, search))
+                .addingToSearch(record -> addIfLaterRecordMatters(record, search, held))
                 .read(ranges);
         return plan;
     }
@@ -59,7 +62,11 @@ final class ReplayPlanner {
      * any later record. Another one that is written late can undo only one with a claim: a later record without a claim
      * shows that the sink's ids have changed, so the sink applies that record again too.
      */
-    private static boolean addIfLaterRecordMatters(RecordEvidence record, LaterRecordSearch search) {
+    private static boolean addIfLaterRecordMatters(RecordEvidence record, LaterRecordSearch search, HeldWrites held) {
+        if (record.hold().isPresent()) {
+            held.prepare(record);
+            return false;
+        }
         if (LateWrite.isWrittenLate(record)) {
             return search.addToWrite(record, LateWrite.isCertainlyFirst(record) ? Among.ALL : Among.CLAIMED);
         }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param remark what the plan says of later events that are no risk
  */
 public record Risks(Optional<String> ofEffect, Optional<String> ofOrder, Optional<String> remark) {
-    static final Risks NONE = new Risks(Optional.empty(), Optional.empty(), Optional.empty());
+    public static final Risks NONE = new Risks(Optional.empty(), Optional.empty(), Optional.empty());
 
     public RiskFlag neededFlag() {
         if (ofEffect.isPresent()) {

@@ -13,6 +13,7 @@ import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.cli.sink.SinkOffsets.ReadState;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.HeldRecord;
 import io.effectivelyonce.sink.inspect.WriteSet.Scope;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,6 +83,10 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         return new SinkEvidence(source, assumed, decisions, queue);
     }
 
+    public Holds holds() {
+        return source.holds();
+    }
+
     /** Returns when the option last had a value other than today's, as far as Connect still has the configurations. */
     public Optional<Instant> lastReplaced(String option, String today) {
         return source.configHistory().lastReplaced(option, today);
@@ -140,8 +145,21 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         // A later record that the CLI writes after this one isn't undone, so the search must know what will be written.
         LaterRecordSearch search =
                 new LaterRecordSearch(this, /* isWritten= */ record -> written.contains(record.position()));
-        records.forEach(record -> search.addToWrite(record, Among.ALL));
+        HeldWrites held = prepareWritingHeld(
+                records.stream().flatMap(record -> record.hold().stream()).toList());
+        for (RecordEvidence record : records) {
+            if (record.hold().isPresent()) {
+                held.prepare(record);
+            } else {
+                search.addToWrite(record, Among.ALL);
+            }
+        }
         search.finish();
+    }
+
+    /** Returns what adds the same to the evidence of each held record, if the CLI wrote these rows in their order. */
+    public HeldWrites prepareWritingHeld(List<HeldRecord> rows) {
+        return new HeldWrites(this, rows);
     }
 
     /**

@@ -42,10 +42,13 @@ final class UnclaimedReplay {
     /**
      * The delivery table, in which the HTTP and mail sinks record their requests, has a row for each request that was
      * rejected while the table was in use. So a request that is older than all rows was rejected before that, and
-     * nothing shows whether it was sent again since.
+     * nothing shows whether it was sent again since. A held record was rejected while the claims were in use.
      */
     private static boolean wasRejectedBeforeTheTable(RecordEvidence record) {
-        return record.isOlderThanAllClaims() && record.rejection().isPresent() && mayHaveMadeRequest(record);
+        return record.isOlderThanAllClaims()
+                && record.hold().isEmpty()
+                && record.rejection().isPresent()
+                && mayHaveMadeRequest(record);
     }
 
     /** A record that is valid only with an operator's correction has made no request, unless the CLI has written it. */

@@ -21,7 +21,7 @@ record WriteRisk(RecordEvidence record) {
         }
         Lateness lateness = Lateness.besideTasks(record);
         return new Risks(
-                firstRiskOfRecordItself(), riskOfUndoing(lateness).or(this::riskOfBeingUndone), lateness.remark());
+                firstRiskOfRecordItself(), riskOfOrder(lateness).or(this::riskOfBeingUndone), lateness.remark());
     }
 
     /**
@@ -45,7 +45,7 @@ record WriteRisk(RecordEvidence record) {
         Lateness lateness = Lateness.beforeUnread(record);
         Optional<String> ofOvertaking = openEarlier.map(position -> "it would overtake the earlier record " + position
                 + " of its key, which is still open. Repair or dismiss that one first, or add --out-of-order");
-        return new Risks(ofEffect, riskOfUndoing(lateness).or(() -> ofOvertaking), lateness.remark());
+        return new Risks(ofEffect, riskOfOrder(lateness).or(() -> ofOvertaking), lateness.remark());
     }
 
     private boolean sinkWouldWriteNothing() {
@@ -92,7 +92,7 @@ record WriteRisk(RecordEvidence record) {
     Risks ofRepeating() {
         Lateness lateness = Lateness.besideTasks(record);
         return new Risks(
-                whyDecisionsAreUnreadable().or(this::riskOfOtherValue), riskOfUndoing(lateness), lateness.remark());
+                whyDecisionsAreUnreadable().or(this::riskOfOtherValue), riskOfOrder(lateness), lateness.remark());
     }
 
     private Optional<String> riskOfOtherValue() {
@@ -110,12 +110,25 @@ record WriteRisk(RecordEvidence record) {
         return record.sink().decisions().readError();
     }
 
-    /** This doesn't apply to a row that merely lacks a version, because the record gives it one. */
+    /**
+     * This doesn't apply to a row that merely lacks a version, because the record gives it one. Nor to a held record,
+     * because the earlier records of its key have their claims or are held too.
+     */
     private Optional<String> riskOfBeingUndone() {
-        return record.context().scope == Scope.NONE || record.isCommittedPast()
+        return record.context().scope == Scope.NONE
+                        || record.isCommittedPast()
+                        || record.hold().isPresent()
                 ? Optional.empty()
                 : Optional.of("earlier records of its key may undo it: its offset is not committed; wait until the sink"
                         + " has committed it");
+    }
+
+    private Optional<String> riskOfOrder(Lateness lateness) {
+        return record.context()
+                .waitsFor
+                .map(first -> "it would overtake " + Holds.positionOf(first) + ", which holds its key. Repair or"
+                        + " dismiss that record first, or add --out-of-order")
+                .or(() -> riskOfUndoing(lateness));
     }
 
     private Optional<String> riskOfUndoing(Lateness lateness) {

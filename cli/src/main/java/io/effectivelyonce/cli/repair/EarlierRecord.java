@@ -20,6 +20,7 @@ public enum EarlierRecord {
     INVALID("the sink would refuse it; skip that first"),
     TOO_OLD("it is too old, and the sink would refuse it; decide about such records with " + TooOldBehavior.OPTION
             + ", or skip that first"),
+    BEHIND_HOLD("its key is held; re-drive or dismiss the key's dead letters, or skip that first"),
     REJECTED_BEFORE("it was rejected before, and delivery.resend.rejected is false; skip that first");
 
     private final String obstacle;
@@ -29,7 +30,10 @@ public enum EarlierRecord {
     }
 
     public static EarlierRecord of(RecordEvidence record, Settings sink) {
-        if (record.rejection().isPresent() || record.state().isDone() || record.state() == RecordState.DISMISSED) {
+        if (record.rejection().isPresent()
+                || record.hold().isPresent()
+                || record.state().isDone()
+                || record.state() == RecordState.DISMISSED) {
             return NOTHING_TO_WRITE;
         }
         if (record.inspected().unreadable().isPresent()) {
@@ -39,8 +43,15 @@ public enum EarlierRecord {
             case FILTERED -> NOTHING_TO_WRITE;
             case TOO_OLD -> sink.value(TooOldBehavior.OPTION).equalsIgnoreCase("skip") ? NOTHING_TO_WRITE : TOO_OLD;
             case INVALID, STOP, UNREADABLE -> record.invalid().isPresent() ? INVALID : TOO_OLD;
-            default -> record.target().rejected() && !resendsRejected(sink) ? REJECTED_BEFORE : WRITE;
+            default -> ofValid(record, sink);
         };
+    }
+
+    private static EarlierRecord ofValid(RecordEvidence record, Settings sink) {
+        if (record.heldBehind().isPresent()) {
+            return BEHIND_HOLD;
+        }
+        return record.target().rejected() && !resendsRejected(sink) ? REJECTED_BEFORE : WRITE;
     }
 
     private static boolean resendsRejected(Settings sink) {

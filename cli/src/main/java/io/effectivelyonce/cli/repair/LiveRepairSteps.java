@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.repair;
 import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
@@ -10,11 +11,14 @@ import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.HeldRecord;
+import io.effectivelyonce.sink.inspect.HeldRecords;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
@@ -38,6 +42,8 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     /** Becomes false in a rehearsal, and after the first failure to store a decision. */
     private boolean stores = true;
 
+    private boolean isRehearsal;
+
     public LiveRepairSteps(Sink sink, Report report) {
         this.sink = sink;
         this.report = report;
@@ -53,9 +59,14 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
         onTopic(topic::prepare);
     }
 
-    /** A rehearsal's decisions would close the dead letters of the running connector. */
-    public void storeNoDecisions() {
+    /** Stores no decision and changes no hold from now on, which could close the running connector's dead letters. */
+    public void rehearse() {
+        isRehearsal = true;
         stores = false;
+    }
+
+    public boolean isRehearsal() {
+        return isRehearsal;
     }
 
     /**
@@ -140,6 +151,31 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     @Override
     public void removeClaim(String id, Instant appliedBefore) {
         table().removeClaim(id, appliedBefore);
+    }
+
+    /** A record with an event id needs no row to hold nothing, because it has its claim. */
+    @Override
+    public void release(RecordEvidence record) {
+        if (record.hold().isPresent()) {
+            release(record.hold().get());
+        } else if (sink.inspector().preservesKeyOrder()
+                && sink.records().id(record.raw()).isEmpty()) {
+            sink.records().readablePart(record.raw()).ifPresent(part -> onHolds(holds -> holds.close(part)));
+        }
+    }
+
+    public void release(HeldRecord row) {
+        onHolds(holds -> holds.close(row));
+    }
+
+    public void markRejected(HeldRecord row) {
+        onHolds(holds -> holds.markRejected(row));
+    }
+
+    private void onHolds(Consumer<HeldRecords> change) {
+        if (!isRehearsal) {
+            sink.inspector().heldRecords().ifPresent(change);
+        }
     }
 
     private DedupeTable table() {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.repair;
 
 import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.time.Instant;
@@ -26,6 +27,9 @@ public interface RepairSteps {
     Optional<Instant> claim(String id, ConsumerRecord<byte[], byte[]> record);
 
     void removeClaim(String id, Instant appliedBefore);
+
+    /** Makes sure that a record whose dead letter is closed holds no key, neither now nor after a replay. */
+    void release(RecordEvidence record);
 
     Instant now();
 }

@@ -30,7 +30,9 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
      * written.
      */
     public Optional<String> dismiss(RecordEvidence record) {
-        return dismiss(record, author);
+        Optional<String> error = dismiss(record, author);
+        steps.release(record);
+        return error;
     }
 
     private Optional<String> dismiss(RecordEvidence record, Decision.Author by) {
@@ -79,6 +81,9 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         } else if (!RecordException.saysProbablyDelivered(result.reason())) {
             // A write that may have been delivered stays unfinished instead, because its result is unknown.
             store(decision.rejected(DeadLetter.reasonIn(result.reason())));
+        }
+        if (result.outcome() != Outcome.REJECTED) {
+            steps.release(record);
         }
         return result;
     }

@@ -15,6 +15,7 @@ import io.effectivelyonce.sink.event.Fingerprint;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.HeldKey;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.json.ConnectJsonWriter;
@@ -141,6 +142,11 @@ public final class RecordInspector {
                 .flatMap(Optional::stream)
                 .map(key -> new KeyName(raw.topic(), Fingerprint.of(key)))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the key that the record would hold. Of a record whose value is unreadable, the rest is used. */
+    public Optional<HeldKey> heldKey(ConsumerRecord<byte[], byte[]> raw) {
+        return readablePart(raw).flatMap(HeldKey::of);
     }
 
     /** Returns the texts of the key's fields by their names, or none if the key has no fields or can't be read. */

@@ -455,6 +455,9 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
     }
 
     @Override
+    public void release(RecordEvidence record) {}
+
+    @Override
     public Instant now() {
         time = time.plusMillis(5);
         return time;

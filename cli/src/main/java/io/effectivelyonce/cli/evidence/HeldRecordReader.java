@@ -1,0 +1,122 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.deadletters.DeadLetter;
+import io.effectivelyonce.cli.deadletters.DeadLetterPages;
+import io.effectivelyonce.cli.deadletters.Rejection;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.sink.inspect.HeldKey;
+import io.effectivelyonce.sink.inspect.HeldRecord;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Reads the records that belong to the rows of held records, a few megabytes at a time. A record comes from its dead
+ * letter, or from its topic if the dead letter is gone or still on its way.
+ */
+public final class HeldRecordReader {
+    private static final int PAGE_BYTES = 4 << 20;
+
+    /** The size that is assumed for a record without a dead letter. */
+    private static final int UNKNOWN_BYTES = 16 << 10;
+
+    /** @param record is empty if Kafka has removed both the record and its dead letter */
+    public record Held(HeldRecord row, Optional<RecordEvidence> record) {}
+
+    private final SinkEvidence sink;
+    private final TopicReader reader;
+
+    /** A position has several dead letters if its topic was created again. */
+    private final Map<RecordPosition, List<Rejection>> deadLetters;
+
+    public HeldRecordReader(SinkEvidence sink, TopicReader reader) {
+        this.sink = sink;
+        this.reader = reader;
+        this.deadLetters = sink.queue().all().stream()
+                .filter(each -> sink.holds().at(each.original()).isPresent())
+                .collect(Collectors.groupingBy(Rejection::original));
+    }
+
+    public List<Rejection> deadLettersOf(HeldRecord row) {
+        return deadLetters.getOrDefault(Holds.positionOf(row), List.of());
+    }
+
+    /** Keeps the order of the rows within each key, but not between keys. The stream must not be collected. */
+    public Stream<Held> read(List<HeldRecord> rows) {
+        List<List<HeldRecord>> pages = new ArrayList<>();
+        long bytes = PAGE_BYTES;
+        for (HeldRecord row : byAge(rows)) {
+            if (bytes >= PAGE_BYTES) {
+                pages.add(new ArrayList<>());
+                bytes = 0;
+            }
+            pages.get(pages.size() - 1).add(row);
+            bytes +=
+                    deadLettersOf(row).stream().mapToInt(Rejection::bytes).max().orElse(UNKNOWN_BYTES);
+        }
+        return pages.stream().map(this::readPage).flatMap(List::stream);
+    }
+
+    /** Records of the same age are close together in Kafka. Only the rows of one key change places with each other. */
+    private static List<HeldRecord> byAge(List<HeldRecord> rows) {
+        Map<HeldKey, Queue<HeldRecord>> byKey =
+                rows.stream().collect(Collectors.groupingBy(HeldRecord::key, Collectors.toCollection(ArrayDeque::new)));
+        return rows.stream()
+                .sorted(Comparator.comparing(HeldRecord::heldAt))
+                .map(place -> byKey.get(place.key()).remove())
+                .toList();
+    }
+
+    private List<Held> readPage(List<HeldRecord> rows) {
+        Map<HeldRecord, RecordEvidence> found = new HashMap<>();
+        List<Rejection> queued =
+                rows.stream().flatMap(row -> deadLettersOf(row).stream()).toList();
+        DeadLetterPages.read(reader, queued)
+                .forEach(page -> add(page.stream().map(DeadLetter::original).toList(), found));
+        add(fromTopics(rows.stream().filter(row -> !found.containsKey(row)).toList()), found);
+        return rows.stream()
+                .map(row -> new Held(row, Optional.ofNullable(found.get(row))))
+                .toList();
+    }
+
+    private void add(List<ConsumerRecord<byte[], byte[]>> records, Map<HeldRecord, RecordEvidence> found) {
+        for (RecordEvidence each : sink.gather(records)) {
+            each.hold()
+                    .filter(row -> !found.containsKey(row) || row.eventId().equals(each.id()))
+                    .ifPresent(row -> found.put(row, each));
+        }
+    }
+
+    private List<ConsumerRecord<byte[], byte[]>> fromTopics(List<HeldRecord> rows) {
+        Set<RecordPosition> wanted = rows.stream().map(Holds::positionOf).collect(Collectors.toSet());
+        Map<TopicPartition, Long> first =
+                rows.stream().collect(Collectors.toMap(HeldRecord::topicPartition, HeldRecord::offset, Math::min));
+        Map<TopicPartition, Long> last =
+                rows.stream().collect(Collectors.toMap(HeldRecord::topicPartition, HeldRecord::offset, Math::max));
+        List<OffsetRange> ranges =
+                reader.ranges(first.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet())).stream()
+                        .filter(range -> first.containsKey(range.partition()))
+                        .map(range ->
+                                range.notBefore(first.get(range.partition())).before(last.get(range.partition()) + 1))
+                        .toList();
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        reader.forEach(ranges, record -> {
+            if (wanted.contains(RecordPosition.of(record))) {
+                records.add(record);
+            }
+        });
+        return records;
+    }
+}

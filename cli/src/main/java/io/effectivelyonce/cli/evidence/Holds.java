@@ -1,0 +1,127 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.inspect.HeldKey;
+import io.effectivelyonce.sink.inspect.HeldRecord;
+import io.effectivelyonce.sink.inspect.HeldRecords;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The rows of the records that hold their keys, as they were at one moment. These rows say which records wait and in
+ * which order. Their dead letters only carry their bytes.
+ */
+public final class Holds {
+    private final Map<HeldKey, List<HeldRecord>> byKey = new LinkedHashMap<>();
+    private final Map<RecordPosition, HeldRecord> byPosition = new HashMap<>();
+
+    /** @param rows has the rows of each key in their order */
+    public Holds(List<HeldRecord> rows) {
+        for (HeldRecord row : rows) {
+            byKey.computeIfAbsent(row.key(), first -> new ArrayList<>()).add(row);
+            byPosition.put(positionOf(row), row);
+        }
+    }
+
+    /** Reads the sink's rows, whether or not it holds keys today. */
+    public static Holds of(Sink sink) {
+        return new Holds(sink.inspector().heldRecords().map(HeldRecords::open).orElse(List.of()));
+    }
+
+    public static RecordPosition positionOf(HeldRecord row) {
+        return new RecordPosition(row.topicPartition(), row.offset());
+    }
+
+    public boolean isEmpty() {
+        return byKey.isEmpty();
+    }
+
+    public Set<HeldKey> keys() {
+        return byKey.keySet();
+    }
+
+    public List<HeldRecord> all() {
+        return byKey.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the rows of a key in their order. */
+    public List<HeldRecord> of(HeldKey key) {
+        return byKey.getOrDefault(key, List.of());
+    }
+
+    /** Returns the row that all other rows of a held key wait for. */
+    public HeldRecord first(HeldKey key) {
+        return of(key).get(0);
+    }
+
+    Optional<HeldRecord> at(RecordPosition position) {
+        return Optional.ofNullable(byPosition.get(position));
+    }
+
+    /**
+     * Returns the first row of its key if a record that has no row would overtake it. A record with the id of that row
+     * takes its place.
+     */
+    Optional<HeldRecord> before(HeldKey key, RecordEvidence record) {
+        return of(key).stream()
+                .findFirst()
+                .filter(first -> record.id().isEmpty() || !first.eventId().equals(record.id()))
+                .filter(first -> first.partition() != record.raw().partition()
+                        || first.offset() < record.raw().offset());
+    }
+
+    /** Returns the chosen rows in the order of a repair, with all rows of each key whose first event is chosen. */
+    public List<HeldRecord> withFollowers(Set<HeldRecord> chosen) {
+        return inOrder(chosen, /* addsFollowers= */ true);
+    }
+
+    /** Returns the chosen rows in the order of a repair. */
+    public List<HeldRecord> inOrder(Set<HeldRecord> chosen) {
+        return inOrder(chosen, /* addsFollowers= */ false);
+    }
+
+    /** An event that has several rows, as after its producer has corrected it, has the place of its first row. */
+    private List<HeldRecord> inOrder(Set<HeldRecord> chosen, boolean addsFollowers) {
+        Set<HeldRecord> ordered = new LinkedHashSet<>();
+        for (List<HeldRecord> rows : byKey.values()) {
+            Map<Object, HeldRecord> chosenByEvent = new HashMap<>();
+            rows.stream().filter(chosen::contains).forEach(row -> chosenByEvent.putIfAbsent(eventOf(row), row));
+            boolean takesAll = addsFollowers && chosenByEvent.containsKey(eventOf(rows.get(0)));
+            for (HeldRecord row : rows) {
+                Optional.ofNullable(chosenByEvent.get(eventOf(row))).ifPresent(ordered::add);
+                if (takesAll || chosen.contains(row)) {
+                    ordered.add(row);
+                }
+            }
+        }
+        return List.copyOf(ordered);
+    }
+
+    /** Returns the holds that remain once these rows are closed. A claim closes all rows of its event. */
+    public Holds without(Collection<HeldRecord> closed) {
+        Set<Object> events = Set.copyOf(closed.stream().map(Holds::eventOf).toList());
+        return new Holds(
+                all().stream().filter(row -> !events.contains(eventOf(row))).toList());
+    }
+
+    /** Returns all rows of those of the keys that wait for no rejected record, but only for their re-drive. */
+    public List<HeldRecord> readyAmong(Set<HeldKey> keys) {
+        return byKey.values().stream()
+                .filter(rows -> keys.contains(rows.get(0).key()) && rows.get(0).isFollower())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns an object that is equal for the rows of one event. */
+    public static Object eventOf(HeldRecord row) {
+        return row.eventId().isPresent() ? row.eventId().get() : positionOf(row);
+    }
+}
