@@ -54,6 +54,8 @@ final class DeadLetterSelection {
 
     /** Reads the sink's evidence for the selected dead letters, and reports the dead letters that are left out. */
     SinkEvidence read(Sink sink, Report report) {
+        states.clear();
+        assessedRows.clear();
         AtomicLong earlier = new AtomicLong();
         SinkEvidence evidence = new SinkEvidence(sink, original -> {
             boolean chosen = chooses(original, sink);
@@ -98,19 +100,15 @@ final class DeadLetterSelection {
         if (!reason.isEmpty()) {
             return chosen.stream().filter(assessedRows::contains).collect(Collectors.toSet());
         }
-        HeldRecordReader reader = new HeldRecordReader(evidence, sink.reader());
         List<HeldRecord> gone = new ArrayList<>();
-        reader.read(holds.all().stream()
-                        .filter(row -> reader.deadLettersOf(row).isEmpty())
-                        .toList())
-                .forEach(held -> {
-                    if (held.record().isEmpty()) {
-                        gone.add(held.row());
-                    } else if (chooses(held.record().get().raw(), sink)
-                            && !isEarlier(held.record().get().raw())) {
-                        chosen.add(held.row());
-                    }
-                });
+        new HeldRecordReader(evidence, sink.reader()).withoutDeadLetter().forEach(held -> {
+            if (held.record().isEmpty()) {
+                gone.add(held.row());
+            } else if (chooses(held.record().get().raw(), sink)
+                    && !isEarlier(held.record().get().raw())) {
+                chosen.add(held.row());
+            }
+        });
         // Of a record that Kafka has removed, only the key's other records show the key.
         Set<HeldKey> keys = HeldKeyRepair.keysOf(chosen);
         gone.stream()

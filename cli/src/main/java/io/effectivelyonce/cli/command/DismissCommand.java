@@ -62,7 +62,7 @@ final class DismissCommand extends AbstractRepairCommand {
             heldKeys.resumeIfInterrupted();
             if (!keys.isEmpty()) {
                 report.message("Only followers are chosen, and only --record or --id dismisses a follower.");
-                return ExitCodes.okIf(false);
+                return ExitCodes.ATTENTION;
             }
             return selection.noneIsOpen(this::isLeftByEarlierRun, report);
         }

@@ -159,7 +159,7 @@ final class HeldKeyRepair {
             // These records have been held since they arrived, so none of them is late.
             redrive(evidence, evidence.holds().readyAmong(unstopped(keys, writes)), writes, record -> {});
         };
-        if (hasUnreadRecord(unstopped(keys, writes))) {
+        if (hasUnreadRecord(withoutHead(unstopped(keys, writes)))) {
             stop.during(writeArrived);
         }
         List<HeldRecord> left = arrived(keys, writes);
@@ -173,6 +173,14 @@ final class HeldKeyRepair {
             command.report.message("More records keep arriving, so a key is still held. Stop " + sink.name()
                     + ", re-drive the key again, and resume it.");
         }
+    }
+
+    /** A key keeps its head if only a follower was chosen. */
+    private Set<HeldKey> withoutHead(Set<HeldKey> keys) {
+        Holds holds = keys.isEmpty() ? new Holds(List.of()) : Holds.of(sink);
+        return keys.stream()
+                .filter(key -> holds.of(key).isEmpty() || holds.first(key).isFollower())
+                .collect(Collectors.toSet());
     }
 
     /**

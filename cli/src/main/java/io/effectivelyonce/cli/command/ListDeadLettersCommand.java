@@ -4,6 +4,9 @@ import io.effectivelyonce.cli.deadletters.DeadLetterPages;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
+import io.effectivelyonce.cli.evidence.HeldRecordReader;
+import io.effectivelyonce.cli.evidence.Holds;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
@@ -14,6 +17,7 @@ import io.effectivelyonce.cli.output.ReportTable;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.DeadLetterRetention;
+import io.effectivelyonce.sink.inspect.HeldRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +32,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "list",
-        description = "Counts the open dead letters by reason, and lists the chosen ones.",
+        description = "Counts the open dead letters by reason, and lists the held keys and the chosen dead letters.",
         footer = {
             "  effectively-once dead-letters list",
             "  effectively-once dead-letters list sink-business --reason 23514 --values"
@@ -40,8 +44,13 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
      */
     private record Cause(String connector, String reason) {}
 
-    /** An open dead letter, without its contents. */
-    private record Open(Sink sink, Rejection rejection, Optional<String> id, RecordState state, long timestamp) {
+    /**
+     * An open dead letter, without its contents.
+     *
+     * @param waits whether it is a follower, which is counted with its head and not by its reason
+     */
+    private record Open(
+            Sink sink, Rejection rejection, Optional<String> id, RecordState state, long timestamp, boolean waits) {
         ReportRow row(String why) {
             return new ReportRow()
                     .cell("record", rejection.original())
@@ -58,11 +67,11 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
     @Override
     int run(Cluster cluster, Report report) {
         Map<Sink, List<Open>> bySink = new LinkedHashMap<>();
+        List<ReportRow> held = new ArrayList<>();
         boolean known = true;
         for (Sink sink : cluster.sinks(connectors)) {
             SinkEvidence evidence = selection.read(sink, report);
             List<Open> open = new ArrayList<>();
-            selection.states.clear();
             selection.assess(new DeadLetterEvidence(evidence, sink.reader()), each -> {
                 if (each.isOpen()) {
                     open.add(new Open(
@@ -70,12 +79,16 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
                             each.rejection().orElseThrow(),
                             each.id(),
                             each.state(),
-                            each.raw().timestamp()));
+                            each.raw().timestamp(),
+                            each.hold().isPresent() && each.isFollower()));
                 }
             });
             open.sort(
                     Comparator.comparingLong(each -> each.rejection().original().offset()));
             bySink.put(sink, open);
+            if (sink.holdsKeys() || !open.isEmpty()) {
+                held.addAll(heldKeys(sink, evidence));
+            }
             if (evidence.decisions().readError().isPresent() && !selection.states.isEmpty()) {
                 known = false;
                 report.message("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
@@ -88,6 +101,10 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
         List<Open> all = bySink.values().stream().flatMap(List::stream).toList();
         report.field("open", all.size());
         report.table("reasons", reasons(all));
+        if (!held.isEmpty()) {
+            report.caption("The held keys, each with its first record and the number of those that wait behind it:");
+        }
+        report.summary("held", held, row -> false);
         if (values) {
             try (ReportTable events = report.beginTable("events")) {
                 bySink.forEach((sink, open) -> addWithValues(sink, open, events));
@@ -101,7 +118,33 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
             report.message("Add --values to see the records and their whole errors. If a value is wrong, dead-letters"
                     + " redrive takes the corrected one with --value-file; see docs/runbook/dead-letters.md.");
         }
-        return ExitCodes.okIf(all.isEmpty() && known);
+        return ExitCodes.okIf(all.isEmpty() && held.isEmpty() && known);
+    }
+
+    /** Returns a row for each held key of which a record is selected, the oldest first. */
+    private List<ReportRow> heldKeys(Sink sink, SinkEvidence evidence) {
+        Holds holds = evidence.holds();
+        List<HeldRecord> heads = HeldKeyRepair.keysOf(selection.held(sink, evidence)).stream()
+                .map(holds::first)
+                .toList();
+        return new HeldRecordReader(evidence, sink.reader())
+                .read(heads)
+                .map(head -> new ReportRow()
+                        .cell("connector", sink.name())
+                        .cell("head", Holds.positionOf(head.row()))
+                        .cell("followers", holds.of(head.row().key()).size() - 1)
+                        .cell("since", head.row().heldAt())
+                        .below(
+                                "key",
+                                head.record()
+                                        .filter(record -> values)
+                                        .map(record -> sink.records().printedKey(record.raw())))
+                        .below(
+                                "why",
+                                head.record()
+                                        .map(RecordEvidence::why)
+                                        .orElse("Kafka has removed the record and its dead letter")))
+                .toList();
     }
 
     private static void addWithValues(Sink sink, List<Open> open, ReportTable events) {
@@ -115,6 +158,7 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
 
     private static List<ReportRow> reasons(List<Open> open) {
         Map<Cause, List<Open>> byCause = open.stream()
+                .filter(each -> !each.waits())
                 .collect(Collectors.groupingBy(
                         each -> new Cause(each.sink().name(), each.rejection().reason()),
                         LinkedHashMap::new,

@@ -104,7 +104,6 @@ final class RedriveCommand extends AbstractWriteCommand {
             writes.expect(open.size());
             deadLetters.withContents(open).forEach(each -> writes.write(each, this::write));
             heldKeys.write(evidence, held, writes, this::write);
-            // Keys of which only followers were chosen have their head still, and so are left as they are.
             heldKeys.finish(HeldKeyRepair.keysOf(held), writes);
             return writes.finish();
         }

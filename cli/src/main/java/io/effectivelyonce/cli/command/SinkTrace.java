@@ -82,10 +82,18 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
         Optional<String> unreadable = record.inspected().unreadable();
         ReportRow row = row(Optional.of(record.position()), record)
                 .below("invalid", unreadable.filter(why -> !record.why().contains(why)))
+                .below("held", followersOf(record))
                 .below("first", new RepairAdvice(record).precaution(sink.name()))
                 .below("next", new RepairAdvice(record).remedy(sink.name()));
         new RepairAdvice(record).alternative(sink.name()).ifPresent(other -> row.below("or", other));
         return values ? sink.records().addValues(row, record.raw()) : row;
+    }
+
+    private static Optional<String> followersOf(RecordEvidence record) {
+        return record.hold()
+                .filter(row -> record.heldBehind().isEmpty())
+                .map(row -> "it holds its key; records behind it: "
+                        + (record.sink().holds().of(row.key()).size() - 1));
     }
 
     /**

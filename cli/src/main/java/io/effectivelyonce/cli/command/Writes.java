@@ -112,7 +112,9 @@ final class Writes implements AutoCloseable {
     @Override
     public void close() {
         outcomes.close();
-        report.message(done + " of " + expected + " have their effect."
-                + (untried == 0 ? "" : " " + untried + " were not tried, and wait behind the records above."));
+        if (expected > 0) {
+            report.message(done + " of " + expected + " have their effect."
+                    + (untried == 0 ? "" : " " + untried + " were not tried, and wait behind the records above."));
+        }
     }
 }

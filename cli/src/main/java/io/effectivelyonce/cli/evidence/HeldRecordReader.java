@@ -49,7 +49,14 @@ public final class HeldRecordReader {
                 .collect(Collectors.groupingBy(Rejection::original));
     }
 
-    public List<Rejection> deadLettersOf(HeldRecord row) {
+    /** Reads the held records whose dead letters are gone or still on their way. */
+    public Stream<Held> withoutDeadLetter() {
+        return read(sink.holds().all().stream()
+                .filter(row -> deadLettersOf(row).isEmpty())
+                .toList());
+    }
+
+    private List<Rejection> deadLettersOf(HeldRecord row) {
         return deadLetters.getOrDefault(Holds.positionOf(row), List.of());
     }
 

@@ -103,6 +103,11 @@ public final class Sink implements AutoCloseable {
         cluster.report().skipped(subject + " of " + name(), reason);
     }
 
+    /** Returns whether a rejected record holds its key. This needs none of the sink's secrets. */
+    public boolean holdsKeys() {
+        return settings.is("preserve.key.order", "true");
+    }
+
     public boolean writesIndex() {
         return connector.kind() == ConnectorKind.ELASTICSEARCH_SINK;
     }

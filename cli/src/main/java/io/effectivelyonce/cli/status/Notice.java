@@ -25,6 +25,7 @@ public record Notice(Kind kind, String text, boolean urgent, boolean isAlwaysSho
         EXPIRES,
         OFFSETS,
         REJECTED,
+        HELD,
         QUARANTINED,
         SKIPPED,
         UNKNOWN,

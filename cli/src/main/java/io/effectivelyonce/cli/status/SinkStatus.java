@@ -55,6 +55,10 @@ final class SinkStatus {
         boolean hasOpenDeadLetters = !unresolved.areDeadLettersClosed && unresolved.queued > 0;
         DeadLetterRetention.of(sink, hasOpenDeadLetters).ifPresent(status::add);
         QueueAccess.of(sink).ifPresent(status::add);
+        if (sink.holdsKeys() && mayReachDatabase(servers)) {
+            sink.check("the held keys", () -> HeldKeys.of(sink), Optional.<Notice>empty())
+                    .ifPresent(status::add);
+        }
         if (works) {
             reportWarnings(servers);
         }

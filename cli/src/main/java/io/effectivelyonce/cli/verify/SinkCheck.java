@@ -2,6 +2,8 @@ package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
 import io.effectivelyonce.cli.evidence.FirstRecordSearch;
+import io.effectivelyonce.cli.evidence.HeldRecordReader;
+import io.effectivelyonce.cli.evidence.Holds;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.SharedVersionComparison;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
@@ -130,12 +132,20 @@ final class SinkCheck {
         source.ifPresent(check -> check.finish(since, tally));
     }
 
-    /** Counts the open dead letters and the pending skips that lie outside of the checked ranges. */
+    /** Counts the open dead letters, the held records and the pending skips that lie outside of the checked ranges. */
     private void checkOlderRecords(List<OffsetRange> ranges, SinkEvidence evidence, Consumer<RecordEvidence> count) {
         Predicate<RecordPosition> older = position -> ranges.stream().noneMatch(range -> range.contains(position));
         new DeadLetterEvidence(evidence, sink.reader()).assess(each -> {
             if (each.isOpen() && older.test(each.position())) {
                 count.accept(each);
+            }
+        });
+        new HeldRecordReader(evidence, sink.reader()).withoutDeadLetter().forEach(held -> {
+            RecordPosition position = Holds.positionOf(held.row());
+            if (held.record().isEmpty()) {
+                lostWhileHeld(position);
+            } else if (older.test(position)) {
+                count.accept(held.record().get());
             }
         });
         evidence.pendingSkips(sink.reader()).stream()
@@ -154,6 +164,15 @@ final class SinkCheck {
                     (sink.deliveryKind() == DeliveryKind.MAIL ? "Mails" : "Requests") + " are in doubt; see: "
                             + PrintedCommand.of("unknown list", sink.name()));
         }
+    }
+
+    private void lostWhileHeld(RecordPosition position) {
+        String why = "it holds its key, and Kafka has removed both the record and its dead letter";
+        String first = "if its producer can't send the event again under its id, give the event up";
+        String remedy = PrintedCommand.of("dead-letters dismiss", sink.name())
+                .with("--record", position)
+                .toString();
+        tally.add(Grade.WRONG, Health.State.LOST, 1, new Example(position.toString(), "", why, first, remedy));
     }
 
     private void lost(OffsetRange gap, String when) {

@@ -1,0 +1,294 @@
+package io.effectivelyonce.cli.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.effectivelyonce.localstack.database.Database;
+import java.sql.Connection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** One command repairs a key that a rejected record holds, and no command lets a record overtake a hold unasked. */
+class HeldKeysIT extends AbstractWalletsIT {
+    private static final int WALLETS = 1_000;
+    private static final int BAD_WALLETS = 10;
+
+    @BeforeEach
+    void createSink() throws Exception {
+        createLedger();
+    }
+
+    @Test
+    void repairsTenOfThousandWalletsWhileAllTakeEvents() throws Exception {
+        stack.admin
+                .createPartitions(Map.of(name, NewPartitions.increaseTo(3)))
+                .all()
+                .get();
+        await().atMost(LIMIT)
+                .until(() -> stack.admin
+                                .describeTopics(List.of(name))
+                                .allTopicNames()
+                                .get()
+                                .get(name)
+                                .partitions()
+                                .size()
+                        == 3);
+        set("tasks.max=2");
+        deploy();
+        AtomicBoolean goesOn = new AtomicBoolean(true);
+        AtomicInteger rounds = new AtomicInteger();
+        CompletableFuture<Void> producer = CompletableFuture.runAsync(() -> {
+            while (goesOn.get()) {
+                bookRound(rounds.incrementAndGet());
+            }
+        });
+        try {
+            await().atMost(LIMIT).until(() -> rounds.get() > 4);
+            awaitCount("NAME where number = 4", WALLETS - BAD_WALLETS);
+            for (int i = 0; i < BAD_WALLETS; i++) {
+                String repair = i % 2 == 0 ? "redrive" + correction("w" + i, 2, 5) : "dismiss";
+                run("dead-letters " + repair + " NAME --key w" + i + " --execute")
+                        .exits(0);
+            }
+        } finally {
+            goesOn.set(false);
+            producer.get();
+        }
+
+        awaitCount("NAME", WALLETS * rounds.get() - BAD_WALLETS / 2);
+        assertThat(count(
+                        "(select balance, sum(amount) over (partition by wallet order by number) as expected from NAME)"
+                                + " as line where balance <> expected"))
+                .isZero();
+        assertThat(connect().status(name).findValuesAsText("state")).containsOnly("RUNNING");
+        run("dead-letters list NAME").exits(0).prints("open: 0");
+    }
+
+    /** Sends one event for each wallet. The producer waits only for the broker, after each few events. */
+    private void bookRound(int number) {
+        for (int i = 0; i < WALLETS; i++) {
+            book("w" + i, number, number == 2 && i < BAD_WALLETS ? BAD : 1 + (number + i) % 9);
+            if (i % 4 == 0) {
+                stack.producer.flush();
+            }
+        }
+        stack.producer.flush();
+    }
+
+    @Test
+    void showsHoldsAndStopsKeyAtRecordThatFailsAgain() throws Exception {
+        bookAll("ann", 1, BAD, 2, BAD, 3);
+        bookAll("bob", 5);
+        deploy();
+        awaitOffset(6);
+
+        JsonNode list = run("dead-letters list NAME --json").exits(1).json();
+        assertThat(list.path("reasons").findValuesAsText("open")).containsExactly("1");
+        assertThat(list.at("/held/0/head").asText()).isEqualTo(name + ":0:1");
+        assertThat(list.at("/held/0/followers").asInt()).isEqualTo(3);
+        run("dead-letters list NAME").prints("The held keys");
+        run("status NAME").exits(1).prints("held keys: 1, with 4 records", name + ":0:1, with 3 behind it");
+        run("trace NAME --key ann").prints("records behind it: 3", "earlier dead letter of its key, " + name + ":0:1");
+        run("dead-letters redrive NAME --all --execute").exits(1).prints("0 of 4", "3 were not tried");
+
+        String correct = "dead-letters redrive NAME --key ann --execute" + correction("ann", 2, 10);
+        run(correct).exits(1).prints("2 of 4", "1 were not tried");
+        assertThat(balances("ann")).containsExactly("1", "11", "13");
+        run(correct).exits(1).prints("has already corrected " + name + ":0:1");
+        run("trace NAME --record NAME:0:4").prints("earlier dead letter of its key, " + name + ":0:3");
+
+        run("dead-letters dismiss NAME --all --execute").exits(0).prints("dismissed: 1", "1 of 1");
+        run("dead-letters dismiss NAME --key ann --execute").exits(0);
+        assertThat(balances("ann")).containsExactly("1", "11", "13", "16");
+        assertThat(heldRows()).isZero();
+        run("verify NAME").exits(0);
+    }
+
+    @Test
+    void takesFollowerWithoutItsHeadOnlyIfNamed() throws Exception {
+        bookAll("ann", BAD, 1, 2, 4, 8);
+        deploy();
+        awaitOffset(5);
+
+        String overtakes = "it would overtake " + name + ":0:0";
+        run("dead-letters redrive NAME --record NAME:0:2 --execute").exits(1).prints(overtakes);
+        run("reapply NAME --record NAME:0:2 --execute").exits(1).prints(overtakes);
+        run("reapply NAME --record NAME:0:2 --execute" + correction("ann", 3, 9))
+                .exits(1)
+                .prints(overtakes);
+        run("dead-letters dismiss NAME --reason waits --execute").exits(1).prints("Only followers are chosen");
+        run("reapply NAME --key ann --execute").exits(1).prints("4 were not tried");
+        run("dead-letters dismiss NAME --id ann-4 --execute").exits(0);
+        assertThat(balances("ann")).isEmpty();
+
+        run("dead-letters redrive NAME --record NAME:0:2 --out-of-order --execute")
+                .exits(0);
+        acceptAllAmounts();
+        run("dead-letters redrive NAME --key ann --execute").exits(1).prints("the later record " + name + ":0:2");
+        run("reapply NAME --record NAME:0:0 --out-of-order --execute").exits(0).prints("still hold the key");
+        assertThat(heldRows()).isEqualTo(2);
+        run("dead-letters redrive NAME --key ann --out-of-order --execute").exits(0);
+        assertThat(balances("ann")).containsExactly("7002", "7003", "2", "7011");
+    }
+
+    @Test
+    void takesNeitherDuplicateNorCorrectedEventForLater() throws Exception {
+        bookAll("ann", 1, BAD, 2);
+        book("ann", 1, 1);
+        bookAll("bob", BAD, 3);
+        book("ann", 2, 10);
+        book("bob", 1, 20);
+        book("ann", 4, 4).get();
+        deploy();
+        awaitOffset(9);
+
+        run("dead-letters redrive NAME --key ann --execute").exits(0).prints("2 of 2");
+        assertThat(balances("ann")).containsExactly("1", "11", "13", "17");
+        run("replay NAME --from beginning --execute").exits(0).prints("verdict: safe");
+        awaitCount("NAME where wallet = 'bob'", 2);
+        assertThat(balances("bob")).containsExactly("20", "23");
+    }
+
+    @Test
+    void findsUnreadableRecordLateOnlyForItsOwnKey() throws Exception {
+        send("ann", "ann-1", "no JSON");
+        send("bob", "bob-1", "no JSON");
+        book("ann", 2, 1).get();
+        deploy();
+        awaitOffset(3);
+
+        run("dead-letters redrive NAME --key bob --execute" + correction("bob", 1, 5))
+                .exits(0);
+        run("dead-letters redrive NAME --key ann --execute" + correction("ann", 1, 5))
+                .exits(1)
+                .prints("the later record " + name + ":0:2");
+    }
+
+    @Test
+    void readsMissingFollowersFromTopicAndStopsAtLostOne() throws Exception {
+        bookAll("ann", BAD, 1, 2);
+        bookAll("bob", BAD, 3);
+        deploy();
+        awaitOffset(5);
+        removeRecords("dead." + name, 5);
+        removeRecords(name, 1);
+        acceptAllAmounts();
+
+        run("status NAME").exits(1).prints("held keys: 2");
+        run("verify NAME").exits(1).prints("removed both the record and its dead letter");
+        run("dead-letters redrive NAME --all --execute")
+                .exits(1)
+                .prints("dismiss " + name + " --record " + name + ":0:0");
+        assertThat(balances("ann")).isEmpty();
+        assertThat(balances("bob")).containsExactly("7000", "7003");
+        run("dead-letters dismiss NAME --record NAME:0:0 --execute").exits(0);
+        assertThat(balances("ann")).containsExactly("1", "3");
+        assertThat(heldRows()).isZero();
+    }
+
+    private void removeRecords(String topic, long before) throws Exception {
+        stack.admin
+                .deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(before)))
+                .all()
+                .get();
+    }
+
+    @Test
+    void releasesRecordWithoutIdAlsoForReplay() throws Exception {
+        stack.producer.send(new ProducerRecord<>(name, "ann", event("ann", 1, 9)));
+        book("ann", 2, 1).get();
+        deploy();
+        awaitOffset(2);
+
+        run("dead-letters dismiss NAME --key ann --execute").exits(0);
+        run("replay NAME --from beginning --execute").exits(0);
+        book("ann", 3, 2).get();
+        awaitOffset(3);
+        assertThat(balances("ann")).containsExactly("1", "3");
+    }
+
+    @Test
+    void rehearsesWithoutReleasingAnything() throws Exception {
+        bookAll("ann", BAD, 1);
+        deploy();
+        awaitOffset(2);
+        Database copy = stack.servers.postgres().database(name + "_copy");
+        copy.run("create table " + name + " (wallet text, number int, amount int, balance int)");
+        set("connection.url=" + copy.jdbcUrl());
+
+        run("dead-letters redrive " + configFile() + " --key ann --rehearse --execute")
+                .exits(0);
+        assertThat(copy.rows("select balance from " + name + " order by number"))
+                .containsExactly("7000", "7001");
+        assertThat(heldRows()).isEqualTo(2);
+        run("dead-letters list NAME").exits(1).prints("open: 2");
+    }
+
+    @Test
+    void refusesToSkipPastEarlierRecordOfHeldKey() throws Exception {
+        bookAll("ann", BAD);
+        deploy();
+        awaitOffset(1);
+        connect().stop(name);
+        book("ann", 2, 1);
+        book("bob", 1, 1).get();
+
+        run("skip NAME --record NAME:0:2 --force --execute").exits(1).prints(name + ":0:1", "its key is held");
+        assertThat(balances("ann")).isEmpty();
+    }
+
+    @Test
+    void leavesConnectorAsOperatorHasLeftIt() throws Exception {
+        bookAll("ann", BAD, 1);
+        bookAll("bob", BAD, 1);
+        deploy();
+        awaitOffset(4);
+
+        connect().pause(name);
+        book("ann", 3, 1).get();
+        run("dead-letters dismiss NAME --key ann --execute").exits(0);
+        assertThat(state()).isEqualTo("PAUSED");
+        connect().stop(name);
+        book("bob", 3, 1).get();
+        run("dead-letters dismiss NAME --key bob --execute").exits(0);
+        assertThat(state()).isEqualTo("STOPPED");
+        connect().resume(name);
+        awaitCount("NAME where number = 3 and balance = 2", 2);
+    }
+
+    @Test
+    void resumesOnlyConnectorThatKilledRepairHasStopped() throws Exception {
+        bookAll("ann", BAD, 1);
+        deploy();
+        awaitOffset(2);
+        // The task waits for this lock, so the next event is still on its way when the repair has written the others.
+        try (StepKiller killer = new StepKiller(stack);
+                Connection application = stack.database.connection()) {
+            application.setAutoCommit(false);
+            application.createStatement().execute("insert into " + name + " values ('bob', 1, 0, 0)");
+            book("bob", 1, 1);
+            book("ann", 3, 1).get();
+
+            List<String> steps = killer.finish("dead-letters dismiss " + name + " --key ann --execute", done -> {});
+            assertThat(steps)
+                    .containsExactly("PUT /connectors/" + name + "/stop", "PUT /connectors/" + name + "/resume");
+            application.rollback();
+        }
+        awaitCount("NAME", 3);
+        assertThat(balances("ann")).containsExactly("1", "2");
+
+        connect().stop(name);
+        run("dead-letters redrive NAME --all --execute").exits(0);
+        assertThat(state()).isEqualTo("STOPPED");
+    }
+}
