@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class DeadLetterQueue {
     /** This is the memory for one dead letter, without its event id and its reason. */
-    private static final int BYTES_EACH = 250;
+    private static final long BYTES_EACH = 250;
 
     /** A command also keeps lists of the dead letters that it wants, and searches for their later records. */
     private static final int BYTES_IF_WANTED = 500;

@@ -35,7 +35,7 @@ public final class DecisionTopic implements AutoCloseable {
     private static final String SUFFIX = ".resolved";
 
     /** This is the memory for one decision in {@link Decisions}, without its event id and its corrected value. */
-    private static final int BYTES_EACH = 600;
+    private static final long BYTES_EACH = 600;
 
     private final Sink sink;
     private final String topic;

@@ -18,7 +18,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -92,13 +94,14 @@ final class LongQueues {
     }
 
     /** The rejected records lack the field {@code amount}, and a valid record of each key follows them. */
-    private static void produce(LocalStack stack, Queue queue) {
+    private static void produce(LocalStack stack, Queue queue) throws InterruptedException, ExecutionException {
         stack.kafka().createTopic(queue.name(), 4);
         String text = "x".repeat(queue.bytesEach());
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", stack.kafka().bootstrapServers()),
                 new StringSerializer(),
                 new StringSerializer())) {
+            Future<?> last = CompletableFuture.completedFuture(null);
             for (int number = 0; number < queue.records() + KEYS; number++) {
                 String amount = number < queue.records() ? "" : "\"amount\":1,";
                 ProducerRecord<String, String> record = new ProducerRecord<>(
@@ -106,8 +109,9 @@ final class LongQueues {
                         "order-" + number % KEYS,
                         "{" + amount + "\"number\":" + number + ",\"text\":\"" + text + "\"}");
                 record.headers().add("id", new UUID(1, number).toString().getBytes(UTF_8));
-                producer.send(record);
+                last = producer.send(record);
             }
+            last.get();
         }
     }
 

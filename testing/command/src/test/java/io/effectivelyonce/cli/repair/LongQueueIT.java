@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.cli.AbstractCommandIT;
 import io.effectivelyonce.cli.Run;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -46,10 +48,12 @@ class LongQueueIT extends AbstractCommandIT {
     private void rejectRecords(int count, String padding) throws Exception {
         jdbcSink();
         useQueue();
+        Future<?> last = CompletableFuture.completedFuture(null);
         for (int n = 0; n < count; n++) {
-            stack.producer.send(new ProducerRecord<>(name, "k", "{\"n\":" + n + ",\"text\":\"" + padding + "\"}"));
+            last = stack.producer.send(
+                    new ProducerRecord<>(name, "k", "{\"n\":" + n + ",\"text\":\"" + padding + "\"}"));
         }
-        stack.producer.flush();
+        last.get();
         deploy();
         awaitOffset(count);
     }
