@@ -21,6 +21,9 @@ public sealed interface NodeResponse {
 
     /** The response of a node. */
     final class Response implements NodeResponse {
+        /** A longer body isn't parsed for its error, because all requests in flight can get one at the same time. */
+        private static final long MAX_ERROR_BYTES = Runtime.getRuntime().maxMemory() / 256;
+
         private final URI node;
         private final int status;
         private final byte[] body;
@@ -57,7 +60,7 @@ public sealed interface NodeResponse {
 
         /** The type of the error; empty if there is none. */
         public String errorType() {
-            return json().get("error") instanceof Map<?, ?> error ? String.valueOf(error.get("type")) : "";
+            return ofError("type");
         }
 
         /**
@@ -65,7 +68,13 @@ public sealed interface NodeResponse {
          * document.
          */
         public String reason() {
-            return json().get("error") instanceof Map<?, ?> error ? String.valueOf(error.get("reason")) : "";
+            return ofError("reason");
+        }
+
+        private String ofError(String field) {
+            return body.length <= MAX_ERROR_BYTES && json().get("error") instanceof Map<?, ?> error
+                    ? String.valueOf(error.get(field))
+                    : "";
         }
 
         /** Whether the request failed because the server is unavailable, and not because of the request. */
