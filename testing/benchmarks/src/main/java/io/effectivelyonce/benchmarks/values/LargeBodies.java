@@ -61,7 +61,7 @@ final class LargeBodies {
                 "{\"all\": \"${template.json}\"}");
     }
 
-    private static String members(int lines, String text) {
+    static String members(int lines, String text) {
         return "\"text\":\"" + text + "\",\"lines\":[" + "1,".repeat(lines - 1) + "1]";
     }
 }

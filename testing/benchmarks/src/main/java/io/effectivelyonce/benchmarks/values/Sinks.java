@@ -20,12 +20,7 @@ final class Sinks {
         Database database = server.database("shop");
         database.run(
                 "CREATE TABLE orders (id bigint PRIMARY KEY, version bigint, amount int, paid timestamp, note json)");
-        Map<String, String> config = common();
-        config.put("connection.url", database.jdbcUrl());
-        config.put("connection.user", server.user());
-        config.put("connection.password", server.password());
-        config.put("offsets.mode", "none");
-        config.put("dedupe.consumer", "values");
+        Map<String, String> config = withDatabase(server, database);
         config.put("insert.mode", "upsert");
         config.put("pk.mode", "record_value");
         config.put("behavior.on.unmatched", "reject");
@@ -34,6 +29,27 @@ final class Sinks {
         config.put("version.column", "version");
         config.put("auto.evolve", "true");
         return new DetachedTask(new DedupeJdbcSinkTask(), config);
+    }
+
+    /** Starts a task whose statement binds the record's text once for each of its lines. */
+    static DetachedTask jdbcForEachLine(DatabaseServer server) throws SQLException {
+        Database database = server.database("stock");
+        database.run("CREATE TABLE sizes (size int)");
+        Map<String, String> config = withDatabase(server, database);
+        config.put("statements", "line");
+        config.put("statements.line.for.each", "value.lines");
+        config.put("statements.line.sql", "insert into sizes (size) values (length(:value.text))");
+        return new DetachedTask(new DedupeJdbcSinkTask(), config);
+    }
+
+    private static Map<String, String> withDatabase(DatabaseServer server, Database database) {
+        Map<String, String> config = common();
+        config.put("connection.url", database.jdbcUrl());
+        config.put("connection.user", server.user());
+        config.put("connection.password", server.password());
+        config.put("offsets.mode", "none");
+        config.put("dedupe.consumer", "values");
+        return config;
     }
 
     static DetachedTask search(String url) {

@@ -56,7 +56,7 @@ final class SmallWorker {
                 "worker: large outbox on postgres",
                 () -> new SmallWorker(stack.get()).publish(stack.get().postgres(), "text"));
         all.put(
-                "worker: large outbox on mariadb",
+                "worker: large outbox on mysql",
                 () -> new SmallWorker(stack.get()).publish(stack.get().mysql(), "longtext"));
         return all;
     }
@@ -146,6 +146,8 @@ final class SmallWorker {
         source.put("key.converter", STRINGS);
         source.put("value.converter", STRINGS);
         String name = "outbox-" + textType;
+        source.put("transforms.outbox.route.topic.replacement", name);
+        stack.kafka().createTopic(name, 1);
         rest.put(name, source);
         try {
             await(name, () -> count(shop, "outbox WHERE published_at IS NULL") == 0);

@@ -5,6 +5,7 @@ import io.effectivelyonce.benchmarks.BenchmarkOptions;
 import io.effectivelyonce.benchmarks.BundleArchive;
 import io.effectivelyonce.benchmarks.Report;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.database.DatabaseServer;
 import io.effectivelyonce.localstack.mail.Mailpit;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.outbox.OutboxEventRouter;
@@ -12,6 +13,7 @@ import io.effectivelyonce.sink.task.DetachedTask;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,8 +70,7 @@ public final class ValuesBench implements Callable<Integer> {
     private void measureSinksWithServers() throws Exception {
         Stream<String> examples = Stream.of("smtp", "postgres", "mariadb", "es")
                 .flatMap(sink -> Examples.forSinks().keySet().stream().map(example -> sink + ": " + example));
-        if (Stream.concat(examples, EndlessResponses.all(() -> null).keySet().stream())
-                .noneMatch(options::takesPart)) {
+        if (Stream.concat(examples, withServers(() -> null).keySet().stream()).noneMatch(options::takesPart)) {
             return;
         }
         try (LocalStack stack = LocalStack.in(options.folder())
@@ -82,14 +83,32 @@ public final class ValuesBench implements Callable<Integer> {
             measureSink("postgres", Sinks.jdbc(stack.postgres()));
             measureSink("mariadb", Sinks.jdbc(stack.mysql()));
             measureSink("es", Sinks.search(stack.elasticsearch().url()));
-            measureOnce(EndlessResponses.all(stack::postgres));
+            measureOnce(withServers(() -> stack));
+        }
+    }
+
+    private Map<String, Callable<String>> withServers(Supplier<LocalStack> stack) {
+        Map<String, Callable<String>> cases =
+                EndlessResponses.all(() -> stack.get().postgres());
+        cases.put(
+                "postgres: 100 kB for each of 3,000 lines",
+                () -> writeLines(stack.get().postgres()));
+        cases.put(
+                "mariadb: 100 kB for each of 3,000 lines",
+                () -> writeLines(stack.get().mysql()));
+        return cases;
+    }
+
+    private String writeLines(DatabaseServer server) throws SQLException {
+        try (DetachedTask task = Sinks.jdbcForEachLine(server)) {
+            return write(task, Examples.parsed(++offset, LargeBodies.members(3_000, "x".repeat(100_000))));
         }
     }
 
     private void measureWorker() throws Exception {
         try (LocalStack stack = LocalStack.in(options.folder())
                 .postgres()
-                .mysql(MySqlVersion.MARIADB, server -> server.set("max_allowed_packet", "1G"))
+                .mysql(MySqlVersion.MYSQL_8_4, server -> server.set("max_allowed_packet", "1G"))
                 .kafka()
                 .connect(worker -> worker.plugin(BundleArchive.in(options.root()))
                         .jvm("-Xms256m", "-Xmx256m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"))
