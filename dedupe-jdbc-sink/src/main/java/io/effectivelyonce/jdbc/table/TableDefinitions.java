@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +25,9 @@ import java.util.stream.Collectors;
  * record has a field for which the cached definition has no column.
  */
 public final class TableDefinitions {
+    /** This is the limit of MySQL, and those of PostgreSQL and InnoDB are lower. */
+    private static final int MOST_COLUMNS = 4_096;
+
     private final TableModeContext context;
     private final TableRequirements requirements;
     private final TableConfig config;
@@ -103,6 +105,12 @@ public final class TableDefinitions {
     }
 
     private void prepare(TableName table, List<RowChange> changes) throws SQLException, DatabaseException {
+        if (changes.stream()
+                .anyMatch(change -> change.hasSchema() && change.others().size() > MOST_COLUMNS)) {
+            throw DatabaseException.configuration("the records' schema for table " + table + " has more than "
+                    + MOST_COLUMNS + " fields, which no table can have; name the fields to write with "
+                    + TableModeOptions.FIELDS_WHITELIST);
+        }
         read(table);
         if (!known.containsKey(table)) {
             create(table, changes);
@@ -321,7 +329,10 @@ public final class TableDefinitions {
         }
         for (MissingColumn added : missing) {
             Optional<String> twin = SimilarColumnHints.problemOfTwin(
-                    table, requireDefinition(table), added.column().name(), unwritten(added.change()));
+                    table,
+                    requireDefinition(table),
+                    added.column().name(),
+                    column -> isUnwritten(column, added.change()));
             if (twin.isPresent()) {
                 throw DatabaseException.configuration(twin.get());
             }
@@ -336,12 +347,12 @@ public final class TableDefinitions {
         }
     }
 
-    /** Returns a test for the columns to which this change gives no value. */
-    private Predicate<String> unwritten(RowChange change) {
+    /** Returns whether this change gives the column no value. */
+    private boolean isUnwritten(String column, RowChange change) {
         Set<String> written = new HashSet<>(change.columnNames());
         written.addAll(config.ownColumns());
         TableDefinition table = known.get(change.table());
-        return column -> written.stream().noneMatch(name -> table.isSameColumn(name, column));
+        return written.stream().noneMatch(name -> table.isSameColumn(name, column));
     }
 
     private void addColumns(TableName table, List<ColumnValue> columns) throws SQLException, DatabaseException {

@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -106,6 +107,16 @@ class SchemaEvolutionIT {
                         "SELECT atttypid::regtype FROM pg_attribute WHERE attrelid = 'orders'::regclass AND attname = "
                                 + literal))
                 .containsExactly("double precision");
+    }
+
+    @Test
+    void refusesSchemaThatNoTableHolds() {
+        SchemaBuilder fields = SchemaBuilder.struct();
+        IntStream.range(0, 5_000).forEach(n -> fields.field("f" + n, Schema.OPTIONAL_INT32_SCHEMA));
+        try (SinkTaskHarness task = upserts().set("auto.create", "true").start()) {
+            assertThat(task.awaitFailureAt(row(0, 0, new Struct(fields.build()))))
+                    .hasMessageContainingAll("more than 4096 fields", "fields.whitelist");
+        }
     }
 
     @Test

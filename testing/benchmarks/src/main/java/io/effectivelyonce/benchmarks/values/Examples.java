@@ -51,7 +51,7 @@ final class Examples {
             String members =
                     IntStream.range(0, count).mapToObj(n -> "\"f" + n + "\":1").collect(Collectors.joining(","));
             String name = String.format(Locale.ROOT, "%,d fields", count);
-            all.put(name, at -> order(at, fields));
+            all.put(name, at -> order(at, "note", struct("Note", fields)));
             all.put(name + " as JSON", at -> parsed(at, members));
         }
         return all;
@@ -80,14 +80,10 @@ final class Examples {
     }
 
     private static SinkRecord order(long offset, String field, SchemaAndValue value) {
-        return order(offset, Map.of(field, value));
-    }
-
-    private static SinkRecord order(long offset, Map<String, SchemaAndValue> further) {
         Map<String, SchemaAndValue> fields = new LinkedHashMap<>();
         fields.put("id", new SchemaAndValue(Schema.INT64_SCHEMA, offset));
         fields.put("version", new SchemaAndValue(Schema.INT64_SCHEMA, offset));
-        fields.putAll(further);
+        fields.put(field, value);
         return record(offset, struct("Order", fields));
     }
 
