@@ -296,11 +296,15 @@ public final class TableDefinitions {
         List<MissingColumn> missing = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         for (RowChange change : changes) {
+            List<ColumnValue> columns = new ArrayList<>();
             for (ColumnValue column : change.others()) {
                 if (!definition.has(column.name()) && seen.add(column.name())) {
-                    NewColumnValidator.validate(context.columns(), change, List.of(column));
+                    columns.add(column);
                     missing.add(new MissingColumn(column, change));
                 }
+            }
+            if (!columns.isEmpty()) {
+                NewColumnValidator.validate(context.columns(), change, columns);
             }
         }
         return missing;

@@ -21,6 +21,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
@@ -116,6 +118,17 @@ class SchemaEvolutionIT {
         try (SinkTaskHarness task = upserts().set("auto.create", "true").start()) {
             assertThat(task.awaitFailureAt(row(0, 0, new Struct(fields.build()))))
                     .hasMessageContainingAll("more than 4096 fields", "fields.whitelist");
+        }
+    }
+
+    /** A check of the whole record for each of its fields would take many minutes. */
+    @Test
+    void rejectsRecordWithVeryManyUnknownFields() {
+        postgres.run("CREATE TABLE orders (id int PRIMARY KEY)");
+        Map<String, Integer> fields =
+                IntStream.range(0, 200_000).boxed().collect(Collectors.toMap(n -> "f" + n, n -> n));
+        try (SinkTaskHarness task = upserts().start()) {
+            assertThat(task.write(row(0, 0, fields)).deadLetters()).hasSize(1);
         }
     }
 
