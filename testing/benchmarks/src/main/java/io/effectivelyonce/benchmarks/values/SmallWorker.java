@@ -133,7 +133,7 @@ final class SmallWorker {
     /** Publishes more large rows than the heap holds, and then meets a row that is larger than the heap. */
     private String publish(DatabaseServer server, String textType) throws Exception {
         Database shop = server.database("shop");
-        shop.run(OUTBOX.formatted(textType));
+        shop.run(OUTBOX.formatted(textType), "CREATE INDEX unpublished ON outbox (published_at, seq)");
         for (int row = 0; row < 350; row++) {
             shop.run(insert(row, 900_000));
         }
