@@ -32,13 +32,15 @@ final class Sinks {
     }
 
     /** Starts a task whose statement binds the record's text once for each of its lines. */
-    static DetachedTask jdbcForEachLine(DatabaseServer server) throws SQLException {
+    static DetachedTask jdbcForEachLine(DatabaseServer server, String textType) throws SQLException {
         Database database = server.database("stock");
         database.run("CREATE TABLE sizes (size int)");
         Map<String, String> config = withDatabase(server, database);
         config.put("statements", "line");
         config.put("statements.line.for.each", "value.lines");
-        config.put("statements.line.sql", "insert into sizes (size) values (length(:value.text))");
+        config.put(
+                "statements.line.sql",
+                "insert into sizes (size) values (length(cast(:value.text as " + textType + ")))");
         return new DetachedTask(new DedupeJdbcSinkTask(), config);
     }
 

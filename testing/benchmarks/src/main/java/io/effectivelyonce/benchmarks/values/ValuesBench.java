@@ -92,15 +92,15 @@ public final class ValuesBench implements Callable<Integer> {
                 EndlessResponses.all(() -> stack.get().postgres());
         cases.put(
                 "postgres: 100 kB for each of 3,000 lines",
-                () -> writeLines(stack.get().postgres()));
+                () -> writeLines(stack.get().postgres(), "text"));
         cases.put(
                 "mariadb: 100 kB for each of 3,000 lines",
-                () -> writeLines(stack.get().mysql()));
+                () -> writeLines(stack.get().mysql(), "char"));
         return cases;
     }
 
-    private String writeLines(DatabaseServer server) throws SQLException {
-        try (DetachedTask task = Sinks.jdbcForEachLine(server)) {
+    private String writeLines(DatabaseServer server, String textType) throws SQLException {
+        try (DetachedTask task = Sinks.jdbcForEachLine(server, textType)) {
             return write(task, Examples.parsed(++offset, LargeBodies.members(3_000, "x".repeat(100_000))));
         }
     }
