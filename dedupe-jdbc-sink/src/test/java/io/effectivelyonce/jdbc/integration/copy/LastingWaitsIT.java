@@ -182,9 +182,11 @@ class LastingWaitsIT {
     }
 
     private void assertFinishesWithoutMemory(JdbcSinkProperties sink) {
+        MemoryPool exhausted = new MemoryPool(10_000_000);
+        IntStream.range(0, 10_000).forEach(other -> exhausted.join().update(1_000));
         cluster.commit(orders.partition(), 0);
         try (SinkTaskHarness task = SinkTaskHarness.start(
-                () -> clock.newTask(new MemoryPool(1)), new FakeSinkTaskContext(sink.config(), cluster))) {
+                () -> clock.newTask(exhausted), new FakeSinkTaskContext(sink.config(), cluster))) {
             readToTheEnd(task.assign(orders.partition()));
             assertThat(task.deadLetters()).isEmpty();
         }
