@@ -123,6 +123,8 @@ services:
       KAFKA_BOOTSTRAP_SERVERS: kafka:19092
       POSTGRES_HOST: postgres
       POSTGRES_PORT: "5432"
+      # This stack's database has no certificate.
+      POSTGRES_SSLMODE: disable
       POSTGRES_USER: postgres
       POSTGRES_PASSWORD: *password
       ELASTICSEARCH_URL: http://elasticsearch:9200

@@ -21,6 +21,8 @@ spec:
     database.port: '${env:POSTGRES_PORT}'
     database.user: '${env:POSTGRES_USER}'
     database.password: '${env:POSTGRES_PASSWORD}'
+    database.sslmode: '${env:POSTGRES_SSLMODE}'
+    database.sslfactory: 'org.postgresql.ssl.DefaultJavaSSLFactory'
     database.dbname: shop
     topic.prefix: tables
     plugin.name: pgoutput

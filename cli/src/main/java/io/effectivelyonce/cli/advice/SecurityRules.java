@@ -27,6 +27,9 @@ final class SecurityRules {
             "another server could pose as the database; once the database has a certificate for"
                     + " its host name and the workers' owner has installed the authority's FILE, ";
 
+    /** The samples' factory asks the JVM's trust store, and reads no file. It checks nothing if TLS is off. */
+    private static final String TRUST_STORE_FACTORY = "org.postgresql.ssl.DefaultJavaSSLFactory";
+
     private static final String TRUST_ALL_FACTORY = "org.postgresql.ssl.NonValidatingFactory";
     private static final String REMOVE_FACTORY =
             "remove the sslfactory, which accepts every certificate, and in the same change ";
@@ -61,8 +64,14 @@ final class SecurityRules {
         if (trustsAll(source, "database.") || trustsAll(source, "driver.")) {
             return Optional.of(IMPOSTOR_RISK + REMOVE_FACTORY + remedyByOptions(prefix));
         }
-        boolean mayVerifyServer = hasVerifyFullOrFactory(source, prefix) || hasFactory(source, "driver.");
-        return adviseIf(!mayVerifyServer, IMPOSTOR_RISK + remedyByOptions(prefix));
+        if (source.is(prefix + "sslmode", "verify-full")) {
+            return Optional.empty();
+        }
+        if (source.value(prefix + "sslfactory").equals(TRUST_STORE_FACTORY)) {
+            return Optional.of(IMPOSTOR_RISK + "set " + prefix + "sslmode=verify-full");
+        }
+        return adviseIf(
+                !hasFactory(source, prefix) && !hasFactory(source, "driver."), IMPOSTOR_RISK + remedyByOptions(prefix));
     }
 
     /** Following this advice too early loses no mail, because mails wait while the server doesn't offer STARTTLS. */
@@ -75,10 +84,6 @@ final class SecurityRules {
 
     private static String remedyByOptions(String prefix) {
         return "set " + prefix + "sslmode=verify-full and " + prefix + "sslrootcert=FILE";
-    }
-
-    private static boolean hasVerifyFullOrFactory(Settings settings, String prefix) {
-        return settings.is(prefix + "sslmode", "verify-full") || hasFactory(settings, prefix);
     }
 
     /** With this factory, even verify-full checks only the name in a certificate that anyone can have made. */

@@ -126,6 +126,8 @@ public final class LocalStackBuilder {
 
     private Map<String, String> addresses() {
         Map<String, String> addresses = new LinkedHashMap<>();
+        // No local PostgreSQL has a certificate, whether it belongs to this stack or not.
+        addresses.put("POSTGRES_SSLMODE", "disable");
         Optional.ofNullable(postgres.get(PostgresServer.NAME))
                 .ifPresent(server -> addresses.putAll(address("POSTGRES", server)));
         mysql.ifPresent(server -> addresses.putAll(address("MYSQL", server)));

@@ -217,6 +217,7 @@ final class SamplePipeline implements AutoCloseable {
                                 folder.resolve("connect-1/worker.properties").toString(),
                         "POSTGRES_HOST", stack.postgres().host(),
                         "POSTGRES_PORT", Integer.toString(stack.postgres().port()),
+                        "POSTGRES_SSLMODE", "disable",
                         "POSTGRES_USER", stack.postgres().user(),
                         "POSTGRES_PASSWORD", stack.postgres().password(),
                         "ELASTICSEARCH_URL", stack.elasticsearch().url()));

@@ -79,6 +79,7 @@ final class DeployedOutbox {
             set("connection.url=" + database.jdbcUrl());
         } else {
             set("database.hostname=127.0.0.1", "database.port=" + postgres.port(), "database.dbname=NAME");
+            config.replace("database.sslmode", "disable");
             set("topic.prefix=NAME", "slot.name=NAME", "heartbeat.interval.ms=2000", "poll.interval.ms=500");
         }
     }

@@ -232,6 +232,7 @@ class ApicurioRegistryIT {
                         "EFFECTIVELY_ONCE_CONNECT", worker.url(),
                         "EFFECTIVELY_ONCE_WORKER_CONFIG",
                                 worker.folder().resolve("worker.properties").toString(),
+                        "POSTGRES_SSLMODE", "disable",
                         "POSTGRES_USER", postgres.user(),
                         "POSTGRES_PASSWORD", postgres.password()),
                 registry.folder(),

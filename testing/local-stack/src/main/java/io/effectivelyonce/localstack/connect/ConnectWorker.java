@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * A Connect worker with plugins in a {@code plugin.path}. By default, the workers of a stack form one cluster.
  *
  * <p>Its environment variables contain the addresses of the other servers of the stack: {@code POSTGRES_HOST},
- * {@code POSTGRES_PORT}, {@code POSTGRES_USER}, {@code POSTGRES_PASSWORD}, {@code ELASTICSEARCH_URL}.
+ * {@code POSTGRES_PORT}, {@code POSTGRES_SSLMODE}, {@code POSTGRES_USER}, {@code POSTGRES_PASSWORD},
+ * {@code ELASTICSEARCH_URL}.
  */
 public final class ConnectWorker extends JavaServer {
     private static final String PART = "worker";
