@@ -5,6 +5,7 @@ import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.sink.Coordinates;
+import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.OutcomeCheck;
 import io.effectivelyonce.sink.PendingRecord;
@@ -15,6 +16,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -92,6 +94,16 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
 
     private record First(Contents contents, String position, boolean wasApplied) {}
 
+    private record Stop(String connector, String position, Contents contents) {}
+
+    /**
+     * The findings at which this worker's tasks have stopped. A restarted task has not applied the first record, and
+     * would take the second for a duplicate. Only a stop adds an entry, and stopping there again adds none.
+     */
+    private static final Map<Stop, String> STOPS = new ConcurrentHashMap<>();
+
+    private final String connector;
+    private final boolean stopsTask;
     private final Kind kind;
     private final BiFunction<SinkRecord, E, Optional<Write>> writes;
     private final Optional<Selector> typeFrom;
@@ -115,6 +127,8 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
             BiFunction<SinkRecord, E, Optional<Write>> writes,
             Optional<Selector> typeFrom,
             Map<String, String> props) {
+        this.connector = RawOptions.text(props, "name");
+        this.stopsTask = !RawOptions.text(props, ErrorTolerance.TOLERANCE).equalsIgnoreCase("all");
         this.kind = kind;
         this.typeFrom = typeFrom;
         this.metadata = new MetadataFields(props);
@@ -209,6 +223,10 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
         }
         Optional<First> first = firstOf(contents.identity());
         String position = Coordinates.of(entry.record());
+        Stop stop = new Stop(connector, position, contents);
+        if (outcome != Outcome.APPLIED && STOPS.containsKey(stop)) {
+            return conflict(STOPS.get(stop));
+        }
         if (first.isEmpty() || outcome == Outcome.APPLIED) {
             firsts[Math.floorMod(contents.identity(), SLOTS)] =
                     new First(contents, position, outcome == Outcome.APPLIED);
@@ -219,7 +237,10 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
         conflicts.increment();
         String finding = first.get().position() + " has the same " + kind.identity + ", but other contents";
         if (outcome == Outcome.DUPLICATE && first.get().wasApplied()) {
-            return Optional.of(new RecordException(RecordException.CONFLICT + finding + ". " + kind.remedy));
+            if (stopsTask) {
+                STOPS.put(stop, finding);
+            }
+            return conflict(finding);
         }
         if (warning.isDue("")) {
             LOG.warn(
@@ -229,5 +250,9 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
                     kind.remedy);
         }
         return Optional.empty();
+    }
+
+    private Optional<RecordException> conflict(String finding) {
+        return Optional.of(new RecordException(RecordException.CONFLICT + finding + ". " + kind.remedy));
     }
 }

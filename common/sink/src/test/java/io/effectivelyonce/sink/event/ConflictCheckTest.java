@@ -33,6 +33,7 @@ class ConflictCheckTest {
 
     @BeforeEach
     void assign() {
+        props.put("errors.tolerance", "all");
         pending.assign(SinkRecords.PARTITION);
     }
 

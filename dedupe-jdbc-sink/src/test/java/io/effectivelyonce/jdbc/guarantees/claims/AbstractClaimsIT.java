@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -141,6 +142,21 @@ public abstract class AbstractClaimsIT extends SuitePart {
             assertThat(task.count(Outcome.DUPLICATE)).isOne();
         }
         writeAlone(setup, log.toArray(SinkRecord[]::new));
+        assertThat(balance()).isEqualTo("5");
+    }
+
+    @Test
+    void stopsAgainAtOtherEventWithAppliedId() {
+        JdbcSinkProperties setup = server.payments().set("errors.tolerance", "none");
+        UUID id = id(4711);
+        SinkRecord other = payment(1, id, 6);
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(payment(0, id, 5));
+            assertThat(task.awaitFailureAt(other)).hasMessageContaining("under a new id");
+        }
+
+        assertStops(setup, other, "under a new id");
+        writeAlone(setup, payment(2, id, 5));
         assertThat(balance()).isEqualTo("5");
     }
 

@@ -92,6 +92,26 @@ class SkipIT extends AbstractCommandIT {
     }
 
     @Test
+    void passesOtherEventWithAppliedIdOnlyBySkip() throws Exception {
+        jdbcSink();
+        set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=claims_NAME");
+        pay(1);
+        send("k1", "{\"amount\":2}");
+        deploy();
+        awaitFailure();
+        connect().stop(name);
+        connect().requestResume(name);
+        awaitFailure();
+
+        run("skip NAME --record NAME:0:1 --execute").exits(0);
+        pay(2);
+
+        awaitOffset(3);
+        assertThat(amounts()).containsExactly("1", "2");
+        awaitStatus("idle");
+    }
+
+    @Test
     void leavesEarlierDeadLetterOpen() throws Exception {
         jdbcSink();
         useQueue();
