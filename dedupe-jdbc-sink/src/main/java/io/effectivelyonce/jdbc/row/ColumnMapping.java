@@ -21,10 +21,16 @@ import java.util.TreeSet;
  * @param fieldNames the names of all fields of the value
  * @param mappedFields the fields that are written to columns outside of the key
  * @param flagField the position of the field that is named like the column for soft deletes, if it would be written
+ * @param versionField the same for the version column
  */
 record ColumnMapping(
-        List<String> keyNames, List<String> fieldNames, List<MappedField> mappedFields, OptionalInt flagField) {
-    static final ColumnMapping EMPTY = new ColumnMapping(List.of(), List.of(), List.of(), OptionalInt.empty());
+        List<String> keyNames,
+        List<String> fieldNames,
+        List<MappedField> mappedFields,
+        OptionalInt flagField,
+        OptionalInt versionField) {
+    static final ColumnMapping EMPTY =
+            new ColumnMapping(List.of(), List.of(), List.of(), OptionalInt.empty(), OptionalInt.empty());
 
     /** The position of a field in the value, and the name of its column. */
     record MappedField(int field, String column) {}
@@ -41,19 +47,17 @@ record ColumnMapping(
         refuseMisspeltEntry(config, keyNames, names(fields));
         warnIfNoneIsListed(config, keyNames, fields);
         Optional<String> flag = config.deletes().flatMap(TableConfig.Deletes::flag);
+        Optional<String> version = config.versioning().map(TableConfig.Versioning::column);
         OptionalInt flagField = OptionalInt.empty();
+        OptionalInt versionField = OptionalInt.empty();
         Set<String> used = new HashSet<>();
         List<MappedField> mappedFields = new ArrayList<>(fields.size());
         for (int i = 0; i < fields.size(); i++) {
             String field = fields.get(i).name();
             String name = config.tables().column(field);
             boolean selected = config.fields().isEmpty() || config.fields().contains(field);
-            if (selected && isOverwritten(config, name)) {
-                throw new RecordException(
-                        Reaction.FAIL,
-                        "column " + ColumnValue.quoted(name)
-                                + " would contain offsets instead of the value's field with the same name;"
-                                + " name another column with " + TableModeOptions.VERSION_COLUMN);
+            if (selected && version.equals(Optional.of(name))) {
+                versionField = OptionalInt.of(i);
             }
             if (selected && flag.equals(Optional.of(name))) {
                 flagField = OptionalInt.of(i);
@@ -66,7 +70,7 @@ record ColumnMapping(
                 mappedFields.add(new MappedField(i, name));
             }
         }
-        return new ColumnMapping(keyNames, names(fields), mappedFields, flagField);
+        return new ColumnMapping(keyNames, names(fields), mappedFields, flagField, versionField);
     }
 
     /** A listed field may be absent, because its column is added first, unless another field is spelt like it. */
@@ -100,12 +104,6 @@ record ColumnMapping(
                             "it names no field of a record, so only that record's key is written. List the fields"
                                     + " under the names that they have after all transforms, and without a topic.");
         }
-    }
-
-    /** Returns whether the sink writes Kafka offsets into this column. */
-    private static boolean isOverwritten(TableConfig config, String column) {
-        return config.offsetsAreVersions()
-                && config.versioning().orElseThrow().column().equals(column);
     }
 
     boolean fits(List<ColumnValue> key, List<ColumnValue> fields) {

@@ -10,6 +10,7 @@ import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.DefaultedRecord;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +76,8 @@ public final class RowChangeConverter {
             mapping = ColumnMapping.of(config, key, fields);
         }
         mapping.flagField().ifPresent(position -> refuseOwnFlag(fields.get(position)));
+        mapping.versionField()
+                .ifPresent(position -> refuseOtherVersion(record, fields.get(position), version.getAsLong()));
         List<ColumnValue> others = columnsOutsideKey(record, fields);
         if (key.isEmpty() && others.isEmpty()) {
             throw new RecordException(
@@ -172,6 +175,22 @@ public final class RowChangeConverter {
                     + ", the column for soft deletes, but isn't a deletion, so its row would not be marked; set delete.when.from"
                     + " to that field and " + TableModeOptions.DELETE_WHEN_IN + "=true, or name another column with "
                     + TableModeOptions.DELETE_COLUMN);
+        }
+    }
+
+    /** The version column gets the version, whatever the record has for it. A time is stored as a number. */
+    private void refuseOtherVersion(SinkRecord record, ColumnValue field, long version) {
+        Selector from = config.versioning().orElseThrow().from();
+        Object own = field.value().value();
+        if (own != null
+                && !own.equals(from.select(record).value())
+                && !own.toString().equals(Long.toString(version))) {
+            throw new RecordException(
+                    Reaction.FAIL,
+                    "the value's field " + ColumnValue.quoted(field.name()) + " differs from the version at " + from
+                            + ", which would replace it in the version column; rename the field or exclude it with the"
+                            + " transform ReplaceField, or give a new table another "
+                            + TableModeOptions.VERSION_COLUMN);
         }
     }
 
