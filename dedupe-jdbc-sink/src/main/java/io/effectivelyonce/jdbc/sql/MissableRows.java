@@ -7,8 +7,8 @@ public final class MissableRows {
     private MissableRows() {}
 
     /**
-     * Returns whether the statement, or a query in its WITH, is an UPDATE, a MERGE or an INSERT ... SELECT ... FROM. A
-     * DELETE doesn't count, because its row is absent afterwards in either case.
+     * Returns whether the statement, or a query in its WITH, is an UPDATE, a MERGE, or an INSERT ... SELECT with a FROM
+     * or with a subquery in its WHERE. A DELETE doesn't count, because its row is absent afterwards in either case.
      */
     public static boolean in(Expression statement) {
         int verb = statement.find("INSERT", "REPLACE", "UPDATE", "MERGE", "DELETE", "SELECT", "VALUES");
@@ -29,7 +29,16 @@ public final class MissableRows {
                 return true;
             }
         }
-        return query.contains("FROM");
+        return query.contains("FROM") || (query.has(values, "SELECT") && dependsOnRow(query.from(values)));
+    }
+
+    /** NOT EXISTS doesn't count, because it prevents an effect only if its row is there. */
+    private static boolean dependsOnRow(Expression select) {
+        Expression query = select.part(0, select.find("ON", "RETURNING"));
+        return query.contains("WHERE")
+                && query.from(query.find("WHERE") + 1).conjuncts().stream()
+                        .filter(condition -> !(condition.has(0, "NOT") && condition.after(2) == condition.size()))
+                        .anyMatch(condition -> condition.names().contains("select"));
     }
 
     private static Expression content(Expression statement, int opening) {

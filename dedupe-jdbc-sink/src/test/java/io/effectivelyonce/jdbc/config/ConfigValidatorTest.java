@@ -240,6 +240,10 @@ class ConfigValidatorTest {
             true  | merge into t using u on t.id = :id when matched then delete
             true  | insert into t select id, :a from accounts where id = :id on conflict do nothing
             true  | insert into t (id) (select id from accounts where id = :id)
+            true  | insert into t select :a where exists (select from u where id = :id) on conflict do nothing
+            true  | insert into t select :a where not exists (select from t) and :id in (select id from u)
+            true  | insert into t select :a where not exists (select from t) or exists (select from u)
+            false | insert into t select :a where :a > 0 on conflict (id) do update set a = 1 where exists (select from u)
             true  | with found as (select :a::int) update t set a = 1
             true  | with paid as (update t set a = :a returning id) insert into log values (1)
             false | insert into t values (:a) on conflict (id) do update set a = 1 where t.a is distinct from :a

@@ -35,6 +35,7 @@ class PostgresTablesIT extends AbstractTablesIT {
                 "dedupe.consumer", "looped",
                 "dedupe.mode", "none",
                 "statements", "invoice",
+                "statements.invoice.rows", "any",
                 "statements.invoice.sql", "insert into invoices select :order where exists (select from products)");
         TopicPartition partition = new TopicPartition(PackagedSink.TOPIC, 0);
         FakeCluster cluster = new FakeCluster();
