@@ -32,15 +32,17 @@ public final class WrittenOffsets {
      * What the table says of this consumer.
      *
      * @param unwrittenFrom the consumer has written no record from this offset on
+     * @param storedUntil the consumer has written the records below this offset, and perhaps some more
      * @param movedKey where the consumer has stopped at a key that has moved to the partition
      */
-    public record Own(long unwrittenFrom, OptionalLong movedKey) {}
+    public record Own(long unwrittenFrom, long storedUntil, OptionalLong movedKey) {}
 
     public Own ofConsumer(TopicPartition partition) throws SQLException {
         Map<String, Long> rows =
                 table.rowsByConsumer(connection, partition).getOrDefault(table.config.consumer(), Map.of());
         Long moved = rows.get(MOVED_KEY);
-        return new Own(unwrittenFrom(rows), moved == null ? OptionalLong.empty() : OptionalLong.of(moved));
+        return new Own(
+                unwrittenFrom(rows), storedUntil(rows), moved == null ? OptionalLong.empty() : OptionalLong.of(moved));
     }
 
     /**
@@ -80,9 +82,17 @@ public final class WrittenOffsets {
                 .anyMatch(suffix -> suffix.startsWith(" (writer ") || suffix.startsWith(" (loop "));
         boolean lacksCheckpoint =
                 rows.containsKey(PartitionStarts.FIRST_RECORD) && !rows.containsKey(StoredCheckpoint.UNTIL);
-        return hasWrittenAhead || lacksCheckpoint
-                ? UNKNOWN
-                : Math.max(rows.getOrDefault(StoredCheckpoint.UNTIL, 0L), rows.getOrDefault("", 0L));
+        return hasWrittenAhead || lacksCheckpoint ? UNKNOWN : storedUntil(rows);
+    }
+
+    private static long storedUntil(Map<String, Long> rows) {
+        return Math.max(rows.getOrDefault(StoredCheckpoint.UNTIL, 0L), rows.getOrDefault("", 0L));
+    }
+
+    /** Returns whether a task of this consumer has stopped at a moved key in any partition of the topic. */
+    public boolean hasMovedKey(String topic) throws SQLException {
+        return table.starts(connection).read(MOVED_KEY).keySet().stream()
+                .anyMatch(partition -> partition.topic().equals(topic));
     }
 
     /** Remembers a moved key, so that the next task stops too, whatever other writers commit meanwhile. */

@@ -120,8 +120,12 @@ final class MovedKeyCheck {
         if (record.offset() >= own.movedKey().orElse(Long.MAX_VALUE)) {
             return true;
         }
-        if (record.offset() < Math.max(own.unwrittenFrom(), writtenUntil.getOrDefault(assignment, 0L))) {
+        if (record.offset() < Math.max(own.storedUntil(), writtenUntil.getOrDefault(assignment, 0L))) {
             return false;
+        }
+        // The record may have been written ahead, but that is no excuse once the topic's keys are known to have moved.
+        if (record.offset() < own.unwrittenFrom()) {
+            return table.hasMovedKey(assignment.partition().topic());
         }
         long byOthers = table.ofOtherConsumers(assignment.partition());
         return record.offset() >= writtenUntil.merge(assignment, byOthers, Math::max);

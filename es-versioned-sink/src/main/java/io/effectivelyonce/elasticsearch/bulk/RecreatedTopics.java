@@ -78,12 +78,14 @@ final class RecreatedTopics {
 
     /**
      * Returns whether the document has an offset of another partition as its version. That is certain if nobody has
-     * written a later record of this partition, which only the task that begins a partition can know.
+     * written a later record of this partition, which only the task that begins a partition can know. Once that task
+     * has stored its finding, every stale record that no checkpoint covers counts as such.
      */
     private boolean hasMovedKey(QueuedOperation conflict, Outcome outcome, FirstRange range) {
-        boolean isNew =
-                firstRanges.isFirstOfAddedPartition(conflict.operation().key().index(), conflict.record())
-                        && conflict.isFirstAttempt();
+        String index = conflict.operation().key().index();
+        boolean isNew = (firstRanges.isFirstOfAddedPartition(index, conflict.record()) && conflict.isFirstAttempt())
+                || (firstRanges.hasMovedKey(index)
+                        && covering(conflict.record(), index, range).isEmpty());
         return outcome == Outcome.STALE && behavior != TooOldBehavior.SKIP && (isNew || range.hasMovedKey());
     }
 
@@ -99,12 +101,16 @@ final class RecreatedTopics {
         results.reject(conflict, ReusedOffsetDetector.movedKey(Optional.empty()));
     }
 
-    private TopicVerdict judge(PendingRecord<BulkOperation> record, String index, FirstRange first) {
-        List<OffsetCheckpoint> covering = Stream.concat(
+    private List<OffsetCheckpoint> covering(PendingRecord<BulkOperation> record, String index, FirstRange first) {
+        return Stream.concat(
                         checkpoints.of(index, record.assignment().partition()).stream(),
                         Stream.of(first.asCheckpoint()))
                 .filter(checkpoint -> record.offset() <= checkpoint.to())
                 .toList();
+    }
+
+    private TopicVerdict judge(PendingRecord<BulkOperation> record, String index, FirstRange first) {
+        List<OffsetCheckpoint> covering = covering(record, index, first);
         TopicVerdict verdict = reused.judge(record, covering);
         // The first checkpoint has the newest timestamp, and so causes the fewest needless warnings.
         return verdict instanceof TopicVerdict.Suspected ? reused.judge(record, covering.subList(0, 1)) : verdict;

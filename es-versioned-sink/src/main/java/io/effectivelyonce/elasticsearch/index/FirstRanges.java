@@ -47,6 +47,9 @@ public final class FirstRanges {
     /** The indices that had documents before they had ranges, so that a missing range shows nothing. */
     private final Set<String> filledByOthers = new HashSet<>();
 
+    /** The indices in which any task has found a moved key. */
+    private final Set<String> withMovedKey = new HashSet<>();
+
     /** The indices that get a warning once they have ranges of several topics. */
     private final Set<String> toWarnOfSeveralTopics = new HashSet<>();
 
@@ -126,6 +129,11 @@ public final class FirstRanges {
                         .isPresent();
     }
 
+    /** Returns whether a key has moved to any partition, as far as the task knew when the index was last made ready. */
+    public synchronized boolean hasMovedKey(String index) {
+        return withMovedKey.contains(index);
+    }
+
     /** Notes that a key has moved to the record's partition. The index stores that when it is next made ready. */
     public synchronized void setMovedKey(String index, SinkRecord record) {
         ranges.get(index)
@@ -139,6 +147,11 @@ public final class FirstRanges {
     synchronized Optional<Map<String, Object>> updateAndGetMappingChange(String index, Map<String, Object> meta) {
         Map<?, ?> stored = IndexMeta.entries(meta).get(ENTRY) instanceof Map<?, ?> all ? all : Map.of();
         Map<Object, Object> wanted = updateRanges(index, stored, IndexCheckpoints.partitionsIn(meta));
+        if (wanted.values().stream()
+                .flatMap(json -> FirstRange.parse(json).stream())
+                .anyMatch(FirstRange::hasMovedKey)) {
+            withMovedKey.add(index);
+        }
         warnOfSeveralTopics(index, wanted.keySet());
         return wanted.equals(stored)
                 ? Optional.empty()

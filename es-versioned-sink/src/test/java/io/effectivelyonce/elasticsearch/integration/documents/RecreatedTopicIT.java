@@ -197,6 +197,22 @@ class RecreatedTopicIT {
     }
 
     @Test
+    void stopsInEarlierPartitionOnceAnotherTaskHasFoundMovedKey() {
+        config.put("key.ignore", "false");
+        TopicPartition earlier = new TopicPartition(topic, 1);
+        try (SinkTaskHarness task = start()) {
+            task.write(in(earlier, records(0, 1, OLD))).write(records(1, 70, OLD));
+        }
+        try (SinkTaskHarness task = start()) {
+            task.awaitFailureAt(in(new TopicPartition(topic, 2), records(0, 7, OLD)));
+        }
+
+        try (SinkTaskHarness task = start()) {
+            assertThat(task.awaitFailureAt(in(earlier, records(1, 8, OLD)))).hasMessageContaining("the record is new");
+        }
+    }
+
+    @Test
     void takesNoRepeatedRecordOfAddedPartitionForMovedKey() {
         config.put("key.ignore", "false");
         List<SinkRecord> added = in(new TopicPartition(topic, 1), records(0, 70, OLD));
