@@ -64,6 +64,11 @@ interface EvidenceSource {
     /** Returns whether the connector has {@code errors.tolerance=all}. */
     boolean toleratesErrors();
 
+    /** Returns whether the connector's tasks send a request again that their delivery table shows as rejected. */
+    default boolean resendsRejected() {
+        return false;
+    }
+
     ConfigHistory configHistory();
 
     default boolean hasOffsetsAsVersions() {

@@ -41,6 +41,8 @@ final class LateWrite {
 
     /** Returns whether a replay would write the record out of order, and so may undo a later event for good. */
     static boolean undoesLater(RecordEvidence record) {
-        return Lateness.beforeUnread(record).why().isPresent() && isWrittenLate(record);
+        return Lateness.beforeUnread(record).why().isPresent()
+                && isWrittenLate(record)
+                && !ReplayEffect.staysRejected(record);
     }
 }

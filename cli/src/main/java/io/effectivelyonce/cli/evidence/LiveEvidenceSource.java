@@ -7,6 +7,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.HeldKey;
@@ -173,6 +174,12 @@ final class LiveEvidenceSource implements EvidenceSource {
     @Override
     public boolean toleratesErrors() {
         return toleratesErrors;
+    }
+
+    @Override
+    public boolean resendsRejected() {
+        return sink.settings().is("delivery.resend.rejected", "true")
+                || sink.settings().is(RedriveOptions.REDRIVE, "true");
     }
 
     @Override

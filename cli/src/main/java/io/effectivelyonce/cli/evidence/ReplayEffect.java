@@ -14,6 +14,7 @@ public enum ReplayEffect {
     TOO_OLD(Verdict.SAFE, "be ignored, as they are too old"),
     FIRST(Verdict.SAFE, "be written for the first time"),
     TRIED_AGAIN(Verdict.SAFE, "be tried again, as they were rejected"),
+    REJECTED_AGAIN(Verdict.SAFE, "be rejected again without being sent; to send them, re-drive their dead letters"),
     /** Only {@code skip} has this effect, because it moves the offset past such a record without writing it. */
     LEFT_OPEN(Verdict.SAFE, "be skipped, and remain open dead letters"),
     INVALID(Verdict.SAFE, "be refused, as they would be anyway"),
@@ -64,6 +65,11 @@ public enum ReplayEffect {
 
     public static ReplayEffect of(RecordEvidence record) {
         return ReplayRules.effectOf(record);
+    }
+
+    /** Returns whether a task would reject the record without a request, because its last request was rejected. */
+    public static boolean staysRejected(RecordEvidence record) {
+        return record.target().rejected() && !record.sink().source().resendsRejected();
     }
 
     /**

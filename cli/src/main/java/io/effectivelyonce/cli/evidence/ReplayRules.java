@@ -12,6 +12,12 @@ final class ReplayRules {
 
     /** Undoing a later record replaces only a safe effect, so that it hides no other harm. */
     static ReplayEffect effectOf(RecordEvidence record) {
+        if (ReplayEffect.staysRejected(record)) {
+            if (record.sink().source().toleratesErrors()) {
+                return ReplayEffect.REJECTED_AGAIN;
+            }
+            return record.isUnread() ? ReplayEffect.INVALID : ReplayEffect.STOP;
+        }
         ReplayEffect effect = byItself(record);
         return effect.verdict == ReplayEffect.Verdict.SAFE && LateWrite.undoesLater(record)
                 ? ReplayEffect.UNDO

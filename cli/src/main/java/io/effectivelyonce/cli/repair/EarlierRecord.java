@@ -4,7 +4,6 @@ import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.ReplayEffect;
-import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 
 /**
@@ -39,24 +38,15 @@ public enum EarlierRecord {
         if (record.inspected().unreadable().isPresent()) {
             return UNREADABLE;
         }
+        if (ReplayEffect.staysRejected(record)) {
+            return REJECTED_BEFORE;
+        }
         return switch (ReplayEffect.of(record)) {
             case FILTERED -> NOTHING_TO_WRITE;
             case TOO_OLD -> sink.value(TooOldBehavior.OPTION).equalsIgnoreCase("skip") ? NOTHING_TO_WRITE : TOO_OLD;
             case INVALID, STOP, UNREADABLE -> record.invalid().isPresent() ? INVALID : TOO_OLD;
-            default -> ofValid(record, sink);
+            default -> record.heldBehind().isPresent() ? BEHIND_HOLD : WRITE;
         };
-    }
-
-    private static EarlierRecord ofValid(RecordEvidence record, Settings sink) {
-        if (record.heldBehind().isPresent()) {
-            return BEHIND_HOLD;
-        }
-        return record.target().rejected() && !resendsRejected(sink) ? REJECTED_BEFORE : WRITE;
-    }
-
-    private static boolean resendsRejected(Settings sink) {
-        return Boolean.parseBoolean(sink.value("delivery.resend.rejected"))
-                || Boolean.parseBoolean(sink.value(RedriveOptions.REDRIVE));
     }
 
     /** Returns whether {@code skip} must refuse, because it can neither write the record nor leave it out. */

@@ -44,7 +44,7 @@ class DecisionsIT extends AbstractCommandIT {
             service.body = "Idempotency-Key is already used";
             httpSink(service);
             useQueue();
-            set("idempotency.key.header=Idempotency-Key");
+            set("idempotency.key.header=Idempotency-Key", "delivery.resend.rejected=true");
             pay(1);
             deploy();
             awaitOffset(1);

@@ -79,6 +79,10 @@ class HttpCommandsIT extends AbstractCommandIT {
 
         service.received.clear();
         service.status = 200;
+        run("replay NAME --from beginning")
+                .exits(0)
+                .prints("rejected again without being sent")
+                .hides("tried again");
         run("dead-letters dismiss NAME --id NAME-k1 --execute" + WORKERS_JARS).exits(0);
         run("dead-letters redrive NAME --all --execute" + WORKERS_JARS).exits(0);
         run("status NAME").exits(0);
