@@ -217,11 +217,11 @@ public abstract class AbstractRecreatedTopicIT extends SuitePart {
 
         assertStopsAtMovedKey(setup, added.subList(2, 9));
         write(setup, madeAt(EARLIER, 0, 5), 0, 0);
-        write(setup, List.of(SinkRecords.at(ADDED, account(20, 7))), 1, 0);
-        assertStopsAtMovedKey(setup, List.of(account(5, 7)));
         try (SinkTaskHarness task = setup.set("behavior.on.too.old", "skip").start()) {
             assertThat(task.write(added).count(Outcome.STALE)).isOne();
         }
+        // Another key has moved to the first partition, whose own offsets can't show that if it was written ahead.
+        assertStopsAtMovedKey(setup.without("behavior.on.too.old"), List.of(account(5, 108)));
     }
 
     @Test

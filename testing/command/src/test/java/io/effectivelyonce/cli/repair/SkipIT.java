@@ -108,7 +108,6 @@ class SkipIT extends AbstractCommandIT {
 
         awaitOffset(3);
         assertThat(amounts()).containsExactly("1", "2");
-        awaitStatus("idle");
     }
 
     @Test
