@@ -138,6 +138,11 @@ final class HoldDecisions {
         return freeKeys;
     }
 
+    /** Returns how many of the candidates' keys were found held, or are held now. */
+    int heldKeys() {
+        return keys.size() - freeKeys.size();
+    }
+
     boolean hasReachedLimit() {
         return hasReachedLimit;
     }

@@ -117,7 +117,7 @@ final class KeyHolds {
 
     /** Returns how long an idle writer may wait before it asks {@link #isDue}. */
     Optional<Duration> idleWait() {
-        return count > 0 || !unreported.isEmpty() ? Optional.of(BETWEEN_CHECKS) : Optional.empty();
+        return count > 0 || isReadDue() || !unreported.isEmpty() ? Optional.of(BETWEEN_CHECKS) : Optional.empty();
     }
 
     /** Returns whether a transaction is needed even without records. */
@@ -126,8 +126,10 @@ final class KeyHolds {
         return isReadDue() || unreported.stream().anyMatch(KeyHolds::isInQueue);
     }
 
+    /** The first read is due even if no record arrives, because the metrics must show the holds of a quiet topic. */
     private boolean isReadDue() {
-        return count > 0 && context.scheduler().nanoTime() - lastRead.orElseThrow() >= BETWEEN_READS.toNanos();
+        return lastRead.map(at -> count > 0 && context.scheduler().nanoTime() - at >= BETWEEN_READS.toNanos())
+                .orElse(config.holdsKeys());
     }
 
     private static boolean isInQueue(Follower follower) {
@@ -173,7 +175,8 @@ final class KeyHolds {
                 decisions = HoldDecisions.make(table, part, candidates, context, count);
             }
             table.insert(decisions.added());
-            decisions.added().forEach(row -> keys.add(row.key()));
+            // A key can be held without a new row, if a previous owner has committed its row late.
+            candidates.forEach(candidate -> keys.add(candidate.key()));
             return new Result(part, decisions, reported);
         } catch (SQLException e) {
             DatabaseKind kind = config.connection().kind();
@@ -245,6 +248,7 @@ final class KeyHolds {
         if (count == 0) {
             oldest = now();
         }
-        count += decisions.added().size();
+        // A row that this writer has neither read nor seen committed counts too, until the next read has the number.
+        count = Math.max(count + decisions.added().size(), decisions.heldKeys());
     }
 }
