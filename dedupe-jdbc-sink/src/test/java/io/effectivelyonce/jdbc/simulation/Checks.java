@@ -57,7 +57,7 @@ final class Checks {
                 > 1;
     }
 
-    private static void require(boolean holds, String guarantee, Object... details) {
+    static void require(boolean holds, String guarantee, Object... details) {
         if (!holds) {
             throw new AssertionError(guarantee + ": " + Arrays.toString(details));
         }
@@ -77,11 +77,20 @@ final class Checks {
         return event.n() <= setup.begin();
     }
 
-    private boolean mayBeRejected(Event event) {
+    boolean mayBeTooOld(Event event) {
+        return isOfAnotherSink(event) || event.day().isBefore(latestCutoff);
+    }
+
+    boolean mayBeRejected(Event event) {
         return event.isInvalid()
                 || waitedInVain.get(event.n())
-                || isOfAnotherSink(event)
-                || Run.TODAY.minusDays(event.age()).isBefore(latestCutoff);
+                || mayBeTooOld(event)
+                || (event.kind() == Event.Kind.FILTERED && setup.checksTombstones());
+    }
+
+    /** Expects the effect of an event that the scenario lacks. */
+    void expect(Event event) {
+        events.put(event.n(), event);
     }
 
     void rejected(Event event, Throwable error) {
@@ -159,7 +168,9 @@ final class Checks {
             } else if (key instanceof Deleted row) {
                 written(row.id(), (Integer) value);
             } else if (key instanceof MemorySession.Claim claim && value != null) {
-                claimed.add(claim.n());
+                if (!writes.containsKey(new Operator.Dismissed(claim.n()))) {
+                    claimed.add(claim.n());
+                }
             } else if (value instanceof LocalDate cutoff && cutoff.isAfter(latestCutoff)) {
                 latestCutoff = cutoff;
             }
@@ -189,10 +200,28 @@ final class Checks {
             require(!isOfAnotherSink(event), "an event of another sink is applied", event);
             for (Event earlier : events.values()) {
                 if (earlier.key() == event.key() && earlier.n() < event.n() && !before.contains(earlier.n())) {
-                    require(setup.tolerant() && mayBeRejected(earlier), "an event overtakes another", event, earlier);
+                    require(mayBeOvertaken(earlier), "an event overtakes another", event, earlier);
                 }
             }
+            require(!isDismissed(event), "a dismissed event is applied", event);
         }
+    }
+
+    private boolean mayBeOvertaken(Event event) {
+        return setup.holds() ? needsNoEffect(event) : setup.tolerant() && mayBeRejected(event);
+    }
+
+    private boolean isDismissed(Event event) {
+        return run.database.get(new Operator.Dismissed(event.n())) != null;
+    }
+
+    private boolean needsNoEffect(Event event) {
+        return !event.hasEffect() || isOfAnotherSink(event) || isDismissed(event);
+    }
+
+    /** Whether nobody has to write the event any more. */
+    boolean isClosed(Event event) {
+        return needsNoEffect(event) || isInDatabase(event);
     }
 
     private int number(Object key) {
@@ -208,7 +237,8 @@ final class Checks {
     /** What the sink has yet to do; empty if nothing. */
     Optional<String> unfinished() {
         for (Event event : events.values()) {
-            if (!isOfAnotherSink(event) && !inQueue.get(event.n()) && !isInDatabase(event)) {
+            boolean awaitsRepair = setup.holds() ? run.holds.isHeld(event) : inQueue.get(event.n());
+            if (!isClosed(event) && !awaitsRepair) {
                 return Optional.of("an event is lost or never written: " + event);
             }
         }

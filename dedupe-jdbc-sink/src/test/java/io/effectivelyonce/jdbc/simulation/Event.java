@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.simulation;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.UUID;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.data.Schema;
@@ -43,6 +44,29 @@ record Event(int n, int partition, int key, Kind kind, int parent, int age) {
 
     static Event valid(int n, int key) {
         return new Event(n, 0, key, Kind.VALID, 0, 0);
+    }
+
+    Event inPartition(int other) {
+        return new Event(n, other, key, kind, parent, age);
+    }
+
+    /** Returns a valid event of today with the same id. */
+    Event corrected() {
+        return new Event(n, partition, key, Kind.VALID, 0, 0);
+    }
+
+    LocalDate day() {
+        return Run.TODAY.minusDays(age);
+    }
+
+    /** Returns 0 for the amount that is no number. */
+    int amount() {
+        return switch (kind) {
+            case WRONG_TYPE -> 0;
+            case BREAKS_CHECK -> MemoryTable.TOO_MUCH;
+            case NO_PARTITION -> MemoryTable.IN_NO_PARTITION;
+            default -> 1;
+        };
     }
 
     /** Named as by Debezium, whose rows are known to be whole. */
@@ -93,12 +117,7 @@ record Event(int n, int partition, int key, Kind kind, int parent, int age) {
     }
 
     private Struct row() {
-        Object amount = switch (kind) {
-            case WRONG_TYPE -> "many";
-            case BREAKS_CHECK -> MemoryTable.TOO_MUCH;
-            case NO_PARTITION -> MemoryTable.IN_NO_PARTITION;
-            default -> 1;
-        };
+        Object amount = kind == Kind.WRONG_TYPE ? "many" : amount();
         return new Struct(kind == Kind.WRONG_TYPE ? WRONG_ROW : ROW)
                 .put("n", n)
                 .put("amount", amount)

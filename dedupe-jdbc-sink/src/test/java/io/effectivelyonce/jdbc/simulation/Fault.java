@@ -55,6 +55,21 @@ record Fault(int after, Kind kind, int choice) {
          * A migration after which events may not share a transaction. Then an outage is a crash, which loses what isn't
          * flushed.
          */
-        TRIGGER
+        TRIGGER,
+
+        // Only runs with holds have the following kinds.
+
+        /** The next events are sent. A run with this fault begins with a third of its events. */
+        MORE_EVENTS,
+        /** The topic gets another partition, and keys move. */
+        MORE_PARTITIONS,
+        /** The producer sends a valid event under the id of a head. */
+        CORRECTED_EVENT,
+        /** An operator writes the held records of a key, until one of them fails. */
+        REDRIVE,
+        /** An operator writes a corrected head, and re-drives its followers. */
+        CORRECTION,
+        /** An operator dismisses a head, and re-drives its followers. */
+        DISMISSAL
     }
 }

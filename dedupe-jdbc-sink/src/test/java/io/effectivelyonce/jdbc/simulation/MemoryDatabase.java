@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.simulation;
 
+import io.effectivelyonce.sink.inspect.HeldKey;
 import io.effectivelyonce.sink.simulation.History;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import java.sql.SQLException;
@@ -41,6 +42,9 @@ final class MemoryDatabase {
 
         /** All commits so far are as safe as the server promises: if there is a synchronous standby, it has them. */
         default void safe() {}
+
+        /** A client asks for the held records of these keys, or for all of them if the list is empty. */
+        default void readingHolds(List<HeldKey> keys) {}
     }
 
     private final SimulatedScheduler scheduler;
@@ -73,6 +77,8 @@ final class MemoryDatabase {
     /** How many requests the server has kept waiting. */
     int delays;
 
+    int failovers;
+
     MemoryDatabase(SimulatedScheduler scheduler, History history, Observer observer) {
         this.scheduler = scheduler;
         this.history = history;
@@ -90,6 +96,10 @@ final class MemoryDatabase {
 
     void arm(Fault.Kind fault) {
         armed.add(fault);
+    }
+
+    void disarm() {
+        armed.clear();
     }
 
     boolean takeFault(Fault.Kind fault) {
@@ -120,6 +130,7 @@ final class MemoryDatabase {
                 .filter(client -> !pooled || client.inTransaction)
                 .forEach(Client::terminate);
         standbyBehindUntil = 0;
+        failovers++;
         return lose(hasStandby ? undo.size() : Math.max(lostCommits, unflushed));
     }
 
@@ -286,6 +297,10 @@ final class MemoryDatabase {
         void undo() {
             writes.clear();
             locks.clear();
+        }
+
+        Observer observer() {
+            return observer;
         }
 
         SimulatedScheduler scheduler() {

@@ -26,10 +26,39 @@ class RareRunsTest {
     }
 
     @Test
+    void holdsKeyWhoseRowThePreviousOwnerHasCommittedLate() {
+        holds(20, """
+                Schedule[seed=682015]
+                Setup[mode=ROWS, tasks=2, writers=1, batch=2, linger=0, offsets=false, retention=true, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=true, holds=true]
+                Event[n=21, partition=0, key=0, kind=BREAKS_CHECK, parent=0, age=6]
+                Event[n=24, partition=0, key=0, kind=VALID, parent=0, age=2]
+                Fault[after=6, kind=SLOW_STANDBY, choice=11]
+                Fault[after=5, kind=REBALANCE, choice=7]""");
+    }
+
+    @Test
+    void countsHeldRecordsAfterRestartWithoutRecordsOrOffsetsTable() {
+        holds(20, """
+                Schedule[seed=472826]
+                Setup[mode=ROWS, tasks=1, writers=1, batch=4, linger=0, offsets=false, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=true]
+                Event[n=1, partition=0, key=0, kind=BREAKS_CHECK, parent=0, age=0]
+                Fault[after=2, kind=MORE_PARTITIONS, choice=0]""");
+    }
+
+    @Test
+    void countsHeldRecordWhoseCommitHadNoAnswer() {
+        holds(100, """
+                Schedule[seed=1]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=true]
+                Event[n=1, partition=0, key=0, kind=BREAKS_CHECK, parent=0, age=0]
+                Fault[after=36, kind=LOST_COMMIT_ANSWER, choice=0]""");
+    }
+
+    @Test
     void resumesWriterAfterRevokedFailure() {
         holds(100, """
                 Schedule[seed=-5134122069963288397]
-                Setup[mode=ROWS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=ROWS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=1, partition=0, key=6, kind=VALID, parent=0, age=0]
                 Event[n=3, partition=0, key=0, kind=BREAKS_CHECK, parent=0, age=0]
                 Event[n=4, partition=0, key=4, kind=VALID, parent=0, age=0]
@@ -41,7 +70,7 @@ class RareRunsTest {
     void anEventThatNoPartitionTakesFailsNoTaskBecauseItWasSentTwice() {
         holds(5, """
                 Schedule[seed=1]
-                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=20, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=20, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=1, partition=0, key=1, kind=NO_PARTITION, parent=0, age=0]
                 Event[n=1, partition=0, key=1, kind=NO_PARTITION, parent=0, age=0]""");
     }
@@ -50,7 +79,7 @@ class RareRunsTest {
     void theCounterOfAReplacedTaskHidesNoLostCommit() {
         holds(300, """
                 Schedule[seed=41]
-                Setup[mode=STATEMENTS, tasks=1, writers=2, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=STATEMENTS, tasks=1, writers=2, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=2, partition=0, key=1, kind=VALID, parent=0, age=0]
                 Event[n=3, partition=0, key=1, kind=VALID, parent=0, age=0]
                 Event[n=4, partition=0, key=1, kind=VALID, parent=0, age=0]
@@ -63,7 +92,7 @@ class RareRunsTest {
     void aClockThatIsBehindThatOfTheLastOwnerHidesNoLostCommit() {
         holds(300, """
                 Schedule[seed=1]
-                Setup[mode=STATEMENTS, tasks=1, writers=2, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=STATEMENTS, tasks=1, writers=2, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=1, partition=0, key=1, kind=VALID, parent=0, age=0]
                 Event[n=2, partition=0, key=1, kind=VALID, parent=0, age=0]
                 Event[n=3, partition=0, key=1, kind=VALID, parent=0, age=0]
@@ -76,7 +105,7 @@ class RareRunsTest {
     void aRewindDoesNotPassAnOldEventWhoseDeadLetterIsOnItsWay() {
         holds(100, """
                 Schedule[seed=998064]
-                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=16, linger=0, offsets=true, retention=true, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=16, linger=0, offsets=true, retention=true, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=10, partition=0, key=0, kind=WRONG_TYPE, parent=0, age=6]
                 Event[n=14, partition=0, key=0, kind=VALID, parent=0, age=3]
                 Event[n=15, partition=0, key=0, kind=BREAKS_CHECK, parent=0, age=3]
@@ -87,7 +116,7 @@ class RareRunsTest {
     void deletionsDoNotShowThatATableTakesRows() {
         holds(10, """
                 Schedule[seed=538537]
-                Setup[mode=VERSIONS, tasks=1, writers=1, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=VERSIONS, tasks=1, writers=1, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=4, partition=0, key=1, kind=VALID, parent=100, age=0]
                 Event[n=5, partition=0, key=3, kind=DELETION, parent=0, age=0]
                 Event[n=7, partition=0, key=5, kind=DELETION, parent=0, age=0]
@@ -98,7 +127,7 @@ class RareRunsTest {
     void storesOffsetsOfRevokedRecords() {
         holds(10, """
                 Schedule[seed=436634]
-                Setup[mode=OVERWRITES, tasks=2, writers=2, batch=16, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=OVERWRITES, tasks=2, writers=2, batch=16, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=1, partition=1, key=1, kind=VALID, parent=0, age=0]
                 Event[n=5, partition=0, key=0, kind=VALID, parent=0, age=0]
                 Fault[after=22, kind=CRASH, choice=2]
@@ -110,7 +139,7 @@ class RareRunsTest {
     void theOffsetOfARevokedPartitionIsNotStoredUnchecked() {
         holds(30, """
                 Schedule[seed=103678]
-                Setup[mode=ROWS, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=ROWS, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=11, partition=2, key=2, kind=VALID, parent=0, age=0]
                 Fault[after=28, kind=FAILOVER, choice=2]
                 Fault[after=4, kind=CRASH, choice=7]
@@ -121,7 +150,7 @@ class RareRunsTest {
     void keepsRowDeletedByAnotherTask() {
         holds(300, """
                 Schedule[seed=141543]
-                Setup[mode=VERSIONS, tasks=1, writers=1, batch=8, linger=0, offsets=false, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=VERSIONS, tasks=1, writers=1, batch=8, linger=0, offsets=false, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=13, partition=0, key=4, kind=VALID, parent=0, age=0]
                 Event[n=14, partition=0, key=4, kind=DELETION, parent=0, age=0]
                 Fault[after=6, kind=STUCK_TASK, choice=8]""");
@@ -131,7 +160,7 @@ class RareRunsTest {
     void noticesLossOfRewrittenRecords() {
         holds(60, """
                 Schedule[seed=934172]
-                Setup[mode=OVERWRITES, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=OVERWRITES, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=1, partition=0, key=100, kind=VALID, parent=0, age=0]
                 Event[n=2, partition=0, key=2, kind=VALID, parent=0, age=0]
                 Event[n=7, partition=0, key=1, kind=VALID, parent=0, age=0]
@@ -147,7 +176,7 @@ class RareRunsTest {
     void aRebalanceBeforeItNoticesThatLossCostsOnlyWhatTheRunbookSays() {
         holds(60, """
                 Schedule[seed=934172]
-                Setup[mode=OVERWRITES, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=OVERWRITES, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=1, partition=0, key=100, kind=VALID, parent=0, age=0]
                 Event[n=2, partition=0, key=2, kind=VALID, parent=0, age=0]
                 Event[n=7, partition=0, key=1, kind=VALID, parent=0, age=0]
@@ -163,7 +192,7 @@ class RareRunsTest {
     void anIdleSinkPausesBetweenItsAttemptsToReachADatabaseThatIsDown() {
         holds(5, """
                 Schedule[seed=1]
-                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=1, partition=0, key=1, kind=VALID, parent=0, age=0]
                 Fault[after=100, kind=OUTAGE, choice=11]""");
     }
@@ -172,7 +201,7 @@ class RareRunsTest {
     void theNextOwnerReliesOnNoDeleteThatTheStandbyLacks() {
         holds(20, """
                 Schedule[seed=1]
-                Setup[mode=VERSIONS, tasks=2, writers=1, batch=1, linger=0, offsets=false, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=true]
+                Setup[mode=VERSIONS, tasks=2, writers=1, batch=1, linger=0, offsets=false, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=true, holds=false]
                 Event[n=1, partition=0, key=1, kind=DELETION, parent=0, age=0]
                 Fault[after=0, kind=SLOW_STANDBY, choice=11]
                 Fault[after=0, kind=REBALANCE, choice=0]""");
@@ -182,7 +211,7 @@ class RareRunsTest {
     void replaysUnseenNewerRecordsWithoutScan() {
         holds(20, """
                 Schedule[seed=200000]
-                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=true, tolerant=true, slow=false, begin=2, first=0, renames=false, standby=false]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=true, tolerant=true, slow=false, begin=2, first=0, renames=false, standby=false, holds=false]
                 Event[n=1, partition=0, key=0, kind=VALID, parent=0, age=0]
                 Event[n=2, partition=0, key=0, kind=VALID, parent=0, age=0]
                 Event[n=3, partition=0, key=0, kind=VALID, parent=0, age=6]
@@ -194,7 +223,7 @@ class RareRunsTest {
     void commitsRewindToEndAfterSlowCommit() {
         holds(5, """
                 Schedule[seed=-7625596976572684868]
-                Setup[mode=VERSIONS, tasks=1, writers=2, batch=8, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
+                Setup[mode=VERSIONS, tasks=1, writers=2, batch=8, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false, holds=false]
                 Event[n=1, partition=0, key=0, kind=UNREADABLE, parent=0, age=0]
                 Event[n=2, partition=0, key=0, kind=VALID, parent=0, age=0]
                 Event[n=3, partition=0, key=4, kind=UNREADABLE, parent=0, age=0]

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.simulation;
 import static io.effectivelyonce.jdbc.simulation.MemoryDatabase.SECOND;
 
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.sink.inspect.HeldKey;
 import io.effectivelyonce.sink.simulation.ConnectFault;
 import io.effectivelyonce.sink.simulation.History;
 import io.effectivelyonce.sink.simulation.SimulatedConnect;
@@ -33,9 +34,16 @@ final class Run {
     /** Two checks of idle offsets fall into it. */
     private static final long LONG_OUTAGE = 65 * SECOND;
 
+    /** Within this time every fault ends that doesn't keep the sink from finishing. */
+    private static final long LONGEST_FAULT = 12 * SECOND;
+
+    private static final int MOST_REPAIRS = 200;
+
     final SimulatedScheduler scheduler;
     final History history;
     final Checks checks;
+    final HoldChecks holds;
+    final RunSink sink;
     final MemoryDatabase database;
     final MemoryTable table;
 
@@ -46,6 +54,8 @@ final class Run {
     private final FakeCluster cluster = new FakeCluster();
     private final List<TopicPartition> partitions = new ArrayList<>();
     private final SimulatedScheduler.Jvm others = new SimulatedScheduler.Jvm();
+    private final Producer producer;
+    private final Operator operator;
 
     Run(Scenario scenario, SimulatedScheduler scheduler, History history) {
         Setup setup = scenario.setup();
@@ -57,8 +67,14 @@ final class Run {
         this.table = new MemoryTable(scheduler, database, checks::lacksParent);
         database.hasStandby = setup.standby();
         table.slowUntil = setup.slow() ? Long.MAX_VALUE : 0;
-        RunSink sink = new RunSink(this, setup.config());
-        scenario.events().forEach(event -> append(event, sink));
+        this.holds = new HoldChecks(this, scenario);
+        this.sink = new RunSink(this, setup.config());
+        this.producer = new Producer(this, scenario);
+        this.operator = new Operator(this, setup);
+        while (scenario.events().stream().anyMatch(event -> event.partition() >= partitions.size())) {
+            addPartition();
+        }
+        producer.takeFirstEvents().forEach(this::append);
         long ofAnotherSink = scenario.events().stream()
                 .filter(event -> event.n() <= setup.begin())
                 .count();
@@ -70,12 +86,14 @@ final class Run {
         }
     }
 
-    private void append(Event event, RunSink sink) {
-        while (partitions.size() <= event.partition()) {
-            partitions.add(new TopicPartition(Event.TOPIC, partitions.size()));
-            cluster.beginAt(
-                    partitions.get(partitions.size() - 1), scenario.setup().first());
-        }
+    TopicPartition addPartition() {
+        TopicPartition partition = new TopicPartition(Event.TOPIC, partitions.size());
+        partitions.add(partition);
+        cluster.beginAt(partition, scenario.setup().first());
+        return partition;
+    }
+
+    void append(Event event) {
         TopicPartition partition = partitions.get(event.partition());
         if (event.kind() == Event.Kind.GAP) {
             cluster.appendGap(partition);
@@ -110,6 +128,7 @@ final class Run {
         @Override
         public void committing(Map<Object, Object> writes) {
             checks.committing(writes);
+            holds.committing(writes);
             if (writes.keySet().stream()
                     .anyMatch(key ->
                             key instanceof TopicPartition row && row.topic().endsWith("(writer 2)"))) {
@@ -126,6 +145,11 @@ final class Run {
         public void safe() {
             checks.safe();
         }
+
+        @Override
+        public void readingHolds(List<HeldKey> keys) {
+            holds.reading(keys);
+        }
     }
 
     /** Returns the guarantee that was broken; empty if all have held. */
@@ -139,12 +163,62 @@ final class Run {
                     history.note("FAULT", fault.kind().name(), fault.choice());
                     inject(fault.kind(), fault.choice());
                 }
+                producer.send(Integer.MAX_VALUE);
                 finish(SECONDS_TO_FINISH);
+                if (scenario.setup().holds()) {
+                    finishHolds();
+                }
             });
             return Optional.empty();
         } catch (AssertionError broken) {
             return Optional.of(broken);
         }
+    }
+
+    /** The operator closes all dead letters, with or without replays before and after. Then every key must be free. */
+    private void finishHolds() {
+        holds.requireFewReads(partitions.size());
+        database.disarm();
+        scheduler.sleep(scenario.faults().isEmpty() ? 0 : LONGEST_FAULT);
+        if (scheduler.random().nextInt(4) == 0) {
+            holds.requireRenewedMetrics();
+        }
+        if (scheduler.random().nextInt(3) == 0 && !holds.open().isEmpty()) {
+            if (!scenario.faults().isEmpty()) {
+                // A task that has ended early may not have marked its followers as reported. This replay does that.
+                replayAll();
+            }
+            holds.requireNoNewsFrom(this::replayAll);
+        }
+        closeDeadLetters();
+        if (scheduler.random().nextInt(3) == 0) {
+            replayAll();
+            holds.requireNoneHeldAgain();
+            closeDeadLetters();
+        }
+        producer.sendToEachKey();
+        finish(SECONDS_TO_FINISH);
+        holds.requireNoneHeld();
+        holds.requireNoStatementIn(() -> {
+            producer.sendToEachKey();
+            finish(SECONDS_TO_FINISH);
+        });
+    }
+
+    private void closeDeadLetters() {
+        for (int round = 0; round < MOST_REPAIRS && !holds.open().isEmpty(); round++) {
+            Fault.Kind repair = scheduler.random().nextBoolean() ? Fault.Kind.CORRECTION : Fault.Kind.DISMISSAL;
+            asOperator(client -> operator.repair(client, repair, 0));
+        }
+    }
+
+    private void replayAll() {
+        connect.stop();
+        partitions.forEach(partition -> setOffset(partition, 0));
+        connect.start();
+        finish(SECONDS_TO_FINISH);
+        // The writers look for confirmed followers once a second.
+        scheduler.sleep(2 * SECOND);
     }
 
     void begin() {
@@ -166,7 +240,8 @@ final class Run {
                 table.hasParent |= !scenario.setup().tolerant();
                 table.hasCheck = scenario.setup().tolerant();
             }
-            Optional<String> unfinished = checks.unfinished().or(connect::unfinished);
+            Optional<String> unfinished =
+                    checks.unfinished().or(holds::unfinished).or(connect::unfinished);
             if (second > seconds && unfinished.isPresent()) {
                 throw new AssertionError(unfinished.get());
             }
@@ -219,6 +294,16 @@ final class Run {
             case CLEANUP -> inBackground(client -> cleanUp(client, 1 + choice / 4));
             case LOST_CONNECTION, LOST_COMMIT_ANSWER, SLOW_COMMIT, DEADLOCK, COMBINED_WRITE_FAILS ->
                 database.arm(fault);
+            case MORE_EVENTS -> producer.send(1 + choice);
+            case MORE_PARTITIONS -> producer.addPartition(choice);
+            case CORRECTED_EVENT -> {
+                scheduler.await(holds::hasHadHead, SECOND);
+                producer.correctHead(choice);
+            }
+            case REDRIVE, CORRECTION, DISMISSAL -> {
+                scheduler.await(holds::hasHadHead, SECOND);
+                inBackground(client -> operator.repair(client, fault, choice));
+            }
             default -> connect.inject(ConnectFault.valueOf(fault.name()), choice);
         }
     }
@@ -262,7 +347,9 @@ final class Run {
     private void cleanUp(MemoryDatabase.Client client, int days) throws SQLException {
         client.send("moves the cutoff", days, () -> {
             client.lock(MemorySession.CUTOFF, true);
-            client.write(MemorySession.CUTOFF, ((LocalDate) client.read(MemorySession.CUTOFF)).plusDays(days));
+            LocalDate moved = ((LocalDate) client.read(MemorySession.CUTOFF)).plusDays(days);
+            // A run with holds ends with events of today, which must not be too old.
+            client.write(MemorySession.CUTOFF, scenario.setup().holds() && moved.isAfter(TODAY) ? TODAY : moved);
             return null;
         });
         client.commit();
@@ -284,6 +371,11 @@ final class Run {
      */
     private void replay(TopicPartition partition, int quarters) {
         connect.stop();
+        setOffset(partition, quarters);
+        connect.start();
+    }
+
+    private void setOffset(TopicPartition partition, int quarters) {
         long committed = cluster.committed(partition);
         OffsetUpdates.Row row = (OffsetUpdates.Row) database.get(partition);
         // never forward, not even past commits that were lost
@@ -305,7 +397,6 @@ final class Run {
                             client.commit();
                         }));
         cluster.commit(partition, set ? offset : committed);
-        connect.start();
     }
 
     /** As {@code OffsetsTable.alter} does, so that a record which the sink has never seen doesn't look like a move. */

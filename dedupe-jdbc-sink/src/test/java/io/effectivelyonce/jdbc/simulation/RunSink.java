@@ -1,6 +1,8 @@
 package io.effectivelyonce.jdbc.simulation;
 
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.holds.HeldRow;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import io.effectivelyonce.sink.simulation.SimulatedSink;
 import java.util.HashMap;
@@ -11,7 +13,11 @@ import org.apache.kafka.connect.sink.SinkTask;
 
 /** Gives Connect the tasks of a run, and passes what Connect does with their records on to the checks. */
 final class RunSink implements SimulatedSink {
-    private record Place(int partition, long offset) {
+    record Place(int partition, long offset) {
+        static Place of(HeldRow row) {
+            return new Place(row.partition(), row.offset());
+        }
+
         static Place of(SinkRecord record) {
             return new Place(record.originalKafkaPartition(), record.originalKafkaOffset());
         }
@@ -34,6 +40,10 @@ final class RunSink implements SimulatedSink {
         return events.get(Place.of(record));
     }
 
+    Event eventOf(HeldRow row) {
+        return events.get(Place.of(row));
+    }
+
     @Override
     public SinkTask newTask(String name, SimulatedScheduler.Jvm jvm) {
         return new SimulatedTask(run, config, name, jvm);
@@ -51,12 +61,17 @@ final class RunSink implements SimulatedSink {
 
     @Override
     public void rejected(SinkRecord record, Throwable error) {
-        run.checks.rejected(eventOf(record), error);
+        if (error.getMessage().contains(RecordException.FOLLOWS)) {
+            run.holds.followerReported(eventOf(record));
+        } else {
+            run.checks.rejected(eventOf(record), error);
+        }
     }
 
     @Override
     public void inQueue(SinkRecord record) {
         run.checks.inQueue(eventOf(record));
+        run.holds.inQueue(Place.of(record));
     }
 
     @Override

@@ -26,14 +26,31 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
     private static final List<String> PLAIN_SETTINGS =
             List.of("tasks=1", "writers=1", "writers=2", "linger=0", "slow=false", "first=0", "renames=false");
 
+    /** One of this many seeds gives a run with holds. */
+    private static final int SEEDS_FOR_HOLDS = 5;
+
     static Scenario random(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
+        if (seed % SEEDS_FOR_HOLDS == 0) {
+            return random(random, Setup.withHolds(random), false);
+        }
         boolean handover = random.nextInt(8) == 0;
-        Setup setup = handover ? Setup.forHandover(random) : Setup.random(random);
+        return random(random, handover ? Setup.forHandover(random) : Setup.random(random), handover);
+    }
+
+    private static Scenario random(SplittableRandom random, Setup setup, boolean handover) {
         List<Event> events = events(random, setup, handover ? 3 : random.nextInt(1, 4));
         List<Fault> faults = new ArrayList<>(opening(random, setup, handover, events.size()));
         faults.addAll(faults(random, setup, events.size()));
+        if (setup.holds()) {
+            addRepairs(random, faults, events.size());
+        }
         long schedule = random.nextLong();
+        if (setup.holds() && random.nextInt(20) == 0) {
+            // Only a healthy run shows what the option costs.
+            return new Scenario(
+                    schedule, setup, events.stream().map(Event::corrected).toList(), List.of());
+        }
         if (setup.offsets() && random.nextInt(4) == 0) {
             // mostly first, so that the other faults meet the loop that commits each event
             int at = Math.min(faults.size(), random.nextInt(4) / 3);
@@ -48,8 +65,8 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
     }
 
     private static List<Event> events(SplittableRandom random, Setup setup, int partitions) {
-        int keys = random.nextInt(partitions, 9);
-        List<Event.Kind> odd = someOf(random, 3, Event.Kind.values());
+        int keys = random.nextInt(partitions, setup.holds() ? 5 : 9);
+        List<Event.Kind> odd = someOf(random, setup.holds() ? 2 : 3, Event.Kind.values());
         odd.removeIf(kind -> !occurs(kind, setup));
         boolean parents = random.nextInt(4) == 0;
         List<Event> events = new ArrayList<>();
@@ -89,7 +106,7 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
     /** Each run has few kinds of faults, so that rare combinations of them come often. */
     private static List<Fault> faults(SplittableRandom random, Setup setup, int events) {
         List<Fault.Kind> kinds = someOf(
-                random, 6, EnumSet.complementOf(EnumSet.of(Fault.Kind.TRIGGER)).toArray(Fault.Kind[]::new));
+                random, 6, EnumSet.range(Fault.Kind.CRASH, Fault.Kind.CLEANUP).toArray(Fault.Kind[]::new));
         kinds.add(setup.retention() ? Fault.Kind.CLEANUP : Fault.Kind.CRASH);
         kinds.add(random.nextBoolean() ? Fault.Kind.FAILOVER : Fault.Kind.REBALANCE);
         if (!setup.retention()) {
@@ -112,6 +129,20 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
         return faults;
     }
 
+    /** Puts the steps of the producer and the operator among the faults, mostly so close that they overlap. */
+    private static void addRepairs(SplittableRandom random, List<Fault> faults, int events) {
+        List<Fault.Kind> kinds = new ArrayList<>(EnumSet.range(Fault.Kind.MORE_EVENTS, Fault.Kind.DISMISSAL));
+        kinds.addAll(List.of(Fault.Kind.MORE_EVENTS, Fault.Kind.REPLAY));
+        for (int left = random.nextInt(7); left > 0; left--) {
+            int at = random.nextInt(faults.size() + 1);
+            Fault.Kind kind = kinds.get(random.nextInt(kinds.size()));
+            faults.add(at, new Fault(random.nextInt(8 + 4 * events), kind, random.nextInt(12)));
+            if (random.nextBoolean()) {
+                faults.add(at + 1, new Fault(random.nextInt(12), Fault.Kind.MORE_EVENTS, random.nextInt(4)));
+            }
+        }
+    }
+
     /**
      * Some runs begin with faults that matter only together and in few setups, because chance alone would seldom
      * combine them.
@@ -124,6 +155,16 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
             return List.of(
                     new Fault(random.nextInt(8), lasting, random.nextInt(10, 12)),
                     new Fault(0, Fault.Kind.REBALANCE, rebalance));
+        }
+        if (setup.holds() && !setup.offsets() && random.nextBoolean()) {
+            // Without counter rows, the row of a replaced task can appear after its successor has read the holds.
+            return List.of(new Fault(random.nextInt(10, 40), Fault.Kind.FROZEN_WORKER, random.nextInt(2, 6)));
+        }
+        if (setup.holds() && setup.tasks() == 2 && random.nextInt(3) == 0) {
+            // A running task gets the next events of a key that another task has held.
+            return List.of(
+                    new Fault(random.nextInt(60, 120), Fault.Kind.REBALANCE, random.nextInt(12)),
+                    new Fault(random.nextInt(20), Fault.Kind.MORE_EVENTS, 11));
         }
         if (setup.begin() > 0 && random.nextBoolean()) {
             // The choice 0 replays the first partition from its beginning.

@@ -10,6 +10,9 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.holds.HeldRow;
+import io.effectivelyonce.jdbc.holds.HeldRow.State;
+import io.effectivelyonce.jdbc.holds.HeldRows;
 import io.effectivelyonce.jdbc.offsets.CheckpointPolicy;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
@@ -24,6 +27,7 @@ import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.event.EventId;
+import io.effectivelyonce.sink.inspect.HeldKey;
 import io.effectivelyonce.sink.testing.PendingRecords;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -59,6 +63,7 @@ public abstract class SessionContract {
             INSERT INTO orders (id, n) VALUES (1, 0), (2, 0)""";
 
     private static final TopicPartition PARTITION = new TopicPartition(Event.TOPIC, 0);
+    private static final HeldKey KEY = new HeldKey(Event.TOPIC, -7);
 
     private final List<WriteSession> sessions = new ArrayList<>();
     private JdbcSinkConfig config;
@@ -82,8 +87,12 @@ public abstract class SessionContract {
     }
 
     private WriteSession session(Mode mode, boolean retention) throws DatabaseException {
+        return session(mode, retention, false);
+    }
+
+    private WriteSession session(Mode mode, boolean retention, boolean holds) throws DatabaseException {
         Map<String, String> props =
-                new Setup(mode, 1, 1, 100, 0, true, retention, true, false, 0, 0, false, false).properties();
+                new Setup(mode, 1, 1, 100, 0, true, retention, true, false, 0, 0, false, false, holds).properties();
         props.remove("session.replication.role");
         props.putAll(connection());
         config = JdbcSinkConfig.of(props);
@@ -295,6 +304,88 @@ public abstract class SessionContract {
         assertThat(claim(session, 1, 2)).containsExactly(1, 2);
         session.commit();
         assertThat(n(1)).isZero();
+    }
+
+    private static HeldRow held(HeldKey key, int position, int n, State state) {
+        Optional<String> id = Optional.of(Event.valid(n, 0).id().toString()).filter(any -> n > 0);
+        return new HeldRow(key, position, 0, 10 + position, id, state, false, 1_700_000_000_000L);
+    }
+
+    private WriteSession sessionWithHolds(HeldRow... rows) throws DatabaseException, SQLException {
+        WriteSession session = session(Mode.STATEMENTS, false, true);
+        session.transactionStarter().begin(noOffsets(), Attempt.ALONE);
+        session.heldRows().orElseThrow().insert(List.of(rows));
+        return session;
+    }
+
+    @Test
+    void findsFirstOpenRowsLastRowAndRowsAtOffsets() throws DatabaseException, SQLException {
+        HeldRow[] rows = IntStream.range(0, 7)
+                .mapToObj(position -> held(KEY, position, position, position == 0 ? State.CLOSED : State.WAITING))
+                .toArray(HeldRow[]::new);
+        sessionWithHolds(rows).commit();
+        HeldRows table = sessionWithHolds(held(new HeldKey(Event.TOPIC, 8), 1, 9, State.REJECTED))
+                .heldRows()
+                .orElseThrow();
+
+        assertThat(table.find(List.of(new HeldRows.Lookup(KEY, 2, 14, 14))))
+                .containsOnly(rows[1], rows[2], rows[4], rows[6]);
+        assertThat(table.find(List.of(new HeldRows.Lookup(KEY, 0, 10, 11)))).containsOnly(rows[0], rows[1], rows[6]);
+        assertThat(table.notClosed())
+                .filteredOn(row -> row.key().equals(KEY))
+                .containsExactlyElementsOf(List.of(rows).subList(1, 7));
+    }
+
+    @Test
+    void releasesHeldRowByCommittedClaim() throws DatabaseException, SQLException {
+        List<HeldRow> rows = List.of(
+                held(KEY, 1, 1, State.REJECTED), held(KEY, 2, 0, State.WAITING), held(KEY, 3, 3, State.WAITING));
+        HeldRows table = sessionWithHolds().heldRows().orElseThrow();
+        WriteSession repair = session();
+        claim(repair, 1);
+        assertThat(table.released(rows)).isEmpty();
+
+        repair.commit();
+
+        assertThat(table.released(rows)).containsExactly(rows.get(0));
+    }
+
+    @Test
+    void refusesTakenPositionAndRollsBackHeldRows() throws DatabaseException, SQLException {
+        HeldRow head = held(KEY, 1, 1, State.REJECTED);
+        sessionWithHolds(head).commit();
+        WriteSession session = sessionWithHolds(held(KEY, 2, 2, State.WAITING));
+
+        assertThatThrownBy(() -> session.heldRows().orElseThrow().insert(List.of(held(KEY, 1, 3, State.WAITING))))
+                .isInstanceOfSatisfying(
+                        SQLException.class,
+                        e -> assertThat(SqlStateClassifier.causeOf(
+                                        config.connection().database().kind(), e))
+                                .isEqualTo(FailureCause.DUPLICATE_KEY));
+
+        session.rollback();
+        assertThat(sessionWithHolds().heldRows().orElseThrow().notClosed()).containsExactly(head);
+    }
+
+    @Test
+    void changesHeldRowsButReopensNoneAndSparesNewRowAtOldPosition() throws DatabaseException, SQLException {
+        HeldRow closed = held(KEY, 1, 0, State.CLOSED);
+        HeldRow changed = held(KEY, 2, 0, State.WAITING);
+        HeldRow deleted = held(KEY, 3, 3, State.WAITING);
+        HeldRow spared = held(KEY, 4, 4, State.WAITING);
+        HeldRow gone = new HeldRow(KEY, 4, 0, 1, Optional.empty(), State.WAITING, false, 0);
+        HeldRows table =
+                sessionWithHolds(closed, changed, deleted, spared).heldRows().orElseThrow();
+
+        table.setState(closed, State.REJECTED);
+        table.setState(changed, State.REJECTED);
+        table.setEventId(changed, deleted.eventId().orElseThrow());
+        table.markReported(List.of(changed, gone));
+        table.delete(List.of(deleted, gone));
+
+        assertThat(table.notClosed())
+                .containsExactly(
+                        new HeldRow(KEY, 2, 0, 12, deleted.eventId(), State.REJECTED, true, changed.heldAt()), spared);
     }
 
     private List<Outcome> write(WriteSession session, Event... events) throws DatabaseException {

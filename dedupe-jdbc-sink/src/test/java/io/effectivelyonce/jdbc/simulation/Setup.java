@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param first the offset at which each partition begins
  * @param renames whether a transform renames the topic
  * @param standby whether each COMMIT waits for a synchronous standby
+ * @param holds whether a rejected record holds its key
  */
 record Setup(
         Mode mode,
@@ -33,7 +34,8 @@ record Setup(
         int begin,
         int first,
         boolean renames,
-        boolean standby) {
+        boolean standby,
+        boolean holds) {
     static final Duration PARENT_WAIT = Duration.ofSeconds(1);
     static final int RETENTION_DAYS = 5;
 
@@ -56,7 +58,7 @@ record Setup(
     }
 
     static Setup plain(Mode mode) {
-        return new Setup(mode, 1, 1, 5_000, 0, true, false, true, false, 0, 0, false, false);
+        return new Setup(mode, 1, 1, 5_000, 0, true, false, true, false, 0, 0, false, false, false);
     }
 
     /**
@@ -68,14 +70,22 @@ record Setup(
         boolean standby = random.nextBoolean();
         // With an offsets table, the first COMMIT that waits for the standby would have no rows.
         boolean offsets = !standby && random.nextBoolean();
-        return new Setup(mode, 2, 1, 16, 20, offsets, false, true, false, 0, 0, false, standby);
+        return new Setup(mode, 2, 1, 16, 20, offsets, false, true, false, 0, 0, false, standby, false);
+    }
+
+    /** Holds need claims and a dead letter queue. */
+    static Setup withHolds(SplittableRandom random) {
+        return random(random, random.nextBoolean() ? Mode.STATEMENTS : Mode.ROWS, true);
     }
 
     static Setup random(SplittableRandom random) {
-        Mode mode = Mode.values()[Math.max(0, random.nextInt(-1, Mode.values().length))];
+        return random(random, Mode.values()[Math.max(0, random.nextInt(-1, Mode.values().length))], false);
+    }
+
+    private static Setup random(SplittableRandom random, Mode mode, boolean holds) {
         boolean standby = random.nextInt(10) == 0;
-        boolean offsets = random.nextInt(standby ? 2 : 8) > 0;
-        boolean tolerant = random.nextInt(6) > 0;
+        boolean offsets = random.nextInt(standby ? 2 : holds ? 4 : 8) > 0;
+        boolean tolerant = holds || random.nextInt(6) > 0;
         return new Setup(
                 mode,
                 random.nextInt(1, 3),
@@ -89,7 +99,13 @@ record Setup(
                 mode.claims() && tolerant && offsets && random.nextInt(6) == 0 ? 2 : 0,
                 random.nextInt(3) == 0 ? 100 : 0,
                 random.nextInt(4) == 0,
-                standby);
+                standby,
+                holds);
+    }
+
+    /** Whether a tombstone that deletes nothing is invalid if its row exists. */
+    boolean checksTombstones() {
+        return holds && mode == Mode.ROWS;
     }
 
     JdbcSinkConfig config() {
@@ -121,6 +137,7 @@ record Setup(
         props.put("retry.backoff.max.ms", "500");
         props.put("foreign.key.wait.ms", Long.toString(PARENT_WAIT.toMillis()));
         props.put("offsets.mode", offsets ? "table" : "none");
+        props.put("preserve.key.order", Boolean.toString(holds));
         if (!mode.claims()) {
             props.put("dedupe.mode", "none");
         } else if (tolerant) {
@@ -132,7 +149,9 @@ record Setup(
                     "dedupe.retention.ms",
                     Long.toString(Duration.ofDays(RETENTION_DAYS).toMillis()));
         }
-        props.put("behavior.on.unmatched", "ignore");
+        if (!checksTombstones()) {
+            props.put("behavior.on.unmatched", "ignore");
+        }
         if (mode == Mode.STATEMENTS) {
             props.put("statements", "one");
             props.put("statements.one.when.in", "Changed");

@@ -20,8 +20,8 @@ class SimulationTest {
     static final long USUAL_SEED = 22;
     static final long SEEDS_APART = 1_000_000;
     private static final long FIRST = Long.getLong("seed", USUAL_SEED) * SEEDS_APART;
-    static final int RUNS = 800;
-    private static final int RUNS_WITH_SEED = 2_000;
+    static final int RUNS = 1_000;
+    private static final int RUNS_WITH_SEED = 2_500;
 
     private final Simulation simulation = new Simulation(SimulatedScheduler.POOL);
 
@@ -90,6 +90,22 @@ class SimulationTest {
                         "looks for parents",
                         "stores where a partition begins",
                         "reports a dead letter");
+        assertThat(seen)
+                .as("the ways of holds")
+                .containsKeys(
+                        "holds records",
+                        "gets a follower",
+                        "marks followers as reported",
+                        "deletes released rows",
+                        "sets a row to REJECTED",
+                        "sets a row to CLOSED",
+                        "re-drives",
+                        "corrects",
+                        "dismisses",
+                        "corrects a head",
+                        "moves a key",
+                        "judge a replay without news",
+                        "count the reads of a healthy sink");
     }
 
     @Test
@@ -106,7 +122,7 @@ class SimulationTest {
     void aRunThatBreaksAGuaranteeIsFoundAndShrunk() {
         Scenario unprotected = new Scenario(
                 1,
-                new Setup(Setup.Mode.OVERWRITES, 1, 2, 1, 0, false, false, true, false, 0, 0, false, false),
+                new Setup(Setup.Mode.OVERWRITES, 1, 2, 1, 0, false, false, true, false, 0, 0, false, false, false),
                 IntStream.rangeClosed(1, 10)
                         .mapToObj(n -> Event.valid(n, n % 2))
                         .toList(),

@@ -17,7 +17,21 @@ class SlowServerTest {
     private static Run backlog(int tasks, int writers, int records) {
         Run run = Run.of(new Scenario(
                 1,
-                new Setup(Setup.Mode.STATEMENTS, tasks, writers, 5_000, 0, true, false, true, true, 0, 0, false, false),
+                new Setup(
+                        Setup.Mode.STATEMENTS,
+                        tasks,
+                        writers,
+                        5_000,
+                        0,
+                        true,
+                        false,
+                        true,
+                        true,
+                        0,
+                        0,
+                        false,
+                        false,
+                        false),
                 IntStream.rangeClosed(1, records)
                         .mapToObj(n -> new Event(n, n % tasks, n, Event.Kind.VALID, 0, 0))
                         .toList(),

@@ -68,7 +68,20 @@ final class TopicHistory implements SimulatedSink {
         this.random = new SplittableRandom(seed);
         Setup.Mode mode = protection == Protection.PRODUCER_IDS ? Setup.Mode.STATEMENTS : Setup.Mode.VERSIONS;
         this.setup = new Setup(
-                mode, 1, random.nextInt(1, 4), 1 << random.nextInt(5), 0, true, false, true, false, 0, 0, false, false);
+                mode,
+                1,
+                random.nextInt(1, 4),
+                1 << random.nextInt(5),
+                0,
+                true,
+                false,
+                true,
+                false,
+                0,
+                0,
+                false,
+                false,
+                false);
         SimulatedScheduler scheduler = new SimulatedScheduler(seed);
         List<Event> events =
                 IntStream.range(FIRST, FIRST + 150).mapToObj(this::event).toList();

@@ -31,10 +31,13 @@ final class ConsumerGroup {
         this.cluster = cluster;
         this.partitions = partitions;
         this.hasOutcome = hasOutcome;
-        for (TopicPartition partition : partitions) {
-            this.tasks.put(partition, this.tasks.size() % tasks);
-            beginnings.put(partition, cluster.committed(partition));
-        }
+        partitions.forEach(partition -> add(partition, tasks));
+    }
+
+    /** Gives a new partition to one of this many tasks. */
+    void add(TopicPartition partition, int ofTasks) {
+        tasks.put(partition, tasks.size() % ofTasks);
+        beginnings.put(partition, cluster.committed(partition));
     }
 
     /** Gives the partition to the next of this many tasks. */

@@ -32,6 +32,9 @@ public final class SimulatedConnect {
     boolean failsNextCommit;
     long slowCommitsUntil;
 
+    /** How often records have arrived since the beginning. */
+    int arrivals;
+
     private final List<TopicPartition> partitions;
     private final SimulatedScheduler.Jvm operator = new SimulatedScheduler.Jvm();
     private final List<SimulatedWorker> workers = new ArrayList<>();
@@ -41,7 +44,7 @@ public final class SimulatedConnect {
 
     private int pauses;
 
-    /** The cluster must have all records already, and the committed offsets at which the sink begins. */
+    /** The cluster must have the first records already, and the committed offsets at which the sink begins. */
     public SimulatedConnect(
             SimulatedScheduler scheduler,
             History history,
@@ -70,6 +73,16 @@ public final class SimulatedConnect {
     /** Adds a transform that puts {@code renamed.} in front of each topic. */
     public void renameTopics() {
         renamesTopics = true;
+    }
+
+    /** Ends the polls that wait, because the caller has appended records to the cluster. */
+    public void recordsArrived() {
+        arrivals++;
+    }
+
+    /** Lets a task take the partition that the caller has added to the list of partitions. */
+    public void partitionAdded(TopicPartition partition) {
+        group.add(partition, tasks.length);
     }
 
     /** Starts all tasks, at first or after {@link #stop}. */

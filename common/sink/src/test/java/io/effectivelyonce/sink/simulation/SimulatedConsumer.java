@@ -72,12 +72,13 @@ final class SimulatedConsumer extends ClusterConsumer {
     @Override
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
         scheduler.checkAlive();
-        // Only this thread changes positions and pauses, and the topics don't grow.
+        // Only this thread changes positions and pauses.
         boolean hasRecords = hasRecords();
+        int arrivals = connect.arrivals;
         // Time has to pass while a commit is overdue too, and the short polls of a task without partitions would only
         // cost steps.
         long wait = Math.max(timeout.toNanos(), assignment().isEmpty() ? SECOND : SECOND / 50);
-        scheduler.await(() -> hasRecords || isWokenUp() || isRebalanceDue(), wait);
+        scheduler.await(() -> hasRecords || connect.arrivals > arrivals || isWokenUp() || isRebalanceDue(), wait);
         if (scheduler.now() < stuckUntil) {
             step(1);
         }
