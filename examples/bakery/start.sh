@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts the pipeline that docs/guides/changes.md changes. It needs the quickstart's servers and variables.
+# Starts the pipeline that README.md changes. It needs the quickstart's servers and variables.
 # Its sinks have no dead letter queues, so a task stops at the first invalid record.
 set -euo pipefail
 source effectively-once-functions.sh

@@ -20,11 +20,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Pastes the guide to changes while its example takes orders, and compares all effects with the outbox. It then tries
- * the answers to common questions on the same pipeline.
+ * Pastes the example of the guide to changes while it takes orders, and compares all effects with the outbox. It then
+ * tries the answers to common questions on the same pipeline.
  */
 final class ChangesGuide {
     static final String PAGE = "guides/changes.md";
+    private static final String EXAMPLE = "../examples/bakery/README.md";
 
     private static final String JOB = "operating/cli.md#Stop a deployment at harmful edits";
     private static final String ORDERS = " from outbox where aggregatetype = 'orders' and event_type = 'OrderPaid'";
@@ -45,7 +46,7 @@ final class ChangesGuide {
     }
 
     static void follow(PageShell shell, Checkout checkout, PostgresServer server) throws IOException, SQLException {
-        List<String> blocks = PageConfig.blocks(PAGE, "sh");
+        List<String> blocks = PageConfig.blocks(EXAMPLE, "sh");
         String example = checkout.root().resolve("examples/bakery").toString();
         shell.paste("mkdir examples; cp -R " + KafkaScripts.quoted(example) + " examples");
         shell.paste(blocks.get(0));
@@ -91,7 +92,7 @@ final class ChangesGuide {
         bakery.awaitRow("invoices where currency = 'EUR'");
         bakery.deploy("{\"coupon\": \"WELCOME\", \"currency\": \"CHF\"}");
 
-        List<String> removal = PageConfig.blocks(PAGE + "#Remove a field", "sh");
+        List<String> removal = PageConfig.blocks(EXAMPLE + "#Remove a field", "sh");
         paste(removal.get(0));
         bakery.awaitRow("invoices where coupon is null");
         bakery.deploy("{\"currency\": \"CHF\"}");
@@ -134,24 +135,23 @@ final class ChangesGuide {
         editFile("bakery-search", "\"name\": \"bakery-finder\"");
         shell.pasteFailing(preview, "#rename-a-connector");
         shell.paste(renaming.replace("sink-business", "bakery-search").replace("sink-orders", "bakery-finder"));
-        pasted.add(renaming);
         assertThat(shell.paste(preview)).doesNotContain("changed: ");
         awaitNextInvoice();
     }
 
     /** The topic's past is the preorder p-0, which must get no mail. */
     private void addTopic() throws IOException, SQLException {
-        String block = PageConfig.blocks(PAGE + "#Add or remove a topic", "sh").get(0);
+        String block = PageConfig.blocks(EXAMPLE + "#Add a topic", "sh").get(0);
         assertStops(block.replace("--topic bakery.preorders", "--topic misspelt"), "Could not match");
         paste(block);
         bakery.run("insert into outbox values ('preorders', 'c-0', 'OrderPaid', 2, '{\"orderId\": \"p-1\"}')");
     }
 
     private void changeVersions() throws IOException, SQLException {
-        String section = PAGE + "#Change the version";
-        String clearing = PageConfig.blocks(section, "sql").get(0);
+        String section = "#Change the version";
+        String clearing = PageConfig.blocks(PAGE + section, "sql").get(0);
         shell.paste("printf %s " + KafkaScripts.quoted(clearing) + " > clear-versions.sql");
-        List<String> blocks = PageConfig.blocks(section, "sh");
+        List<String> blocks = PageConfig.blocks(EXAMPLE + section, "sh");
         paste(blocks.get(0));
         assertStops(blocks.get(1).replace("header.version", "misspelt.version"), "error_code");
         assertThat(shell.paste("connect GET /connectors/bakery-search/offsets")).contains("kafka_offset");
@@ -180,7 +180,7 @@ final class ChangesGuide {
                 file=$(config_of bakery-invoices | jq 'del(.name)')
                 connect PUT /connectors/bakery-successor/config "$file"
                 """);
-        for (String block : PageConfig.blocks(PAGE + "#Retire a sink", "sh")) {
+        for (String block : PageConfig.blocks(EXAMPLE + "#Retire a sink", "sh")) {
             shell.paste(block.replace("latest", "invoices"));
         }
         awaitNextInvoice();
@@ -295,7 +295,7 @@ final class ChangesGuide {
     }
 
     private void pasteSection(String heading) throws IOException, SQLException {
-        for (String block : PageConfig.blocks(PAGE + "#" + heading, "sh")) {
+        for (String block : PageConfig.blocks(EXAMPLE + "#" + heading, "sh")) {
             paste(block);
         }
     }
