@@ -30,6 +30,7 @@ final class ListenerSwitch {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String PAGE = "guides/from-listeners.md#";
+    private static final String EXAMPLE = "../examples/listeners/README.md#";
     private static final String TABLES = "1. Prepare the tables of ids";
     private static final String STOP = "4. Stop the relay, and then the listeners";
     private static final String RELAY = "6. Replace the relay";
@@ -62,8 +63,8 @@ final class ListenerSwitch {
     }
 
     void prepare() throws IOException, SQLException {
-        follow(TABLES);
-        follow("2. Write the connectors");
+        follow(PAGE + TABLES);
+        follow(EXAMPLE + "Write the connectors");
         service.run(
                 "create role debezium login replication password 'secret'", "grant select on outbox_event to debezium");
     }
@@ -73,7 +74,7 @@ final class ListenerSwitch {
         Database copy = stack.postgres().database("service_test");
         copy.run(shop.schema(), SpringShop.STOCK);
         shell.paste(commands(TABLES).get(0).replace("psql service", "psql service_test"));
-        follow("3. Rehearse with real records");
+        follow(EXAMPLE + "Rehearse with real records");
         return copy;
     }
 
@@ -238,8 +239,8 @@ final class ListenerSwitch {
         return new RawTopic(stack.kafka().bootstrapServers(), name);
     }
 
-    private void follow(String heading) throws IOException {
-        shell.follow(PageConfig.text(PAGE + heading));
+    private void follow(String section) throws IOException {
+        shell.follow(PageConfig.text(section));
     }
 
     private static List<String> commands(String heading) throws IOException {
