@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.verify;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Polling;
 import io.effectivelyonce.cli.connect.ReusedOffsets;
+import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.verify.SqlTable.Column;
 import io.effectivelyonce.cli.verify.SqlTable.TableRow;
 import io.effectivelyonce.cli.verify.Tally.Example;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
 
 /**
  * Compares a copy with its source table while both are being written. A difference counts as wrong only if the copy's
@@ -117,7 +119,17 @@ final class RowCheck {
             return;
         }
         try (OnDemandConnection database = new OnDemandConnection(followed.login())) {
-            RowCheck check = new RowCheck(run, followed, database, tally);
+            RowCheck check;
+            try {
+                check = new RowCheck(run, followed, database, tally);
+            } catch (KafkaException e) {
+                // A sink creates its table only with the first record.
+                if (hasHadRecord(followed) || new SqlTable(database, followed.source()).hasRow()) {
+                    throw e;
+                }
+                tally.leaveOut("its copy, because the table is empty and its topic has never had a record");
+                return;
+            }
             try (check.copy) {
                 Optional<String> keyLimit = check.copy.keyLimit();
                 if (keyLimit.isPresent()) {
@@ -129,6 +141,11 @@ final class RowCheck {
                 check.recheckSuspects();
             }
         }
+    }
+
+    private static boolean hasHadRecord(FollowedTable followed) {
+        List<OffsetRange> ranges = followed.sink().reader().ranges(List.of(followed.topic()));
+        return ranges.stream().anyMatch(range -> range.until() > 0);
     }
 
     private void chooseColumns() {

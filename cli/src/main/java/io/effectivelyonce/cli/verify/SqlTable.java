@@ -458,6 +458,11 @@ final class SqlTable {
         return columns.stream().map(text).collect(Collectors.joining(", "));
     }
 
+    boolean hasRow() {
+        return run(connection -> Sql.text(connection, "SELECT 1 FROM " + name.sql() + " LIMIT 1"))
+                .isPresent();
+    }
+
     private <T> T run(OnDemandConnection.Work<T> work) {
         return database.run("reading " + name, work);
     }
