@@ -28,7 +28,9 @@ final class QueueAccess {
             ClientSettings login = sink.cluster().logins().producer(sink.connector());
             Optional<Boolean> allowed = sink.cluster().admin(login).allows(AclOperation.WRITE, queue);
             if (allowed.isEmpty()) {
-                return unknown(queue, "the brokers don't say, so send a test record; see docs/operating/go-live.md");
+                return unknown(
+                        queue,
+                        "the brokers don't say, so send a test record; see docs/operating/production-checklist.md#dead-letter-queues");
             }
             return allowed.get() ? Optional.empty() : refused(queue, login.missingGrant("Write on topic " + queue));
         } catch (CommandException e) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** The guides' Debezium connector, JDBC sink and search sink, deployed with the options and commands of Go live. */
 final class GoLivePipeline implements AutoCloseable {
     static final String PAGE = "operating/go-live.md";
+    private static final String CHECKLIST = "operating/production-checklist.md";
     private static final String DEBEZIUM = "guides/outbox-debezium.md";
     private static final String STATEMENTS = "guides/jdbc-statements.md";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -129,9 +131,12 @@ final class GoLivePipeline implements AutoCloseable {
         shell.paste("cat >" + connector + ".json <<END\n" + json + "\nEND");
     }
 
-    /** Returns the page's block of commands that has this text. */
+    /**
+     * Returns the first block of commands with this text, from the page or else from the checklist that it links to.
+     */
     static String command(String text, String connector) throws IOException {
-        return PageConfig.blocks(PAGE, "shell").stream()
+        return Stream.of(PageConfig.blocks(PAGE, "shell"), PageConfig.blocks(CHECKLIST, "shell"))
+                .flatMap(List::stream)
                 .filter(block -> block.contains(text))
                 .findFirst()
                 .orElseThrow()
