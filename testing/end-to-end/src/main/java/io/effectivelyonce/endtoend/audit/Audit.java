@@ -140,12 +140,13 @@ public final class Audit {
     }
 
     /**
-     * The dead letters of all sinks except for the control, which rejects fewer records because it needs no event id.
+     * The dead letters of all sinks except for the control, which rejects fewer records because it needs no event id,
+     * and for the ledger, whose statement lines show that all of its dead letters have had their effect.
      */
     private List<DeadLetterAudit.Letter> letters() {
         List<DeadLetterAudit.Letter> letters = new ArrayList<>();
         for (Sink sink : environment.sinks()) {
-            if (sink != environment.sink(Connector.SINK_NAIVE)) {
+            if (sink != environment.sink(Connector.SINK_NAIVE) && sink != environment.sink(Connector.SINK_WALLETS)) {
                 deadLetters(sink)
                         .forEach(record -> letters.add(new DeadLetterAudit.Letter(
                                 String.valueOf(record.key()),

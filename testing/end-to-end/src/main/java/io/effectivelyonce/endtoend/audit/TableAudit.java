@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend.audit;
 
+import io.effectivelyonce.endtoend.workload.WalletLoad;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -18,6 +19,16 @@ public final class TableAudit {
         }
         results.add(InventoryAudit.audit(shop, business));
         return results;
+    }
+
+    /** Compares each statement line of the wallets with its amount and its running balance. */
+    public static AuditResult auditRunningBalances(List<WalletLoad.Line> lines, Connection business)
+            throws SQLException {
+        List<Fact> expected = lines.stream()
+                .map(line -> new Fact(line.wallet() + " " + line.number(), line.amount() + " to " + line.balance()))
+                .toList();
+        String found = "select wallet || ' ' || number, amount || ' to ' || balance from statement_lines";
+        return new FactComparison("running balances").compare(expected, Fact.query(business, found));
     }
 
     /** Compares the values that were written after a migration with those of a column whose type never changes. */

@@ -1,14 +1,17 @@
 package io.effectivelyonce.endtoend.chaos;
 
 import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.endtoend.audit.TableAudit;
 import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 import io.effectivelyonce.endtoend.setup.Setup;
+import io.effectivelyonce.endtoend.workload.WalletLoad;
 import io.effectivelyonce.localstack.connect.RestFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +34,7 @@ final class Round {
     private static final int TRIES = 3;
 
     private static final int FAULTS_BETWEEN_VERIFICATIONS = 10;
+    private static final int FAULTS_BETWEEN_CORRECTIONS = 5;
 
     /**
      * The sink of business tables begins by committing each event separately, and changes its way after this many
@@ -74,16 +78,23 @@ final class Round {
         long began = System.nanoTime();
         log.tell("Seed " + seed + ": starting two database servers, Kafka, Elasticsearch and two workers");
         try (Environment environment = Environment.ofFaultRun(checkout, folder, source, setup);
-                ShopRun run = ShopRun.ofFaultRun(environment, new Random(seed), pause)) {
+                ShopRun run = ShopRun.ofFaultRun(environment, new Random(seed), pause);
+                WalletLoad wallets = new WalletLoad(environment.publisher(), new Random(seed), pause.multipliedBy(2))) {
             environment.awaitFlow();
             VerifyAlarms verify = new VerifyAlarms(environment, log);
-            strikeAll(run, source, verify, log);
+            WalletRepairs repairs = new WalletRepairs(environment, wallets, log);
+            strikeAll(run, source, verify, repairs, log);
+            repairs.correctBadAmounts();
             log.tell("No more faults; " + run.load().committed()
                     + " events so far. Waiting until nothing moves any more");
             run.load().close();
+            wallets.close();
             environment.awaitQuiescence();
             verify.ask(true);
             log.tell("Comparing everything with the shop's database");
+            try (Connection business = environment.pipeline().business().connection()) {
+                run.add(TableAudit.auditRunningBalances(wallets.lines(), business));
+            }
             ChaosResult result = new ChaosResult(
                     run.audit(),
                     environment.operator().failures(),
@@ -96,12 +107,16 @@ final class Round {
         }
     }
 
-    private void strikeAll(ShopRun run, OutboxSource source, VerifyAlarms verify, RunLog log) {
+    private void strikeAll(ShopRun run, OutboxSource source, VerifyAlarms verify, WalletRepairs repairs, RunLog log)
+            throws IOException {
         long end = System.nanoTime() + limit.toNanos();
         for (int i = 0; i < steps.size() && System.nanoTime() - end < 0; i++) {
             Schedule.Step step = steps.get(i);
             if (i > 0 && i % FAULTS_OF_ONE_WAY == 0) {
                 run.faultPoints().separateEvents(i % (2 * FAULTS_OF_ONE_WAY) == 0);
+            }
+            if (i % FAULTS_BETWEEN_CORRECTIONS == 0) {
+                repairs.replaceBadAmounts();
             }
             run.keepFor(step.pause());
             log.tell("%3d/%d  %s".formatted(i + 1, steps.size(), step.fault().description()));

@@ -19,6 +19,8 @@ public enum Connector {
      * effect.
      */
     SINK_NAIVE("sink-naive", Topic.ORDERS.title()),
+    /** Writes {@link WalletTables}, in the order of each key. Only a fault run has it. */
+    SINK_WALLETS("sink-wallets", TopicWatch.WALLETS),
     /** Writes the index of products, with versions. */
     SINK_PRODUCTS("sink-products", Topic.PRODUCTS.title()),
     SINK_TABLES("sink-tables", TopicWatch.CHANGED_ORDERS),
@@ -37,7 +39,7 @@ public enum Connector {
 
     /** The connectors whose configurations are in connect-configs. */
     public static final Set<Connector> SHIPPED =
-            Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(SINK_EMAILS_WITHOUT_KEYS)));
+            Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(SINK_WALLETS, SINK_EMAILS_WITHOUT_KEYS)));
 
     /** The sinks of the demo. */
     public static final Set<Connector> SINKS = Collections.unmodifiableSet(EnumSet.of(
@@ -62,11 +64,12 @@ public enum Connector {
     }
 
     /**
-     * The sinks of a fault run, which read the events of the outboxes. The SMTP sink is one if Mailpit is available.
+     * The sinks of a fault run, which read the events of the outboxes and of the wallets. The SMTP sink is one if
+     * Mailpit is available.
      */
     public static List<Connector> eventSinks() {
         List<Connector> sinks = new ArrayList<>(
-                List.of(SINK_BUSINESS, SINK_PRODUCTS, SINK_NAIVE, SINK_EMAILS, SINK_EMAILS_WITHOUT_KEYS));
+                List.of(SINK_BUSINESS, SINK_WALLETS, SINK_PRODUCTS, SINK_NAIVE, SINK_EMAILS, SINK_EMAILS_WITHOUT_KEYS));
         if (Mailpit.isAvailable()) {
             sinks.add(SINK_SMTP);
         }

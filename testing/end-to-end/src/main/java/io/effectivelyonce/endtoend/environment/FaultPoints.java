@@ -32,7 +32,7 @@ public final class FaultPoints implements AutoCloseable {
     FaultPoints(Pipeline pipeline, Admin admin) throws SQLException, IOException {
         businessServer = pipeline.businessServer();
         business = pipeline.business();
-        business.run(MovementsTable.DDL, MovementsTable.TRIGGER);
+        business.run(MovementsTable.DDL, MovementsTable.TRIGGER, WalletTables.DDL);
         UnknownRequests.create(pipeline);
         index = new ProductIndex(pipeline.search());
         index.create();

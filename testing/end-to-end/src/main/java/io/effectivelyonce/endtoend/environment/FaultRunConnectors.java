@@ -31,6 +31,7 @@ final class FaultRunConnectors {
         all.put(Connector.SOURCE_OUTBOX, source(setup.shop(), Connector.SOURCE_OUTBOX));
         all.put(Connector.SOURCE_EMAIL_OUTBOX, emailOutbox());
         all.put(Connector.SINK_BUSINESS, business());
+        all.put(Connector.SINK_WALLETS, WalletTables.config(jdbc(Connector.SINK_BUSINESS)));
         all.put(Connector.SINK_NAIVE, naive());
         all.put(Connector.SINK_PRODUCTS, products());
         all.put(Connector.SINK_EMAILS, emails(pipeline.checkout().config(Connector.SINK_EMAILS)));

@@ -71,6 +71,7 @@ final class FaultRunServers {
         for (Topic topic : Topic.values()) {
             kafka.createTopic(topic.title(), Environment.PARTITIONS, LARGE_RECORDS);
         }
+        kafka.createTopic(TopicWatch.WALLETS, Environment.PARTITIONS);
         for (Connector sink : Connector.eventSinks()) {
             kafka.createTopic(sink.deadLetters(), 1, LARGE_RECORDS);
         }

@@ -24,7 +24,11 @@ public final class TopicWatch implements AutoCloseable {
     /** The topic with the changes of the rows of the shop's orders table. */
     public static final String CHANGED_ORDERS = "tables.public.orders";
 
-    private static final Pattern TOPICS = Pattern.compile("outbox\\.event\\..*|tables\\..*|dead-letters\\..*");
+    /** The topic with the events of a fault run's wallets. */
+    public static final String WALLETS = "wallets";
+
+    private static final Pattern TOPICS =
+            Pattern.compile("outbox\\.event\\..*|tables\\..*|dead-letters\\..*|" + WALLETS);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration LOOK = Duration.ofMillis(500);
     /**

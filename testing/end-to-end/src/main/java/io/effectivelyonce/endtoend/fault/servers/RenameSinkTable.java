@@ -15,7 +15,7 @@ import java.util.Random;
 public record RenameSinkTable(String table) implements Fault {
     private static final List<String> TABLES = List.of("processed_events", "processed_offsets", "invoices");
     private static final List<Connector> JDBC_SINKS =
-            List.of(Connector.SINK_BUSINESS, Connector.SINK_NAIVE, Connector.SINK_TABLES);
+            List.of(Connector.SINK_BUSINESS, Connector.SINK_WALLETS, Connector.SINK_NAIVE, Connector.SINK_TABLES);
     private static final String NO_SUCH_TABLE = "42P01";
     private static final String AWAY = "renamed_by_mistake";
 
