@@ -149,19 +149,24 @@ class StartPageIT {
         assertThat(typed("psql shop -At -c 'select * from payments'")).isEqualTo("order-1|42.50\n");
 
         repair(event.group(1).replace("8d90", "8d91").replace("order-1", "order-2"));
-        assertThat(typed("psql shop -At -c 'select * from payments order by 1'"))
-                .isEqualTo("order-1|42.50\norder-2|12.50\n");
+        assertThat(typed("psql shop -At -c 'select * from payments order by 1, 2'"))
+                .isEqualTo("order-1|42.50\norder-2|12.50\norder-2|42.50\n");
     }
 
-    /** Gives the README's sink a queue, sends this payment with an invalid amount, and types the README's repair. */
+    /**
+     * Gives the README's sink a queue, sends this payment with an invalid amount and then a valid one of the same key,
+     * and types the README's repair.
+     */
     private static void repair(String payment) throws IOException, InterruptedException {
         Map<String, String> queue = GoLivePipeline.sinkOptions("readme-payments");
         queue.putAll(GoLivePipeline.keyOrder());
         String options = new ObjectMapper().writeValueAsString(queue);
         typed("curl -f -X PATCH -H 'Content-Type: application/json' --data '" + options
                 + "' $CONNECT/connectors/payments/config");
-        typed("echo '" + payment.replace("42.50", "\"12,50\"")
-                + "' | kafka-console-producer.sh --bootstrap-server $KAFKA --topic readme-payments");
+        typed(
+                "printf 'order-2\\t%s\\n' '" + payment.replace("42.50", "\"12,50\"") + "' '"
+                        + payment.replace("8d91", "8d92")
+                        + "' | kafka-console-producer.sh --bootstrap-server $KAFKA --topic readme-payments --property parse.key=true");
         Files.writeString(folder.resolve("fixed.json"), payment.replace("42.50", "12.50"));
         new RawTopic(kafka, "readme-payments").awaitReadBy("payments");
 
