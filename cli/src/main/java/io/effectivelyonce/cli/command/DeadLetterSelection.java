@@ -48,6 +48,9 @@ final class DeadLetterSelection {
     /** The rows of the selected dead letters that have been assessed. */
     private final Set<HeldRecord> assessedRows = new HashSet<>();
 
+    /** Whether {@link #isUnnamedFollower} has found one. */
+    private boolean hasLeftOutFollower;
+
     boolean isGiven() {
         return all || !reason.isEmpty() || !search.isEmpty();
     }
@@ -126,7 +129,9 @@ final class DeadLetterSelection {
 
     /** A dismissal or a correction is meant for a follower only if --record or --id names it. */
     boolean isUnnamedFollower(RecordEvidence record, Sink sink) {
-        return record.isFollower() && !search.names(record.raw(), sink.records());
+        boolean isUnnamed = record.isFollower() && !search.names(record.raw(), sink.records());
+        hasLeftOutFollower |= isUnnamed;
+        return isUnnamed;
     }
 
     private boolean chooses(ConsumerRecord<byte[], byte[]> record, Sink sink) {
@@ -168,6 +173,10 @@ final class DeadLetterSelection {
      */
     int noneIsOpen(Predicate<RecordState> wanted, Report report) {
         report.table("found", ReplayPlan.states(states));
+        if (hasLeftOutFollower) {
+            report.message("Only followers are chosen, and only --record or --id dismisses or corrects a follower.");
+            return ExitCodes.ATTENTION;
+        }
         report.message("No such dead letter is open.");
         return ExitCodes.okIf((search.isEmpty() && reason.isEmpty())
                 || (!states.isEmpty() && states.keySet().stream().allMatch(wanted)));

@@ -60,10 +60,6 @@ final class DismissCommand extends AbstractRepairCommand {
         int followers = evidence.holds().without(held).readyAmong(keys).size();
         if (count == 0 && followers == 0) {
             heldKeys.resumeIfInterrupted();
-            if (!keys.isEmpty()) {
-                report.message("Only followers are chosen, and only --record or --id dismisses a follower.");
-                return ExitCodes.ATTENTION;
-            }
             return selection.noneIsOpen(this::isLeftByEarlierRun, report);
         }
         if (!execute.confirms(plan(count, followers, heldKeys), report)) {
@@ -89,7 +85,10 @@ final class DismissCommand extends AbstractRepairCommand {
         evidence = selection.readToChange(sink, report);
         deadLetters = new DeadLetterEvidence(evidence, sink.reader());
         queued = selection.matching(
-                deadLetters, each -> isDue(each) && each.hold().isEmpty() && !selection.isUnnamedFollower(each, sink));
+                deadLetters,
+                each -> isDue(each)
+                        && !selection.isUnnamedFollower(each, sink)
+                        && each.hold().isEmpty());
         List<RecordEvidence> named = withoutDeadLetter().toList();
         named.forEach(each -> selection.states.merge(each.state(), 1L, Long::sum));
         others = named.stream()
@@ -136,7 +135,7 @@ final class DismissCommand extends AbstractRepairCommand {
                     + " without applying or undoing anything");
         }
         if (followers > 0) {
-            parts.add("apply the " + followers + " held " + (followers == 1 ? "follower" : "followers")
+            parts.add("apply " + (followers == 1 ? "the follower" : "the " + followers + " followers")
                     + " from this machine");
         }
         if (!keys.isEmpty() || heldKeys.wasInterrupted()) {

@@ -92,7 +92,12 @@ public final class HeldRecordReader {
                 rows.stream().flatMap(row -> deadLettersOf(row).stream()).toList();
         DeadLetterPages.read(reader, queued)
                 .forEach(page -> add(page.stream().map(DeadLetter::original).toList(), found));
-        add(fromTopics(rows.stream().filter(row -> !found.containsKey(row)).toList()), found);
+        // The topic also has the timestamp that a queue with LogAppendTime has replaced.
+        List<HeldRecord> incomplete = rows.stream()
+                .filter(row -> !found.containsKey(row)
+                        || RecordPosition.isRestamped(found.get(row).raw()))
+                .toList();
+        add(fromTopics(incomplete), found);
         return rows.stream()
                 .map(row -> new Held(row, Optional.ofNullable(found.get(row))))
                 .toList();

@@ -8,7 +8,6 @@ import io.effectivelyonce.sink.inspect.HeldRecord;
 import io.effectivelyonce.sink.inspect.WriteSet.Scope;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +34,9 @@ public final class HeldWrites {
     private final Holds unwritten;
     private final Map<KeyInPartition, RecordPosition> lastApplied = new HashMap<>();
 
+    /** For each partition, an applied record of any key that follows a held one. A plan only mentions it. */
+    private final Map<TopicPartition, RecordPosition> appliedSince = new HashMap<>();
+
     /** @param written the rows that the repair is going to write, in their order */
     HeldWrites(SinkEvidence sink, Collection<HeldRecord> written) {
         this.sink = sink;
@@ -50,7 +52,12 @@ public final class HeldWrites {
         RecordContext context = record.context();
         context.scope = Scope.KEY;
         context.waitsFor = unwritten.of(row.key()).stream().findFirst().filter(first -> precedes(first, row));
-        context.later = Optional.ofNullable(lastApplied.get(new KeyInPartition(row.key(), row.partition())))
+        context.later = ifLater(lastApplied.get(new KeyInPartition(row.key(), row.partition())), row);
+        context.laterOfAnyKey = ifLater(appliedSince.get(row.topicPartition()), row);
+    }
+
+    private static Optional<LaterRecord> ifLater(RecordPosition appliedOrNull, HeldRecord row) {
+        return Optional.ofNullable(appliedOrNull)
                 .filter(position -> position.offset() > row.offset())
                 .map(position -> new LaterRecord(Optional.of(position), Order.LATER, /* unread= */ false));
     }
@@ -62,17 +69,27 @@ public final class HeldWrites {
     }
 
     private void search(Collection<HeldRecord> written) {
-        Set<HeldKey> keys = written.stream().map(HeldRecord::key).collect(Collectors.toSet());
         Map<TopicPartition, Long> firstHeld =
                 written.stream().collect(Collectors.toMap(HeldRecord::topicPartition, HeldRecord::offset, Math::min));
-        Map<KeyInPartition, Long> firstOfKey = written.stream()
-                .collect(Collectors.toMap(
-                        row -> new KeyInPartition(row.key(), row.partition()), HeldRecord::offset, Math::min));
         List<OffsetRange> all = sink.source().ranges(List.of());
         List<OffsetRange> following = all.stream()
                 .map(range -> range.notBefore(firstHeld.getOrDefault(range.partition(), range.until())))
                 .toList();
 
+        sink.source().readWhile(following, batch -> {
+            Optional<RecordEvidence> applied =
+                    sink.gather(batch).stream().filter(HeldWrites::isApplied).findFirst();
+            applied.ifPresent(each -> appliedSince.put(each.position().partition(), each.position()));
+            return applied.isEmpty();
+        });
+        findLaterEvents(written, all, following);
+    }
+
+    private void findLaterEvents(Collection<HeldRecord> written, List<OffsetRange> all, List<OffsetRange> following) {
+        Set<HeldKey> keys = written.stream().map(HeldRecord::key).collect(Collectors.toSet());
+        Map<KeyInPartition, Long> firstOfKey = written.stream()
+                .collect(Collectors.toMap(
+                        row -> new KeyInPartition(row.key(), row.partition()), HeldRecord::offset, Math::min));
         Map<String, Applied> byId = new HashMap<>();
         forEachApplied(following, keys, each -> {
             long first = firstOfKey.getOrDefault(inPartition(each), Long.MAX_VALUE);
@@ -84,8 +101,7 @@ public final class HeldWrites {
             return;
         }
         // Only now is it worth reading the whole topics, for the earlier records of those events.
-        Set<String> topics = new HashSet<>();
-        byId.values().forEach(each -> topics.add(each.key().topic()));
+        Set<String> topics = keys.stream().map(HeldKey::topic).collect(Collectors.toSet());
         forEachApplied(
                 all.stream()
                         .filter(range -> topics.contains(range.partition().topic()))
@@ -118,11 +134,15 @@ public final class HeldWrites {
                     .filter(raw -> source.heldKey(raw).filter(keys::contains).isPresent())
                     .toList());
             for (RecordEvidence each : ofKeys) {
-                if (each.isClaimed() && each.state() != RecordState.DISMISSED) {
+                if (isApplied(each)) {
                     HeldKey key = source.heldKey(each.raw()).orElseThrow();
                     action.accept(new Applied(each.id().orElseThrow(), key, each.position()));
                 }
             }
         });
+    }
+
+    private static boolean isApplied(RecordEvidence record) {
+        return record.isClaimed() && record.state() != RecordState.DISMISSED;
     }
 }

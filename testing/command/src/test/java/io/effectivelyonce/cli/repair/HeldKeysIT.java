@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.localstack.database.Database;
-import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -99,7 +98,9 @@ class HeldKeysIT extends AbstractWalletsIT {
         run("dead-letters list NAME").prints("The held keys");
         run("status NAME").exits(1).prints("held keys: 1, with 4 records", name + ":0:1, with 3 behind it");
         run("trace NAME --key ann").prints("records behind it: 3", "earlier dead letter of its key, " + name + ":0:1");
-        run("dead-letters redrive NAME --all --execute").exits(1).prints("0 of 4", "3 were not tried");
+        run("dead-letters redrive NAME --all --execute")
+                .exits(1)
+                .prints("no --out-of-order is needed", "0 of 4", "3 were not tried");
 
         String correct = "dead-letters redrive NAME --key ann --execute" + correction("ann", 2, 10);
         run(correct).exits(1).prints("2 of 4", "1 were not tried");
@@ -266,25 +267,22 @@ class HeldKeysIT extends AbstractWalletsIT {
         awaitCount("NAME where number = 3 and balance = 2", 2);
     }
 
+    /** The task has stopped at the limit, so the key's last event is certain to be unread during the repair. */
     @Test
     void resumesOnlyConnectorThatKilledRepairHasStopped() throws Exception {
+        set("holds.max.records=2");
         bookAll("ann", BAD, 1);
         deploy();
         awaitOffset(2);
-        // The task waits for this lock, so the next event is still on its way when the repair has written the others.
-        try (StepKiller killer = new StepKiller(stack);
-                Connection application = stack.database.connection()) {
-            application.setAutoCommit(false);
-            application.createStatement().execute("insert into " + name + " values ('bob', 1, 0, 0)");
-            book("bob", 1, 1);
-            book("ann", 3, 1).get();
+        book("ann", 3, 1).get();
+        awaitFailure();
 
+        try (StepKiller killer = new StepKiller(stack)) {
             List<String> steps = killer.finish("dead-letters dismiss " + name + " --key ann --execute", done -> {});
             assertThat(steps)
                     .containsExactly("PUT /connectors/" + name + "/stop", "PUT /connectors/" + name + "/resume");
-            application.rollback();
         }
-        awaitCount("NAME", 3);
+        awaitCount("NAME", 2);
         assertThat(balances("ann")).containsExactly("1", "2");
 
         connect().stop(name);
