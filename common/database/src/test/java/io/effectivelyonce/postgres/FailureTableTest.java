@@ -2,17 +2,13 @@ package io.effectivelyonce.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.database.CodesPage;
 import io.effectivelyonce.database.FailureCause;
-import java.io.IOException;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
-/** Tests each row of the table, and the page that shows it. {@code -Ddocs.write} rewrites the page. */
+/** Tests each row of the table of error codes. */
 class FailureTableTest {
     /**
      * The fields of the server's error have the protocol's names: R is the routine, n the constraint, q a function's
@@ -59,25 +55,5 @@ class FailureTableTest {
         PostgresErrorFields failure = PostgresErrorFields.of(
                 new PSQLException(new ServerErrorMessage("SERROR\0C" + state + "\0" + field + "\0\0")));
         assertThat(PostgresErrorCodes.causeOf(failure)).isEqualTo(cause);
-    }
-
-    @Test
-    void thePageShowsTheRows() throws IOException {
-        CodesPage.assertHasTable("| SQLSTATE |", rows());
-    }
-
-    private static String rows() {
-        return "| SQLSTATE | if | usually | cause |\n| --- | --- | --- | --- |\n"
-                + PostgresErrorCodes.ROWS.stream()
-                        .map(row -> CodesPage.line(
-                                row.states().isEmpty()
-                                        ? "any"
-                                        : row.states().stream()
-                                                .map(state -> state.length() == 2 ? "class " + state : state)
-                                                .collect(Collectors.joining(", ")),
-                                row.clue().text(),
-                                row.description(),
-                                CodesPage.text(row.cause())))
-                        .collect(Collectors.joining());
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The handling of a batch with one event for which a trigger raises a given SQLSTATE, for all classes and with a real
- * server. The same table is in docs/reference/sqlstates.md.
+ * server.
  */
 class SqlStatesIT {
     private static final List<String> OF_RECORDS = List.of(
