@@ -17,8 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** The metrics of the requests that a task sends. */
 public final class DeliveryMetrics {
-    private static final Metric REQUESTS =
-            Metric.of("requests-total", "Requests sent since the task started, including retries.");
+    private static final Metric REQUESTS = Metric.of("requests-total", "Requests sent, including retries.");
     private static final Metric REQUEST_MS_AVG = Metric.of(
             "request-ms-avg",
             "Average milliseconds from sending a request to the end of"
@@ -30,7 +29,7 @@ public final class DeliveryMetrics {
     private static final Metric IN_FLIGHT =
             Metric.of("requests-in-flight", "Requests in flight, at most max.in.flight.requests.");
     private static final Metric BYTES =
-            Metric.of("bytes-total", "Bytes of the bodies of all requests since the task started, including retries.");
+            Metric.of("bytes-total", "Bytes of the bodies of all requests, including retries.");
     private static final Metric RETRIES = Metric.by(
             "cause",
             "retries-total",

@@ -13,8 +13,7 @@ public final class BatchMetrics {
     /** The end of the description of a {@link WindowedStat}. */
     public static final String RECENTLY = " of the last half minute to minute.";
 
-    private static final Metric TOTAL =
-            Metric.of("batches-total", "Batches of records that the server has confirmed since the task started.");
+    private static final Metric TOTAL = Metric.of("batches-total", "Batches of records that the server has confirmed.");
     private static final Metric MS_AVG =
             Metric.of("batch-ms-avg", "Average milliseconds from sending a batch to its confirmation," + RECENTLY);
     private static final Metric MS_MAX =

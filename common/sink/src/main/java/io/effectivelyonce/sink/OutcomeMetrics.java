@@ -16,13 +16,12 @@ import java.util.concurrent.atomic.LongAdder;
  * an outcome.
  */
 public final class OutcomeMetrics {
-    private static final Metric RECORDS =
-            Metric.by("outcome", "records-total", "Records that ended in this outcome since the task started.");
+    private static final Metric RECORDS = Metric.by("outcome", "records-total", "Records that ended in this outcome.");
     private static final Metric DEAD_LETTERS = Metric.by(
             "reason",
             "dead-letters-total",
-            "Records that were rejected for this reason since the task started: a SQLSTATE or another code of the server,"
-                    + " or record if the record could not be read.");
+            "Records that were rejected for this reason: a SQLSTATE or another code of the server, or"
+                    + " record if the record could not be read.");
     private static final Metric OLDEST_PENDING = Metric.of(
             "oldest-pending-ms",
             "Milliseconds since the oldest record without an outcome was delivered; 0 if there is none.");

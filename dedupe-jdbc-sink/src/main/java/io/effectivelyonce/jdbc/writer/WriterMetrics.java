@@ -29,17 +29,14 @@ public final class WriterMetrics {
     private static final Metric RETRIES = Metric.by(
             "cause",
             "retries-total",
-            "Transactions that were rolled back and retried since the task started, by SQLSTATE; its first two characters are"
-                    + " the class. none if the server sent no SQLSTATE.");
+            "Transactions that were rolled back and retried, by SQLSTATE; none if the server sent no" + " SQLSTATE.");
     private static final Metric DEADLOCKS = Metric.of(
             "deadlocks-total",
-            "Transactions of this task that the database ended to resolve a deadlock (40P01, or 1213 on MySQL)."
-                    + " A deadlock that another session loses isn't counted. MySQL ends the smaller transaction,"
-                    + " which is usually the application's.");
+            "Transactions of this task that the database ended to resolve a deadlock (40P01, or 1213 on"
+                    + " MySQL). A deadlock that another session loses isn't counted.");
     private static final Metric GIVEN_WAY = Metric.of(
             "batches-given-way-total",
-            "Batches that were rolled back on PostgreSQL because another session had locked their rows. If that"
-                    + " recurs, the sink commits each event separately or writes smaller batches for a few seconds.");
+            "Batches that were rolled back on PostgreSQL because another session had locked their rows.");
     private static final Metric TIES = Metric.of(
             "version-ties-total",
             "Records with a new event id and the same version as their row. They count as duplicate, but may"

@@ -20,8 +20,7 @@ public final class BulkMetrics {
     private static final Metric BATCH_BYTES_AVG = Metric.of(
             "batch-bytes-avg", "Average bytes of a bulk request that the server accepted, as sent," + RECENTLY);
     private static final Metric BYTES = Metric.of(
-            "bytes-total",
-            "Bytes of all bulk requests since the task started, as sent: compressed if compression is on, and with retries.");
+            "bytes-total", "Bytes of all bulk requests, as sent: compressed if compression is on, and with retries.");
     private static final Metric IN_FLIGHT =
             Metric.of("batches-in-flight", "Bulk requests in flight, at most max.in.flight.requests.");
     private static final Metric SUPERSEDED = Metric.of(

@@ -52,11 +52,19 @@ class MetricsPageTest {
                                         LostRecordDetector.METRIC,
                                         InFlightLimit.METRIC))
                         .toList());
-        sections.put("dedupe-jdbc-sink", metrics("io.effectivelyonce.jdbc.writer.WriterMetrics"));
-        sections.put("es-versioned-sink", metrics("io.effectivelyonce.elasticsearch.bulk.BulkMetrics"));
+        List<Metric> jdbc = metrics("io.effectivelyonce.jdbc.writer.WriterMetrics");
+        List<Metric> elasticsearch = metrics("io.effectivelyonce.elasticsearch.bulk.BulkMetrics");
+        List<Metric> both = jdbc.stream().filter(elasticsearch::contains).toList();
+        sections.put("The JDBC and Elasticsearch sinks", both);
+        sections.put("dedupe-jdbc-sink", without(jdbc, both));
+        sections.put("es-versioned-sink", without(elasticsearch, both));
         sections.put("idempotent-http-sink", metrics("io.effectivelyonce.delivery.DeliveryMetrics"));
         sections.put("outbox-source", metrics("io.effectivelyonce.source.SourceMetrics"));
         return sections;
+    }
+
+    private static List<Metric> without(List<Metric> metrics, List<Metric> shared) {
+        return metrics.stream().filter(metric -> !shared.contains(metric)).toList();
     }
 
     /** Reads the definitions by reflection, because they aren't part of the sink's public API. */

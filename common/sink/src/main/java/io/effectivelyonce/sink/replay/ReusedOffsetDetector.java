@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class ReusedOffsetDetector {
     public static final Metric METRIC = Metric.of(
             "reused-offsets-total",
-            "Records since the task started that counted as duplicate or stale by their offset, but seem to be new events of a"
+            "Records that counted as duplicate or stale by their offset, but seem to be new events of a"
                     + " recreated or renamed topic.");
 
     private static final Logger LOG = LoggerFactory.getLogger(ReusedOffsetDetector.class);

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class TooOldRecordHandler {
     public static final Metric METRIC = Metric.of(
             "too-old-total",
-            "Records since the task started that lay before what the sink remembers, and were skipped, rejected or applied by"
+            "Records that lay before what the sink remembers, and were skipped, rejected or applied by"
                     + " behavior.on.too.old.");
 
     private static final Logger LOG = LoggerFactory.getLogger(TooOldRecordHandler.class);
