@@ -89,6 +89,7 @@ nav:
           - es-versioned-sink: reference/es-versioned-sink.md
           - idempotent-http-sink: reference/idempotent-http-sink.md
           - smtp-sink: reference/smtp-sink.md
+          - Shared options: reference/shared-options.md
       - Rules for rare cases:
           - reference/ids-and-versions.md
           - reference/outbox-rules.md

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.sink.config.OptionData;
 import io.effectivelyonce.sink.config.OptionPage;
+import io.effectivelyonce.sink.config.SharedOptionPage;
 import java.io.IOException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,11 @@ class SourceReferencePageTest {
             """.replace("CLASS", PollingOutboxSourceConnector.class.getName());
 
     private final ConfigDef options = new PollingOutboxSourceConnector().config();
+
+    @Test
+    void matchesPageOfSharedOptions() throws IOException {
+        assertThat(SharedOptionPage.misstated(options)).isEmpty();
+    }
 
     @Test
     void thePageMatchesTheDefinitions() throws IOException {

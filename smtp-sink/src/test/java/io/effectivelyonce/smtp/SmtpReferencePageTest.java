@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.sink.config.OptionData;
 import io.effectivelyonce.sink.config.OptionPage;
+import io.effectivelyonce.sink.config.SharedOptionPage;
 import io.effectivelyonce.smtp.config.SmtpSinkOptions;
 import java.io.IOException;
 import java.util.Map;
@@ -21,6 +22,11 @@ class SmtpReferencePageTest {
         """.replace("CLASS", SmtpSinkConnector.class.getName());
 
     private final ConfigDef options = SmtpSinkOptions.INSTANCE.definitions(Map.of("mail.attachments", "NAME"));
+
+    @Test
+    void matchesPageOfSharedOptions() throws IOException {
+        assertThat(SharedOptionPage.misstated(options)).isEmpty();
+    }
 
     @Test
     void pageMatchesDefinitions() throws IOException {

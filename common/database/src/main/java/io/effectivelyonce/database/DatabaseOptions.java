@@ -39,9 +39,9 @@ public final class DatabaseOptions {
                 ConfigDef.NO_DEFAULT_VALUE,
                 DriverSettingsValidator.URL_SPELLINGS,
                 Importance.HIGH,
-                "JDBC URL of the database, as in jdbc:postgresql://host:5432/database, postgres://host/database,"
-                        + " jdbc:mysql://host:3306/database or jdbc:mariadb://host:3306/database."
-                        + " It must not contain credentials, because the REST API shows it.");
+                "JDBC URL of the database, as in jdbc:postgresql://host:5432/database,"
+                        + " postgres://host/database, jdbc:mysql://host:3306/database or"
+                        + " jdbc:mariadb://host:3306/database. It must not contain credentials.");
         group.add(
                 USER,
                 ConfigDef.Type.STRING,

@@ -33,32 +33,31 @@ public final class BatchOptions {
                 5_000,
                 between(1, 100_000),
                 Importance.MEDIUM,
-                "The maximum number of events in one transaction. A batch grows"
-                        + " while the database is busy with the previous batch.");
+                "The maximum number of events in one transaction.");
         group.choice(
                 BATCH_ORDER,
                 BatchOrder.EVENT,
                 Importance.MEDIUM,
-                "The order in which the statements of a transaction run. event: all statements of an event run"
-                        + " before those of the next event, unless the database's catalog proves that another order has"
-                        + " the same result. statement: the first statement runs for all events, then the second"
-                        + " statement, and so on, each in the order of the events or sorted by its order.by. This order"
-                        + " needs fewer round trips, and it prevents deadlocks between tasks if every statement that"
-                        + " changes shared rows has an order.by. Use it only if no statement uses rows that another"
-                        + " statement writes for a different event, as when each statement writes to its own tables. The"
-                        + " value statement is ignored if events don't share a transaction, or if a statement reads"
-                        + " session state that another statement has set, as last_insert_id() and currval() do.");
+                "The order in which the statements of a transaction run. event: all statements of an event"
+                        + " run before those of the next event, unless the database's catalog proves that another"
+                        + " order has the same result. statement: the first statement runs for all events, then the"
+                        + " second statement, and so on, each in the order of the events or sorted by its order.by."
+                        + " Use statement only if no statement uses rows that another one writes for a different"
+                        + " event. It prevents deadlocks between tasks if every statement that changes shared rows"
+                        + " has an order.by. It is ignored if events don't share a transaction, or if statements pass"
+                        + " on session state, as with currval().");
         group.choice(
                 TransactionPerEvent.OPTION,
                 TransactionPerEvent.AUTO,
                 Importance.LOW,
-                "Whether each event gets a transaction of its own. auto: on PostgreSQL, events share a transaction only"
-                        + " if the statements and tables are simple enough to prove that sharing changes no result. Otherwise a"
-                        + " loop on the server commits each event separately and flushes many commits to disk at once, so other"
-                        + " connections can see an event a moment before it is durable. The log says which of the two the sink has"
-                        + " chosen, and why. always: each event gets a transaction and waits for its flush, which is many times"
-                        + " slower. never: events share a transaction even if a trigger or function could notice that. Such a batch"
-                        + " waits for locks instead of giving way, so it can deadlock with your application.");
+                "Whether each event gets a transaction of its own. auto: on PostgreSQL, events share a"
+                        + " transaction only if the statements and tables are simple enough to prove that sharing"
+                        + " changes no result. Otherwise a loop on the server commits each event separately and"
+                        + " flushes many commits to disk at once, so other connections can see an event a moment"
+                        + " before it is durable. The log names the choice. always: each event gets a transaction and"
+                        + " waits for its flush, which is many times slower. never: events share a transaction even"
+                        + " if a trigger or function could notice that. Such a batch waits for locks instead of"
+                        + " giving way, so it can deadlock with your application.");
         group.choice(
                 ON_LOCK,
                 List.of(GIVE_WAY, "wait"),
@@ -77,29 +76,26 @@ public final class BatchOptions {
                 "The number of connections on which a task writes at the same time. With more than one, the"
                         + " key of a record determines its connection: events with the same key keep their order, but"
                         + " events with different keys don't. So if events with different keys change the same rows,"
-                        + " the order of their statements must not matter, just as with several tasks. More writers"
-                        + " are faster if the database has idle processors while one connection is busy.");
+                        + " the order of their statements must not matter, just as with several tasks.");
         group.add(
                 LINGER,
                 ConfigDef.Type.LONG,
                 0L,
                 between(0, HOUR),
                 Importance.LOW,
-                "How long a batch that is not full waits for more records, in"
-                        + " milliseconds. During a backlog, batches fill up without this wait.");
+                "How long a batch that is not full waits for more records, in milliseconds.");
         group.add(
                 REFERENCE_WAIT,
                 ConfigDef.Type.LONG,
                 10_000L,
                 between(0, HOUR),
                 Importance.LOW,
-                "How long a record may wait for the change of another row, in milliseconds. A record waits if it"
-                        + " violates a foreign key or, when table mode updates a row, a second unique key; other"
-                        + " partitions continue meanwhile. The record is rejected when the sink has made no progress for"
-                        + " this time, and at the latest after 60 times this time. With 0 it is rejected immediately."
-                        + " Except for a copy of Debezium's rows with versions, and for deletes with versions,"
-                        + " only the backlog that the record's own task writes"
-                        + " restarts the wait. So use tasks.max=1 if the other row may be in another partition's backlog.");
+                "How long a record may wait for the change of another row, in milliseconds. A record waits"
+                        + " if it violates a foreign key or, when table mode updates a row, a second unique key;"
+                        + " other partitions continue meanwhile. The record is rejected when the sink has made no"
+                        + " progress for this time, and at the latest after 60 times this time. With 0 it is rejected"
+                        + " immediately. Use tasks.max=1 if the other row may be in another partition's backlog,"
+                        + " unless the sink copies Debezium's rows with versions.");
         group.add(
                 MAX_RETRIES,
                 ConfigDef.Type.INT,

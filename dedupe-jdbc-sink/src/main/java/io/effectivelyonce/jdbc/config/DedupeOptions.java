@@ -49,11 +49,10 @@ public final class DedupeOptions {
                 List.of("table", "none"),
                 Importance.MEDIUM,
                 "How events are deduplicated. table: the id of each event is inserted into the claims table"
-                        + " in the same transaction as the event's changes, so that the event is applied at most once."
-                        + " When a redelivered event follows a series of new events, the database may log a duplicate"
-                        + " key error for the claims table; that error is expected and harmless. none: events are not"
-                        + " claimed. Use none only for upserts with version.from, or for statements that can run twice"
-                        + " without harm.");
+                        + " in the same transaction as the event's changes, so that the event is applied at most"
+                        + " once. A duplicate key error for that table in the database's log is harmless. none:"
+                        + " events are not claimed. Use none only for upserts with version.from, or for statements"
+                        + " that can run twice without harm.");
         group.text(
                 CONSUMER,
                 Importance.HIGH,
@@ -69,11 +68,6 @@ public final class DedupeOptions {
                 Importance.MEDIUM,
                 "The name of the claims table, with or without a schema. With"
                         + " PostgreSQL, unquoted names are converted to lower case.");
-        group.enabledFlag(
-                CREATE,
-                Importance.LOW,
-                "Whether the sink creates the claims table if it is missing. The sink refuses to"
-                        + " replace a lost table with an empty one if its offsets table shows earlier writes"
-                        + " under this consumer name.");
+        group.enabledFlag(CREATE, Importance.LOW, "Whether the sink creates the claims table if it is missing.");
     }
 }

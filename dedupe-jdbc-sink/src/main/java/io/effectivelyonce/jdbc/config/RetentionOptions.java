@@ -36,12 +36,10 @@ public final class RetentionOptions {
                 Importance.MEDIUM,
                 "The selector of the event's time, such as value.occurredAt, or uuidv7 for the time in the"
                         + " event id. A string needs a UTC offset, as in 2026-11-30T10:00:00Z. An integer counts"
-                        + " milliseconds since 1970, unless its schema is one of Debezium's."
-                        + " A number from 10^9 to 10^11 with decimal places counts seconds, as Jackson writes them."
-                        + " The time must be the same"
-                        + " on every redelivery, so the selector timestamp is accepted only if event.id.from includes offset."
-                        + " This option is required for"
-                        + " dedupe.table.layout=daily and dedupe.retention.ms; otherwise it is used only for metrics.");
+                        + " milliseconds since 1970, unless its schema is one of Debezium's. A number from 10^9 to"
+                        + " 10^11 with decimal places counts seconds, as Jackson writes them. The time must be the"
+                        + " same on every redelivery, so the selector timestamp is accepted only if event.id.from"
+                        + " includes offset. Only the daily layout, the retention and metrics use it.");
         group.add(
                 KEEP,
                 ConfigDef.Type.LONG,

@@ -38,9 +38,8 @@ public final class StatementOptions {
                 "",
                 (ConfigDef.Validator) StatementOptions::validateNames,
                 Importance.HIGH,
-                "The names of the statements. All statements that match an event run for it, in this order. Each"
-                        + " statement has its SQL in statements.NAME.sql. A statement runs once for every record, unless"
-                        + " statements.NAME.when.in or statements.NAME.for.each is set. Without statements the sink uses table mode.");
+                "The names of the statements. All statements that match an event run for it, in this order."
+                        + " Without statements the sink uses table mode.");
         group.choice(
                 ON_UNMATCHED,
                 List.of("ignore", "reject", "fail"),
@@ -62,10 +61,9 @@ public final class StatementOptions {
                 NO_DEFAULT_VALUE,
                 (key, value) -> validateSql(key, value, syntax),
                 Importance.HIGH,
-                "One SQL statement with named parameters. :name is a field of the record value. Other parameters are :key,"
-                        + " :value, :topic, :partition, :offset, :timestamp, :header.NAME, :value.A.B, :item.A (with"
-                        + " for.each) and :event.id. Each value is converted to the type that the database reports for its"
-                        + " parameter.");
+                "One SQL statement with named parameters. :name is a field of the record value. Other"
+                        + " parameters are :key, :value, :topic, :partition, :offset, :timestamp, :header.NAME,"
+                        + " :value.A.B, :item.A (with for.each) and :event.id.");
         group.add(
                 whenFromOf(name),
                 ConfigDef.Type.STRING,
@@ -117,12 +115,12 @@ public final class StatementOptions {
                         SelectorRoot.OFFSET,
                         SelectorRoot.TIMESTAMP),
                 Importance.MEDIUM,
-                "One or more selectors, such as item.sku, that identify the rows that an execution of the statement"
-                        + " changes. Adjacent executions of this statement in a transaction are sorted by them (numbers by value,"
-                        + " also if they arrive as text for a numeric parameter with the same selector), so that"
-                        + " all tasks lock rows in the same order and don't deadlock. Executions"
-                        + " with equal values stay in event order. Use this option only if executions with different values don't"
-                        + " depend on each other. Executions of other statements in between keep their position, unless "
+                "One or more selectors, such as item.sku, that identify the rows that an execution of the"
+                        + " statement changes. Adjacent executions of this statement in a transaction are sorted by"
+                        + " them, so that all tasks lock rows in the same order and don't deadlock. Executions with"
+                        + " equal values stay in event order. Use this option only if executions with different"
+                        + " values don't depend on each other. Executions of other statements in between keep their"
+                        + " position, unless "
                         + BatchOptions.BATCH_ORDER
                         + " is statement.");
     }

@@ -112,11 +112,11 @@ public final class TableModeOptions {
                 "${topic}",
                 null,
                 Importance.MEDIUM,
-                "Name of the table, in which ${topic} is replaced with the topic. Dots separate schema and table, including dots"
-                        + " in the topic; quote the topic if it is a single name, as in app.\"${topic}\". If a topic has more"
-                        + " parts, such as Debezium's prefix.schema.table, only the last ones are used, as many as fit."
-                        + " On MySQL and MariaDB only the last one is, so a topic never chooses a database."
-                        + " ${topic.table} is always the topic's last part, so name a schema as in archive.${topic.table}.");
+                "Name of the table, in which ${topic} is replaced with the topic. Dots separate schema and"
+                        + " table, including dots in the topic; quote the topic if it is a single name, as in"
+                        + " app.\"${topic}\". Of a longer topic, such as Debezium's prefix.schema.table, the last"
+                        + " parts that fit are used, and on MySQL and MariaDB only the last one. ${topic.table} is"
+                        + " always the topic's last part, so name a schema as in archive.${topic.table}.");
         group.list(
                 FIELDS_WHITELIST,
                 Importance.MEDIUM,
@@ -131,9 +131,8 @@ public final class TableModeOptions {
         group.flag(
                 AUTO_CREATE,
                 Importance.MEDIUM,
-                "Whether a missing table is created from the schema of the first record. The"
-                        + " key columns are NOT NULL, and all other columns are nullable. The table is"
-                        + " created in a separate transaction, which is safe with many tasks.");
+                "Whether a missing table is created from the schema of the first record. All columns but"
+                        + " the key's are nullable.");
         group.flag(
                 AUTO_EVOLVE,
                 Importance.MEDIUM,
@@ -144,12 +143,12 @@ public final class TableModeOptions {
                 REPLICATION_ROLE,
                 List.of("origin", "replica"),
                 Importance.MEDIUM,
-                "Whether the tables' foreign keys and triggers act on the sink's writes. origin: they act as for any"
-                        + " client. replica: the tables are a copy, so their foreign keys, cascades and triggers don't act"
-                        + " again. If the role may not set PostgreSQL's session_replication_role, a change that violates a"
-                        + " foreign key waits for the row that it refers to instead, and tables with cascades are refused. If"
-                        + " the change of a row waits long for a unique value that another row still has, the outdated row is"
-                        + " deleted until its change can be written. MySQL and MariaDB only switch off foreign keys.");
+                "Whether the tables' foreign keys and triggers act on the sink's writes. origin: they act"
+                        + " as for any client. replica: the tables are a copy, so their foreign keys, cascades and"
+                        + " triggers don't act again. If the role may not set PostgreSQL's session_replication_role,"
+                        + " a change that violates a foreign key waits for the row that it refers to instead, and"
+                        + " tables with cascades are refused. An outdated row that blocks a unique value for long is"
+                        + " deleted until its own change arrives. MySQL and MariaDB only switch off foreign keys.");
         group.choice(
                 ON_MISSING_ROW,
                 List.of("reject", "fail", "ignore"),
@@ -234,9 +233,8 @@ public final class TableModeOptions {
         group.enabledFlag(
                 GUARD_CREATE,
                 Importance.LOW,
-                "Whether the sink creates the table that guard.table.name names, if that table is"
-                        + " needed and missing. The sink refuses to replace a lost table with an empty one if"
-                        + " its offsets table shows earlier writes under this consumer name.");
+                "Whether the sink creates the table that guard.table.name names, if that table is needed"
+                        + " and missing.");
         Truncates.define(group);
     }
 

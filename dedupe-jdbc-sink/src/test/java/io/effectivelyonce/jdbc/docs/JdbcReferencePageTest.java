@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.sink.config.OptionData;
 import io.effectivelyonce.sink.config.OptionPage;
+import io.effectivelyonce.sink.config.SharedOptionPage;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
@@ -20,11 +21,15 @@ class JdbcReferencePageTest {
             The guides to [statements](../guides/jdbc-statements.md) and [table mode](../guides/jdbc-tables.md) have complete configurations, and [the rules](jdbc-rules.md) cover rare cases.
             You can create [the sink's own tables](tables.md) in a migration.
 
-            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/production-checklist.md#dead-letter-queues), work as with any sink.
             To set a property NAME of the JDBC driver, use the option `connection.NAME`.
             """.replace("CLASS", DedupeJdbcSinkConnector.class.getName());
 
     private final ConfigDef options = JdbcSinkOptions.INSTANCE.definitions(Map.of("statements", "NAME"));
+
+    @Test
+    void matchesPageOfSharedOptions() throws IOException {
+        assertThat(SharedOptionPage.misstated(options)).isEmpty();
+    }
 
     @Test
     void thePageMatchesTheDefinitions() throws IOException {

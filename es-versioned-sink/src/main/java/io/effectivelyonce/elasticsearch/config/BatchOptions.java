@@ -44,29 +44,27 @@ public final class BatchOptions {
                         1L,
                         Range.between(0, 60_000),
                         Importance.LOW,
-                        "How long a bulk request that is not full waits for more records, in milliseconds. While other requests"
-                                + " are in flight it waits up to 25 ms longer, because a few large requests are less work for the server"
-                                + " than many small ones.")
+                        "How long a bulk request that is not full waits for more records, in milliseconds."
+                                + " While other requests are in flight, it waits up to 25 ms longer.")
                 .add(
                         IN_FLIGHT,
                         ConfigDef.Type.INT,
                         5,
                         Range.between(1, 1_000),
                         Importance.MEDIUM,
-                        "The maximum number of bulk requests that a task has in flight. More than one is safe because each write"
-                                + " is protected by its version, and operations on the same document are never in two requests at a time."
-                                + " Each request takes a thread.")
+                        "The maximum number of bulk requests that a task has in flight. A document is never"
+                                + " in two requests at a time.")
                 .add(
                         BUFFERED,
                         ConfigDef.Type.INT,
                         12_000,
                         Range.atLeast(1),
                         Importance.LOW,
-                        "How many records without an outcome a task holds before it pauses its partitions. The default is"
-                                + " enough for all requests in flight and the next request; a higher value isn't faster, and costs"
-                                + " time for garbage collection. The task also pauses when the estimated memory of these records"
-                                + " exceeds (2 * max.in.flight.requests + 1) * bulk.size.bytes. The value must be at least"
-                                + " batch.size * max.in.flight.requests, and the default is raised to that product if necessary.");
+                        "How many records without an outcome a task holds before it pauses its partitions."
+                                + " A value above the default isn't faster. The task also pauses when the estimated"
+                                + " memory of these records exceeds (2 * max.in.flight.requests + 1) *"
+                                + " bulk.size.bytes. The value must be at least batch.size * max.in.flight.requests,"
+                                + " and the default is raised to that product if necessary.");
     }
 
     private static void retries(OptionGroup group) {
@@ -76,11 +74,8 @@ public final class BatchOptions {
                 -1L,
                 Range.atLeast(-1),
                 Importance.LOW,
-                "How long records wait for an index that accepts no writes, in milliseconds; -1"
-                        + " waits forever. Such an index is blocked or closed, lacks a shard, or can't be"
-                        + " created. After this time the records are rejected, and errors.tolerance applies."
-                        + " The limit also holds if all indices are blocked, as when the cluster's disks are"
-                        + " full. When the waiting records fill half of max.buffered.records, their partitions"
-                        + " are paused.");
+                "How long records wait for an index that accepts no writes, in milliseconds; -1 waits"
+                        + " forever. Such an index is blocked or closed, lacks a shard, or can't be created. After"
+                        + " this time the records are rejected, even if the whole cluster is blocked by full disks.");
     }
 }

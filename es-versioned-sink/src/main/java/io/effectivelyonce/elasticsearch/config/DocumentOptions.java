@@ -82,14 +82,15 @@ public final class DocumentOptions {
                                 SelectorRoot.PARTITION,
                                 SelectorRoot.OFFSET),
                         Importance.HIGH,
-                        "The selector of the document id, such as key, key.id, header.aggregateId or value.sku. The"
-                                + " values of several selectors, as in key.tenant,key.id, are joined by '|' (a '|' or '\\'"
-                                + " inside a part is escaped with '\\', so that different parts never give the same id). If"
-                                + " the key is an object, as Debezium's is, its fields are joined in the same way, sorted by"
-                                + " name. Each part must be text, bytes, a number that isn't floating point, a boolean or a time (as"
-                                + " the number that the source sends, but Connect's Date in milliseconds), and the id must have 1 to 512 bytes in UTF-8; otherwise"
-                                + " the record is invalid. Decimals are written without trailing zeros, 16 bytes as a UUID,"
-                                + " and other bytes as hexadecimal digits. With write.method=create, this option has no default.")
+                        "The selector of the document id, such as key, key.id, header.aggregateId or"
+                                + " value.sku. The values of several selectors, as in key.tenant,key.id, are joined"
+                                + " by '|', and '\\' escapes both characters inside a part. If the key is an object,"
+                                + " as Debezium's is, its fields are joined in the same way, sorted by name. Each"
+                                + " part must be text, bytes, a number that isn't floating point, a boolean or a time"
+                                + " (as the number that the source sends, but Connect's Date in milliseconds), and"
+                                + " the id must have 1 to 512 bytes in UTF-8; otherwise the record is invalid."
+                                + " Decimals are written without trailing zeros, 16 bytes as a UUID, and other bytes"
+                                + " as hexadecimal digits. With write.method=create, this option has no default.")
                 .flag(
                         KEY_IGNORE,
                         Importance.LOW,
@@ -180,12 +181,13 @@ public final class DocumentOptions {
                                 SelectorRoot.TIMESTAMP,
                                 SelectorRoot.OFFSET),
                         Importance.HIGH,
-                        "The selector of the document's version: header.version, value.NAME, key.NAME, timestamp or offset."
-                                + " There is no default because a wrong version would silently keep documents from ever changing again,"
-                                + " or restore old states. A version is a whole number from 0 to 9223372036854775806 that increases"
-                                + " with every change of the document; numeric text is accepted; a Connect timestamp counts in"
-                                + " milliseconds. Use offset only for a topic whose number of partitions never changes and whose key is"
-                                + " the document id, and timestamp only if no two changes happen in the same millisecond.")
+                        "The selector of the document's version: header.version, value.NAME, key.NAME,"
+                                + " timestamp or offset. A wrong version silently freezes documents or restores old"
+                                + " states. A version is a whole number from 0 to 9223372036854775806 that increases"
+                                + " with every change of the document; numeric text is accepted; a Connect timestamp"
+                                + " counts in milliseconds. Use offset only for a topic whose number of partitions"
+                                + " never changes and whose key is the document id, and timestamp only if no two"
+                                + " changes happen in the same millisecond.")
                 .text(
                         VERSION_HEADER,
                         Importance.LOW,

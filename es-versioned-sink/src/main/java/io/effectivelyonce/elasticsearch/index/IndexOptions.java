@@ -75,10 +75,10 @@ public final class IndexOptions {
                         Range.atLeast(-1),
                         Importance.LOW,
                         "How long the server keeps the versions of deleted documents in created indices"
-                                + " (index.gc_deletes), in milliseconds. That stops a write which the server processes after"
-                                + " the sink has given it up. The server needs some memory for each document deleted within"
-                                + " that time. -1 leaves the server's default (60 s). A value in index.settings overrides this"
-                                + " option.")
+                                + " (index.gc_deletes), in milliseconds. That stops a write which the server"
+                                + " processes after the sink has given it up. Each such version takes some of the"
+                                + " server's memory. -1 leaves the server's default (60 s). A value in index.settings"
+                                + " overrides this option.")
                 .flag(
                         SCHEMA_IGNORE,
                         Importance.LOW,

@@ -6,6 +6,7 @@ import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
 import io.effectivelyonce.sink.config.OptionData;
 import io.effectivelyonce.sink.config.OptionPage;
+import io.effectivelyonce.sink.config.SharedOptionPage;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
@@ -20,10 +21,14 @@ class ElasticsearchReferencePageTest {
             [The guide](../guides/elasticsearch.md) has a complete configuration, and [the rules](elasticsearch-rules.md) cover rare cases.
             You can also [migrate a configuration of Confluent's or Aiven's sink](../guides/migrating.md#from-another-elasticsearch-sink).
 
-            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/production-checklist.md#dead-letter-queues), work as with any sink.
             """.replace("CLASS", VersionedElasticsearchSinkConnector.class.getName());
 
     private final ConfigDef options = ElasticsearchSinkOptions.INSTANCE.definitions(Map.of());
+
+    @Test
+    void matchesPageOfSharedOptions() throws IOException {
+        assertThat(SharedOptionPage.misstated(options)).isEmpty();
+    }
 
     @Test
     void thePageSaysWhatTheDefinitionsSay() throws IOException {

@@ -50,8 +50,8 @@ public final class IdempotencyOptions {
                         255,
                         Range.between(1, 4_096),
                         Importance.LOW,
-                        "The maximum length of a key that the receiver accepts. A longer key makes the record invalid, because two"
-                                + " truncated keys could be the same.")
+                        "The maximum length of a key that the receiver accepts. A longer key makes the"
+                                + " record invalid.")
                 .add(
                         DeliveryOptions.KEY_WINDOW,
                         ConfigDef.Type.LONG,

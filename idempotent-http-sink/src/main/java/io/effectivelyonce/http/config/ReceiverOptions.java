@@ -29,8 +29,8 @@ public final class ReceiverOptions {
                         0.0,
                         Range.atLeast(0),
                         Importance.MEDIUM,
-                        "The maximum number of requests that a task starts in a second, such as 2 or 0.5; 0 sets no limit. Not needed"
-                                + " for receivers that respond with 429, because the sink then pauses in any case.")
+                        "The maximum number of requests that a task starts in a second, such as 2 or 0.5; 0"
+                                + " sets no limit.")
                 .add(
                         CONNECT_TIMEOUT,
                         ConfigDef.Type.INT,
@@ -56,9 +56,9 @@ public final class ReceiverOptions {
                 .enabledFlag(
                         ServerCheck.ENABLED,
                         Importance.LOW,
-                        "Whether to connect to the receiver and the delivery table when the configuration is validated,"
-                                + " and to fetch a token if one is needed, for at most 30 seconds. No request is sent"
-                                + " to the receiver. Set it to false to create the connector before the receiver can be"
-                                + " reached; its tasks start without the receiver in any case.");
+                        "Whether to connect to the receiver and the delivery table when the configuration"
+                                + " is validated, and to fetch a token if one is needed, for at most 30 seconds. No"
+                                + " request is sent to the receiver. Set it to false to create the connector before"
+                                + " the receiver can be reached.");
     }
 }

@@ -33,9 +33,7 @@ public final class RequestOptions {
                         Importance.HIGH,
                         "The address of the requests, such as"
                                 + " https://api.example.com/orders/${key}/mails?locale=${value.locale}. Selectors are"
-                                + " allowed in the path and the query; their values are percent-encoded, so they can't"
-                                + " change another part of the address. Scheme, host and port are fixed. The address is"
-                                + " hidden like a password, because webhook addresses often contain a secret.")
+                                + " allowed in the path and the query, and their values are percent-encoded.")
                 .choice(
                         METHOD,
                         List.of("POST", "PUT", "PATCH", "DELETE"),
@@ -87,10 +85,7 @@ public final class RequestOptions {
                         Importance.LOW,
                         "How dates and times with a schema are written in JSON. iso: as text, as in 2026-11-30 and"
                                 + " 2026-11-30T10:00:00.000Z. numeric: as numbers.");
-        UnavailableValue.define(
-                group,
-                "A record that contains the placeholder is rejected, because the"
-                        + " receiver would mistake the placeholder for the value.");
+        UnavailableValue.define(group, "A record that contains the placeholder is rejected.");
         group.choice(
                 ON_NULL,
                 List.of("", "ignore", "log", "delete", "reject", "fail"),

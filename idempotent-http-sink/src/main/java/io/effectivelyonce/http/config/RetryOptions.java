@@ -35,14 +35,10 @@ public final class RetryOptions {
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
                         "The statuses after which the same request is sent again, as codes and ranges such"
-                                + " as 404,408,500-. While no other request succeeds, a request is also sent again"
-                                + " after a status that indicates an outage (401, 403, 407, 408, 429, and a gateway's"
-                                + " 502 to 504 and 520 to 530) or a wrong configuration (3xx, 402, 404, 405, 410, 426,"
-                                + " 501 and 505), even if that status is not listed. With any other status the record"
-                                + " is rejected after its third failure, unless the last five different records have"
-                                + " all failed. If the address contains a part of the record, 404, 405 and 410 reject"
-                                + " the record after its eighth failure, or at the latest after its twentieth if no"
-                                + " other request succeeds meanwhile.")
+                                + " as 404,408,500-. While no other request succeeds, a status that indicates an"
+                                + " outage or a wrong configuration, such as 401, is retried too. Other statuses"
+                                + " reject the record after a few attempts; see"
+                                + " docs/reference/http-rules.md#what-the-sink-does-at-each-http-status.")
                 .add(
                         DeliveryOptions.RULES,
                         ConfigDef.Type.STRING,
@@ -50,15 +46,15 @@ public final class RetryOptions {
                         ResponseRules.VALIDATOR,
                         Importance.MEDIUM,
                         "Rules for responses that the receiver uses in its own way, such as"
-                                + " reject:409:invalid_idempotent_request|success:404,410|retry:200:\"ok\":false. Each rule"
-                                + " has a meaning, statuses, and optionally text that the response contains; the first match"
-                                + " counts. success: the request was accepted, now or earlier. retry: the request was not"
-                                + " processed, and is sent again. reject: the record is invalid. wait: the receiver accepts no"
-                                + " request at the moment, so all records wait. delay: only the records with this key wait, as"
-                                + " for a rate limit of one channel. unknown: it is unknown whether the request was processed."
-                                + " Only the first 64 KiB of a response are searched. If its body breaks off or stalls, and"
-                                + " may have had the text of a rule, the request is unknown. It is simply sent again if"
-                                + " neither the status nor a rule for it can mean that it was processed.")
+                                + " reject:409:invalid_idempotent_request|success:404,410|retry:200:\"ok\":false."
+                                + " Each rule has a meaning, statuses, and optionally text that the response"
+                                + " contains; the first match counts. success: the request was accepted, now or"
+                                + " earlier. retry: the request was not processed, and is sent again. reject: the"
+                                + " record is invalid. wait: the receiver accepts no request at the moment, so all"
+                                + " records wait. delay: only the records with this key wait, as for a rate limit of"
+                                + " one channel. unknown: it is unknown whether the request was processed. Only the"
+                                + " first 64 KiB of a response are searched. If its body breaks off, and may have had"
+                                + " the text of a rule, the request can be unknown.")
                 .add(
                         DeliveryOptions.ERROR_LENGTH,
                         ConfigDef.Type.INT,

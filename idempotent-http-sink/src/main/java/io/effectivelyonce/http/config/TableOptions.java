@@ -23,10 +23,9 @@ public final class TableOptions {
                 DeliveryOptions.TABLE,
                 Importance.HIGH,
                 "The name of the delivery table in PostgreSQL, MySQL or MariaDB, with or without a schema;"
-                        + " empty for no table. The sink records each request there before it sends the request, and"
-                        + " records the result afterwards. A request that is recorded as sent is never sent again,"
-                        + " and after a crash the table shows which requests have an unknown outcome. The table is"
-                        + " recommended even with idempotency keys, because receivers forget those keys.");
+                        + " empty for no table. The sink records each request and its result there, and never repeats"
+                        + " one that is recorded as sent. The table is recommended even with idempotency keys,"
+                        + " because receivers forget those keys.");
         DeliveryOptions.defineDatabase(group);
         group.list(
                         DeliveryOptions.RESPONSE_FIELDS,

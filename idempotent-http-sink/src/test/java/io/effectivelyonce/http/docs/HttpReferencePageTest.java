@@ -6,6 +6,7 @@ import io.effectivelyonce.http.IdempotentHttpSinkConnector;
 import io.effectivelyonce.http.config.HttpSinkOptions;
 import io.effectivelyonce.sink.config.OptionData;
 import io.effectivelyonce.sink.config.OptionPage;
+import io.effectivelyonce.sink.config.SharedOptionPage;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
@@ -21,10 +22,15 @@ class HttpReferencePageTest {
             Options and messages call your service the receiver.
             You can also [migrate a configuration of Confluent's or Aiven's sink](../guides/migrating.md#from-another-http-sink).
 
-            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/production-checklist.md#dead-letter-queues), work as with any sink.
             """.replace("CLASS", IdempotentHttpSinkConnector.class.getName());
 
     private final ConfigDef options = HttpSinkOptions.INSTANCE.definitions(Map.of());
+
+    @Test
+    void matchesPageOfSharedOptions() throws IOException {
+        SharedOptionPage page = new SharedOptionPage(options);
+        assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
+    }
 
     @Test
     void thePageSaysWhatTheDefinitionsSay() throws IOException {

@@ -165,12 +165,12 @@ public final class OutboxOptions {
         group.flag(
                         EXPAND,
                         Importance.MEDIUM,
-                        "Whether a payload that is a JSON object or array as text is expanded to a value with an"
-                                + " inferred schema. It stays text if an array mixes types, a number is out of range of"
-                                + " INT64 and FLOAT64, a name occurs twice, it is nested deeper than 200 levels, or it"
-                                + " is not valid JSON. Each object in an array gets the fields of all the others; the"
-                                + " row is invalid if that adds more than two million fields. A number with a fraction"
-                                + " becomes a FLOAT64, and the row is invalid if that would round it, beyond about 16 digits.")
+                        "Whether a payload that is a JSON object or array as text is expanded to a value"
+                                + " with an inferred schema. It stays text if it is invalid JSON or fits no schema,"
+                                + " as when an array mixes types or a name occurs twice. Each object in an array gets"
+                                + " the fields of all the others; the row is invalid if that adds more than two"
+                                + " million fields. A number with a fraction becomes a FLOAT64, and the row is"
+                                + " invalid if that would round it, beyond about 16 digits.")
                 .choice(
                         EXPANSION_FORM,
                         JsonExpansion.Form.SCHEMA,

@@ -52,7 +52,7 @@ public enum Risk {
                 "",
                 new Names(risks.stream().map(Risk::word).toList()),
                 Importance.LOW,
-                "The risks that you accept, separated by commas. A refusal names the risk that would lift it."
+                "The risks that you accept, as a refusal names them."
                         + risks.stream()
                                 .map(risk -> " With " + risk.word() + ", " + risk.meaning + ".")
                                 .collect(Collectors.joining()));

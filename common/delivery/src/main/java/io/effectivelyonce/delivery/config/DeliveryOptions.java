@@ -75,8 +75,9 @@ public final class DeliveryOptions {
                         "",
                         DriverSettingsValidator.URL_SPELLINGS,
                         Importance.HIGH,
-                        "The JDBC URL of the delivery table's database, as in jdbc:postgresql://host:5432/database or"
-                                + " jdbc:mysql://host:3306/database. Credentials in it are refused, because the REST API shows it.")
+                        "The JDBC URL of the delivery table's database, as in"
+                                + " jdbc:postgresql://host:5432/database or jdbc:mysql://host:3306/database. It must"
+                                + " not contain credentials.")
                 .text(USER, Importance.HIGH, "The role for the connection to the delivery table's database.")
                 .password(PASSWORD, Importance.HIGH, "The password of the role. Use a config provider for it.")
                 .add(
@@ -126,12 +127,12 @@ public final class DeliveryOptions {
                 -1,
                 (ConfigDef.Validator) DeliveryOptions::requireAttempt,
                 Importance.MEDIUM,
-                "How often a record is tried before it is rejected; -1 sets no limit. With 4 and retry.backoff.ms=1000, the"
-                        + " pauses are 1, 2 and 4 seconds. Attempts during an outage count too, so a long outage rejects every"
-                        + " record that arrives meanwhile. Throttling doesn't count: a rate limit, a quota, a requested pause, or a"
-                        + " rule with wait or delay. With a limit, only throttling makes all records wait."
-                        + " The count begins again when the task restarts. An attempt with an"
-                        + " unknown result is repeated only if behavior.on.unknown allows that.");
+                "How often a record is tried before it is rejected; -1 sets no limit. Attempts during an"
+                        + " outage count too, so a long outage rejects every record that arrives meanwhile."
+                        + " Throttling doesn't count: a rate limit, a quota, a requested pause, or a rule with wait"
+                        + " or delay. With a limit, only throttling makes all records wait. The count begins again"
+                        + " when the task restarts. An attempt with an unknown result is repeated only if"
+                        + " behavior.on.unknown allows that.");
     }
 
     private static void requireAttempt(String key, Object value) {

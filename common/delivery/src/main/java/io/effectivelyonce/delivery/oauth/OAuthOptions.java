@@ -42,9 +42,8 @@ public final class OAuthOptions {
                 .flag(
                         RAW,
                         Importance.LOW,
-                        "Whether basic authentication uses the id and secret unchanged. The standard requires them to"
-                                + " be form-encoded, which only changes characters other than letters, digits and *-._;"
-                                + " some token servers don't expect that.")
+                        "Whether basic authentication uses the id and secret unchanged. By default they are"
+                                + " form-encoded, which some token servers don't expect.")
                 .password(
                         FIELDS,
                         Importance.LOW,

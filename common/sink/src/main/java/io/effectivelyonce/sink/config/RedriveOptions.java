@@ -14,10 +14,9 @@ public final class RedriveOptions {
         group.flag(
                 REDRIVE,
                 Importance.LOW,
-                "Whether the connector's topics are dead letter queues that it re-drives. Each dead"
-                        + " letter is then written with its original topic, partition and offset, which are"
-                        + " read from the headers __connect.errors.topic, .partition and .offset. Connect adds"
-                        + " these headers if errors.deadletterqueue.context.headers.enable is true.");
+                "Whether the connector's topics are dead letter queues that it re-drives. Each dead letter"
+                        + " is then written with its original topic, partition and offset, from the headers of"
+                        + " errors.deadletterqueue.context.headers.enable.");
     }
 
     /** Returns whether a task's configuration enables the option. */

@@ -31,10 +31,10 @@ public final class EventFilter<E> implements RecordConverter<E> {
         group.list(
                         IN,
                         Importance.MEDIUM,
-                        "The types of event that the sink handles, such as OrderPlaced,OrderPaid; empty for all. Other"
-                                + " records are counted as filtered, and each of their types is logged once. A"
-                                + " tombstone without a type is always handled, and any other record without one is invalid. Put"
-                                + " backticks around a type that contains a comma.")
+                        "The types of event that the sink handles, such as OrderPlaced,OrderPaid; empty for"
+                                + " all. Other records are counted as filtered. A tombstone without a type is always"
+                                + " handled, and any other record without one is invalid. Put backticks around a type"
+                                + " that contains a comma.")
                 .add(
                         FROM,
                         ConfigDef.Type.STRING,

@@ -17,7 +17,7 @@ abstract class OptionFile {
     private final String extension;
     private final String text;
 
-    /** {@code plugin} is the name of the file and of the module. */
+    /** {@code plugin} is the name of the file. */
     OptionFile(String plugin, String extension, String text) {
         this.plugin = plugin;
         this.extension = extension;
@@ -31,7 +31,7 @@ abstract class OptionFile {
 
     /** The text of the committed file; {@code -Ddocs.write} writes the file first. */
     public final String written() throws IOException {
-        Path file = Path.of(System.getProperty("project.root"), "docs", "reference", plugin + extension);
+        Path file = file(plugin + extension);
         if (System.getProperty("docs.write") != null) {
             Files.createDirectories(file.getParent());
             Files.writeString(file, text);
@@ -41,8 +41,11 @@ abstract class OptionFile {
 
     /** What to do if the two differ. */
     public final String remedy() {
-        return "write it with mvn -pl " + plugin + " -am -Dtest=*ReferencePageTest"
-                + " -Dsurefire.failIfNoSpecifiedTests=false -Ddocs.write test";
+        return "write it with ./mvnw -Dtest='*ReferencePageTest' -Ddocs.write test";
+    }
+
+    static Path file(String name) {
+        return Path.of(System.getProperty("project.root"), "docs", "reference", name);
     }
 
     /** The options group by group, as a form shows them. */

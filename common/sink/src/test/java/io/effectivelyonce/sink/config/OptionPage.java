@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink.config;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,7 +12,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import org.apache.kafka.common.config.types.Password;
 
-/** The reference page with the options of a plugin. */
+/** The reference page with the options of a plugin. It only links to those of {@link SharedOptionPage}. */
 public final class OptionPage extends OptionFile {
     /**
      * @param plugin the name of the page and of the module
@@ -25,24 +26,33 @@ public final class OptionPage extends OptionFile {
         StringBuilder page = new StringBuilder(introduction);
         page.append("[%1$s.json](%1$s.json) lists the options in machine-readable form.\n".formatted(plugin));
         page.append(mainOptions(options));
-        String group = "";
-        for (ConfigKey key : inOrder(options)) {
-            if (!key.group.equals(group)) {
-                group = key.group;
-                page.append("\n## ").append(group).append("\n");
+        Map<String, List<ConfigKey>> groups = inOrder(options).stream()
+                .collect(Collectors.groupingBy(key -> key.group, LinkedHashMap::new, Collectors.toList()));
+        groups.forEach((group, keys) -> {
+            page.append("\n## ").append(group).append("\n");
+            List<String> shared = keys.stream()
+                    .filter(SharedOptionPage::has)
+                    .map(OptionPage::link)
+                    .toList();
+            if (!shared.isEmpty()) {
+                page.append("\nShared options: ")
+                        .append(String.join(", ", shared))
+                        .append(".\n");
             }
-            page.append("\n### `").append(key.name).append("`\n\n");
-            page.append(String.join(", ", facts(key))).append("\n\n");
-            page.append(description(key)).append("\n");
-        }
+            keys.stream().filter(key -> !SharedOptionPage.has(key)).forEach(key -> page.append(entry(key)));
+        });
         return page.toString();
+    }
+
+    static String entry(ConfigKey key) {
+        return "\n### `%s`\n\n%s\n\n%s\n".formatted(key.name, String.join(", ", facts(key)), description(key));
     }
 
     /** Links to the options of high importance. */
     private static String mainOptions(ConfigDef options) {
         return inOrder(options).stream()
                 .filter(key -> key.importance == ConfigDef.Importance.HIGH)
-                .map(key -> link("`" + key.name + "`"))
+                .map(OptionPage::link)
                 .collect(Collectors.joining(", ", "\nThe main options are ", ".\n"));
     }
 
@@ -58,12 +68,14 @@ public final class OptionPage extends OptionFile {
         return text.replaceFirst("(\n`.*?\\.) (.*)$", "$1\n\n$2").strip();
     }
 
-    /** A link to a heading, with the anchor that GitHub and the site generate. */
-    private static String link(String heading) {
-        String anchor = heading.toLowerCase(Locale.ROOT)
+    /** A link to an option's heading, with the anchor that GitHub and the site generate. */
+    private static String link(ConfigKey key) {
+        String page = SharedOptionPage.has(key) ? SharedOptionPage.NAME + ".md" : "";
+        String anchor = SharedOptionPage.heading(key)
+                .toLowerCase(Locale.ROOT)
                 .replaceAll("[^\\p{L}\\p{N}_ -]", "")
                 .replace(' ', '-');
-        return "[" + heading + "](#" + anchor + ")";
+        return "[`" + key.name + "`](" + page + "#" + anchor + ")";
     }
 
     /** The type, the default and the range of an option, and its choices unless the description lists them all. */
