@@ -50,7 +50,7 @@ class PlantedFaultsTest {
             a question that counts as an attempt   # 145 # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.rememberRequestSent();
             a PUT in doubt that is sent again      # 13  # RetryPolicy      # !hasTable && delivery.request().isIdempotent()       # delivery.request().isIdempotent()
             records of one key side by side        # 0   # DeliveryQueue    # if (waiting == null) {                               # if (waiting == null || waiting == noneWaiting) {
-            a late claim that ignores its answer   # 119 # LateClaimStore     # state.isConfirmed() && answer instanceof ClaimResponse.Given) # true)
+            a late claim that ignores its answer   # 119 # LateClaimStore   # granted.state == State.CONFIRMED && answer instanceof ClaimResponse.Given) # true)
             """;
         return table.lines()
                 .map(line -> Arguments.of((Object[]) line.split(" +# +", -1)))

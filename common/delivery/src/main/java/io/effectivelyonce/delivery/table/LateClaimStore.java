@@ -11,26 +11,38 @@ import java.util.function.Consumer;
 /**
  * The store of a sink whose receiver does nothing until the last step of an attempt, as a mail server waits for the
  * final dot. {@link #claim} only reads the table, and {@link #confirm} writes the attempt just before that step. So a
- * crash leaves in doubt only the attempts that have got that far, which means that it is unknown whether they were
- * processed. Used only by the delivery thread.
+ * crash leaves in doubt only the attempts that have got that far. Used only by the delivery thread.
  *
- * <p>An attempt takes these steps:
+ * <p>An attempt that {@link #claim} has granted goes through these states, until {@link #storeResult} ends it in any of
+ * them:
  *
- * <ol>
- *   <li>{@link #claim} reads the event's row. The answer {@link ClaimResponse.Given} grants the attempt, and has a
- *       {@code doubt} if an earlier attempt may have been processed. Any other answer means that nothing is sent.
- *   <li>{@link #confirm} writes the attempt with {@code table.claim}, or renews its lease if it is called again. Its
- *       callback gets whether the last step may follow. An attempt that fails earlier leaves this step out.
- *   <li>{@link #storeResult} stores {@code SENT}, {@code NOT_DONE} (not processed, and to be sent again),
- *       {@code REJECTED} or {@code UNKNOWN} (in doubt). Its callback gets false if the result doesn't count, because
- *       the row has changed meanwhile.
- * </ol>
+ * <pre>
+ * READ --confirm--> WRITING --answer--> CONFIRMED --confirm--> RENEWING --answer--> CONFIRMED
+ *                           --answer--> REFUSED
+ * </pre>
  *
- * <p>A result for {@code attempt.notSent()} tells the table not to count the attempt as a request.
+ * <p>Each of the three events has one switch over the states: {@link #confirm}, {@link #onWritten} and {@link #store}.
+ * A result for {@code attempt.notSent()} tells the table not to count the attempt as a request.
  */
 public final class LateClaimStore implements RequestStore {
-    /** An attempt that was granted by reading the table, and has no result yet. */
+    private enum State {
+        /** The row was only read, so the table knows nothing of the attempt. */
+        READ,
+        /** The first write of the attempt is under way. */
+        WRITING,
+        /** The attempt is written, and its last step may follow. */
+        CONFIRMED,
+        /** A further write, which renews the lease of a confirmed attempt, is under way. */
+        RENEWING,
+        /** The first write has failed, or has found that the row changed after it was read. */
+        REFUSED
+    }
+
+    private record Result(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
+
+    /** An attempt that was granted by reading the table, and whose result isn't on its way to the table yet. */
     private static final class Unfinished {
+        State state = State.READ;
 
         /** The answer that reading the table has given. */
         final ClaimResponse.Given read;
@@ -38,27 +50,25 @@ public final class LateClaimStore implements RequestStore {
         /** The table's answer to the first write of the attempt; null before that. */
         ClaimResponse written;
 
-        /**
-         * Whether a write of the attempt is under way. A result other than {@code SENT} must wait for that write, which
-         * would otherwise set the row back to {@code SENDING}.
-         */
-        boolean writing;
-
-        /** Stores a result that has arrived during that write. */
-        Runnable afterWrite = () -> {};
+        /** A result that waits for the write that is under way; null if there is none. */
+        Result waiting;
 
         Unfinished(ClaimResponse.Given read) {
             this.read = read;
         }
 
         /**
-         * Whether the attempt was written, and no other task has claimed the event since the row was read. Every
-         * attempt of another task raises the number.
+         * Whether a write has granted the attempt, and no other task has claimed the event since the row was read.
+         * Every attempt of another task raises the number.
          */
-        boolean isConfirmed() {
-            return written instanceof ClaimResponse.Given given
+        boolean isConfirmedBy(ClaimResponse answer) {
+            return answer instanceof ClaimResponse.Given given
                     && given.attemptNumber() == read.attemptNumber()
                     && given.doubt().isPresent() == read.doubt().isPresent();
+        }
+
+        IllegalStateException unexpected(String event) {
+            return new IllegalStateException("an attempt can't get " + event + " in the state " + state);
         }
     }
 
@@ -87,48 +97,74 @@ public final class LateClaimStore implements RequestStore {
     }
 
     @Override
-    public void confirm(Attempt attempt, Consumer<Boolean> then) {
-        Unfinished state = unfinished.get(attempt.id());
-        if (state == null || state.writing) {
-            then.accept(false);
-            return;
-        }
-        state.writing = true;
-        table.claim(attempt, answer -> {
-            state.writing = false;
-            if (state.written == null) {
-                state.written = answer;
-            }
-            if (answer instanceof ClaimResponse.Unwritable) {
-                unwritable.put(attempt.request(), answer);
-            }
-            then.accept(state.isConfirmed() && answer instanceof ClaimResponse.Given);
-            state.afterWrite.run();
-        });
-        table.flush();
-    }
-
-    @Override
     public void lookUp(Attempt attempt, Consumer<ClaimResponse> then) {
         table.lookUp(attempt, then);
     }
 
     @Override
-    public void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
-        Unfinished state = unfinished.remove(attempt.id());
-        Runnable storeNow = () -> {
-            if (state.written == null) {
-                storeUnclaimed(attempt, state, status, then);
-            } else if (state.isConfirmed()) {
-                table.storeResult(attempt, status, response, then);
-            } else {
-                withdraw(attempt, state.written, then);
+    public void confirm(Attempt attempt, Consumer<Boolean> then) {
+        Unfinished granted = unfinished.get(attempt.id());
+        if (granted == null) {
+            then.accept(false); // a timer asks for renewals, so one can arrive after the result
+            return;
+        }
+        switch (granted.state) {
+            case READ -> write(attempt, granted, State.WRITING, then);
+            case CONFIRMED -> write(attempt, granted, State.RENEWING, then);
+            case WRITING, RENEWING -> then.accept(false);
+            case REFUSED -> throw granted.unexpected("a renewal");
+        }
+    }
+
+    private void write(Attempt attempt, Unfinished granted, State meanwhile, Consumer<Boolean> then) {
+        granted.state = meanwhile;
+        table.claim(attempt, answer -> onWritten(attempt, granted, answer, then));
+        table.flush();
+    }
+
+    private void onWritten(Attempt attempt, Unfinished granted, ClaimResponse answer, Consumer<Boolean> then) {
+        switch (granted.state) {
+            case WRITING -> {
+                granted.written = answer;
+                granted.state = granted.isConfirmedBy(answer) ? State.CONFIRMED : State.REFUSED;
             }
-        };
-        if (state.writing && status != RequestStatus.SENT) {
-            state.afterWrite = storeNow;
-        } else {
-            storeNow.run();
+            // The last step may have been taken, so the result must be stored even if the renewal has failed.
+            case RENEWING -> granted.state = State.CONFIRMED;
+            case READ, CONFIRMED, REFUSED -> throw granted.unexpected("the answer to a write");
+        }
+        if (answer instanceof ClaimResponse.Unwritable) {
+            unwritable.put(attempt.request(), answer);
+        }
+        then.accept(granted.state == State.CONFIRMED && answer instanceof ClaimResponse.Given);
+        if (granted.waiting != null) {
+            store(granted, granted.waiting);
+        }
+    }
+
+    @Override
+    public void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+        Unfinished granted = unfinished.remove(attempt.id());
+        if (granted == null) {
+            throw new IllegalStateException("an attempt can't get a result if it wasn't granted, or has one already");
+        }
+        store(granted, new Result(attempt, status, response, then));
+    }
+
+    private void store(Unfinished granted, Result result) {
+        switch (granted.state) {
+            case READ -> storeUnclaimed(result.attempt(), granted, result.status(), result.then());
+            case CONFIRMED -> table.storeResult(result.attempt(), result.status(), result.response(), result.then());
+            case REFUSED -> withdraw(result.attempt(), granted.written, result.then());
+            case WRITING, RENEWING -> {
+                if (result.status() != RequestStatus.SENT) {
+                    // Otherwise the write that is under way would set the row back to SENDING.
+                    granted.waiting = result;
+                } else if (granted.state == State.RENEWING) {
+                    table.storeResult(result.attempt(), result.status(), result.response(), result.then());
+                } else {
+                    throw granted.unexpected("the result SENT");
+                }
+            }
         }
     }
 
@@ -137,10 +173,10 @@ public final class LateClaimStore implements RequestStore {
      * result is {@code UNKNOWN}, and otherwise stays as it is. Any other row gets the result, except that
      * {@code NOT_DONE} needs no write.
      */
-    private void storeUnclaimed(Attempt attempt, Unfinished state, RequestStatus status, Consumer<Boolean> then) {
-        boolean wasInDoubt = state.read.doubt().isPresent();
+    private void storeUnclaimed(Attempt attempt, Unfinished granted, RequestStatus status, Consumer<Boolean> then) {
+        boolean wasInDoubt = granted.read.doubt().isPresent();
         if (wasInDoubt && status == RequestStatus.UNKNOWN) {
-            takeOverDoubt(attempt, state, then);
+            takeOverDoubt(attempt, granted, then);
         } else if (wasInDoubt || status == RequestStatus.NOT_DONE) {
             then.accept(true);
         } else {
@@ -153,10 +189,9 @@ public final class LateClaimStore implements RequestStore {
      * may be alive, and could otherwise still store {@code NOT_DONE}. A request that this task has skipped would then
      * be missing from the list of unknown ones.
      */
-    private void takeOverDoubt(Attempt attempt, Unfinished state, Consumer<Boolean> then) {
+    private void takeOverDoubt(Attempt attempt, Unfinished granted, Consumer<Boolean> then) {
         table.claim(attempt, answer -> {
-            state.written = answer;
-            if (state.isConfirmed()) {
+            if (granted.isConfirmedBy(answer)) {
                 table.storeResult(attempt.notSent(), RequestStatus.UNKNOWN, Optional.empty(), then);
             } else {
                 withdraw(attempt, answer, then);
