@@ -179,7 +179,7 @@ public final class OperationQueue {
     public synchronized List<QueuedOperation> stillNeeded(List<QueuedOperation> toRetry) {
         int readyBefore = documents.ready();
         List<QueuedOperation> needed =
-                toRetry.stream().filter(documents::staysInFlight).toList();
+                toRetry.stream().filter(documents::keepInFlightOrPutBack).toList();
         notifyIfMoreReady(readyBefore);
         return needed;
     }

@@ -1,9 +1,6 @@
 package io.effectivelyonce.elasticsearch.queue;
 
-import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.document.DocumentKey;
-import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.WriteResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,7 +10,8 @@ import java.util.function.Predicate;
 /**
  * The operations on one document that have no result yet: at most one is in flight, the others wait. Only the newest of
  * those is sent, and completing it also completes the older ones. They are kept until then because the newest may be
- * invalid, and then the next newest is sent.
+ * invalid, and then the next newest is sent. This class only keeps and orders them; {@link PendingDocuments} moves
+ * them.
  */
 final class PendingDocument {
     private final DocumentKey key;
@@ -33,6 +31,7 @@ final class PendingDocument {
      */
     private final List<QueuedOperation> waiting = new ArrayList<>(1);
 
+    /** Null if no operation is in flight. */
     private QueuedOperation inFlight;
 
     /** Whether any waiting operation was sent without getting a response. Avoids the search for one in most cases. */
@@ -108,6 +107,10 @@ final class PendingDocument {
         inFlight = operation;
     }
 
+    boolean hasInFlight(QueuedOperation operation) {
+        return inFlight == operation;
+    }
+
     void clearInFlight() {
         inFlight = null;
     }
@@ -124,28 +127,14 @@ final class PendingDocument {
         waiting.removeIf(which);
     }
 
-    /**
-     * Removes the operations that need not be sent after this one was completed, and adds their results to
-     * {@code results}.
-     */
-    void completeOlder(QueuedOperation completed, Outcome outcome, List<WriteResult<BulkOperation>> results) {
+    /** Removes and returns the waiting operations that need not be sent after this one was completed. */
+    List<QueuedOperation> removeSupersededBy(QueuedOperation completed) {
         int older = 0;
         while (older < waiting.size() && precedence.supersedes(completed, waiting.get(older))) {
-            QueuedOperation other = waiting.get(older++);
-            results.add(new WriteResult.Done<>(other.record(), outcomeOfOlder(completed, outcome, other)));
+            older++;
         }
+        List<QueuedOperation> superseded = List.copyOf(waiting.subList(0, older));
         waiting.subList(0, older).clear();
-    }
-
-    /**
-     * The outcome as if the operations had been sent one by one: an earlier one would have been applied, and then
-     * overwritten.
-     */
-    private Outcome outcomeOfOlder(QueuedOperation completed, Outcome outcome, QueuedOperation other) {
-        boolean equal = other.operation().version() == completed.operation().version();
-        if (outcome == Outcome.APPLIED && other.arrival() < completed.arrival()) {
-            return Outcome.APPLIED;
-        }
-        return equal ? Outcome.DUPLICATE : Outcome.STALE;
+        return superseded;
     }
 }

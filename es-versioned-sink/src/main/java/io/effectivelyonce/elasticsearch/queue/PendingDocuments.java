@@ -20,11 +20,33 @@ import java.util.Map;
  * </ul>
  *
  * <p>Writes alone could be sent in any order, because the server compares their versions. Deletes need both rules,
- * because the server remembers the version of a deleted document only for a while. Not thread-safe.
+ * because the server remembers the version of a deleted document only for a while.
+ *
+ * <p>An operation is <em>waiting</em> or <em>in flight</em>, until it leaves. Only these methods change that:
+ *
+ * <pre>
+ * from       method                  to
+ *            add                     waiting
+ * waiting    take                    in flight
+ * waiting    complete of a newer one leaves with a result
+ * waiting    dropObsolete            leaves without a result
+ * in flight  complete                leaves with a result
+ * in flight  reject, removeAndStop   leaves, and the caller reports why
+ * in flight  putBack                 waiting
+ * in flight  keepInFlightOrPutBack   in flight or waiting
+ * any        clear                   leaves without a result
+ * </pre>
+ *
+ * <p>An obsolete operation leaves instead of beginning to wait. A method for an operation in flight throws if it gets
+ * another one. {@link PendingDocument} chooses the operation of a document that is sent next, and
+ * {@link ReadyDocuments} the order of the documents. Not thread-safe.
  */
 final class PendingDocuments {
     private final VersionPrecedence precedence;
+
+    /** The documents that have any operation. */
     private final Map<DocumentKey, PendingDocument> documents = new HashMap<>();
+
     /** The documents that have an operation to send and none in flight, apart from those of paused indices. */
     private final ReadyDocuments ready = new ReadyDocuments();
 
@@ -34,6 +56,7 @@ final class PendingDocuments {
     /** The offset of the invalid record at which the task stops, by partition. */
     private final Map<PartitionAssignment, Long> stops = new HashMap<>();
 
+    /** Counts the added operations, which gives each one its place in the order of arrival. */
     private long arrivals;
 
     PendingDocuments(VersionPrecedence precedence) {
@@ -53,18 +76,6 @@ final class PendingDocuments {
     /** The size of the operations that {@link #ready()} counts. */
     long readyBytes() {
         return ready.bytes();
-    }
-
-    void add(PendingRecord<BulkOperation> record) {
-        QueuedOperation added = new QueuedOperation(record, arrivals++);
-        if (isObsolete(added)) {
-            return;
-        }
-        BulkOperation operation = record.event();
-        PendingDocument document =
-                documents.computeIfAbsent(operation.key(), absent -> new PendingDocument(operation.key(), precedence));
-        document.add(added);
-        update(document);
     }
 
     /** From now on, the operations for this index are taken separately from the others. */
@@ -89,6 +100,18 @@ final class PendingDocuments {
                 .flatMap(document -> document.operations().stream())
                 .map(QueuedOperation::record)
                 .toList();
+    }
+
+    void add(PendingRecord<BulkOperation> record) {
+        QueuedOperation added = new QueuedOperation(record, arrivals++);
+        if (isObsolete(added)) {
+            return;
+        }
+        BulkOperation operation = record.event();
+        PendingDocument document =
+                documents.computeIfAbsent(operation.key(), absent -> new PendingDocument(operation.key(), precedence));
+        document.add(added);
+        update(document);
     }
 
     /** Takes the operations that have been ready the longest: at least one, if there are any. */
@@ -122,17 +145,28 @@ final class PendingDocuments {
     void complete(QueuedOperation completed, Outcome outcome, List<WriteResult<BulkOperation>> results) {
         results.add(new WriteResult.Done<>(completed.record(), outcome));
 
-        PendingDocument document = documentOf(completed);
-        document.clearInFlight();
-        document.completeOlder(completed, outcome, results);
+        PendingDocument document = endFlight(completed);
+        for (QueuedOperation older : document.removeSupersededBy(completed)) {
+            results.add(new WriteResult.Done<>(older.record(), outcomeOfOlder(completed, outcome, older)));
+        }
         update(document);
+    }
+
+    /**
+     * The outcome as if the operations had been sent one by one: an earlier one would have been applied, and then
+     * overwritten.
+     */
+    private static Outcome outcomeOfOlder(QueuedOperation completed, Outcome outcome, QueuedOperation other) {
+        boolean equal = other.operation().version() == completed.operation().version();
+        if (outcome == Outcome.APPLIED && other.arrival() < completed.arrival()) {
+            return Outcome.APPLIED;
+        }
+        return equal ? Outcome.DUPLICATE : Outcome.STALE;
     }
 
     /** Removes an invalid operation that was in flight. Others on its document can be sent now. */
     void reject(QueuedOperation invalid) {
-        PendingDocument document = documentOf(invalid);
-        document.clearInFlight();
-        update(document);
+        update(endFlight(invalid));
     }
 
     /** Removes an operation that was in flight, and at which its partition stops: later ones aren't sent. */
@@ -143,10 +177,10 @@ final class PendingDocuments {
     }
 
     /**
-     * Whether an operation that has to be retried is still the one to send for its document. Otherwise it is put back,
-     * unless it is obsolete.
+     * Returns true if an operation that has to be retried is still the one to send for its document. Otherwise it is
+     * put back.
      */
-    boolean staysInFlight(QueuedOperation operation) {
+    boolean keepInFlightOrPutBack(QueuedOperation operation) {
         if (!isObsolete(operation) && documentOf(operation).isStillNext(operation)) {
             return true;
         }
@@ -156,8 +190,7 @@ final class PendingDocuments {
 
     /** Makes an operation that was in flight wait again, unless it is obsolete. */
     void putBack(QueuedOperation operation) {
-        PendingDocument document = documentOf(operation);
-        document.clearInFlight();
+        PendingDocument document = endFlight(operation);
         if (!isObsolete(operation)) {
             document.add(operation);
         }
@@ -188,9 +221,20 @@ final class PendingDocuments {
         return !operation.isActive() || (stop != null && operation.record().offset() > stop);
     }
 
+    /** Returns the document, which has no operation in flight afterwards. */
+    private PendingDocument endFlight(QueuedOperation operation) {
+        PendingDocument document = documentOf(operation);
+        document.clearInFlight();
+        return document;
+    }
+
     /** The document of an operation in flight. */
     private PendingDocument documentOf(QueuedOperation inFlight) {
-        return documents.get(inFlight.operation().key());
+        PendingDocument document = documents.get(inFlight.operation().key());
+        if (document == null || !document.hasInFlight(inFlight)) {
+            throw new IllegalStateException("the operation of " + inFlight + " isn't in flight");
+        }
+        return document;
     }
 
     /** Has to be called after each change of a document: it updates what is ready, and forgets an empty document. */

@@ -96,9 +96,9 @@ class PendingDocumentsTest {
     @Test
     void anOperationToRetryIsReplacedByANewerOne() {
         QueuedOperation first = partitions.send(TestOperations.write("a", 1)).get(0);
-        assertThat(documents.staysInFlight(first)).isTrue();
+        assertThat(documents.keepInFlightOrPutBack(first)).isTrue();
         partitions.send(TestOperations.delete("a", 2));
-        assertThat(documents.staysInFlight(first)).isFalse();
+        assertThat(documents.keepInFlightOrPutBack(first)).isFalse();
         assertThat(documents.take(9, 9_999))
                 .extracting(PendingDocumentsTest::text)
                 .containsExactly("delete a 2");
@@ -109,7 +109,7 @@ class PendingDocumentsTest {
         QueuedOperation write = partitions.send(TestOperations.write("a", 1)).get(0);
         write.setUnacknowledged();
         partitions.send(TestOperations.delete("a", 2));
-        assertThat(documents.staysInFlight(write)).isTrue();
+        assertThat(documents.keepInFlightOrPutBack(write)).isTrue();
         partitions.acknowledge(write, Outcome.APPLIED);
         assertThat(documents.take(9, 9_999))
                 .extracting(PendingDocumentsTest::text)
@@ -121,7 +121,7 @@ class PendingDocumentsTest {
         QueuedOperation write = partitions.send(TestOperations.write("a", 1)).get(0);
         write.setUnacknowledged();
         partitions.send(TestOperations.write("a", 2));
-        assertThat(documents.staysInFlight(write)).isFalse();
+        assertThat(documents.keepInFlightOrPutBack(write)).isFalse();
         assertThat(partitions.send(TestOperations.delete("a", 3)))
                 .extracting(PendingDocumentsTest::text)
                 .containsExactly("write a 1");
@@ -140,7 +140,7 @@ class PendingDocumentsTest {
         QueuedOperation write = partitions.send(TestOperations.write("a", 1)).get(0);
         write.setUnacknowledged();
         partitions.send(TestOperations.write("a", 2));
-        assertThat(documents.staysInFlight(write)).isFalse();
+        assertThat(documents.keepInFlightOrPutBack(write)).isFalse();
     }
 
     @Test
@@ -162,7 +162,7 @@ class PendingDocumentsTest {
         QueuedOperation under = partitions.send(TestOperations.write("a", 1)).get(0);
         partitions.send(TestOperations.write("a", 2));
         partitions.revoke(0);
-        assertThat(documents.staysInFlight(under)).isFalse();
+        assertThat(documents.keepInFlightOrPutBack(under)).isFalse();
         assertThat(documents.ready()).isZero();
         assertThat(documents.readyBytes()).isZero();
     }

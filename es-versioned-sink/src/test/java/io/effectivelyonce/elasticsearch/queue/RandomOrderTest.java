@@ -204,7 +204,7 @@ class RandomOrderTest {
                 return;
             }
             List<QueuedOperation> kept =
-                    again.stream().filter(documents::staysInFlight).toList();
+                    again.stream().filter(documents::keepInFlightOrPutBack).toList();
             if (!kept.isEmpty()) {
                 send(kept);
             }
