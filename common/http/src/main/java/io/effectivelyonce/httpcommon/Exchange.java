@@ -33,14 +33,37 @@ import org.apache.hc.core5.http.protocol.HttpCoreContext;
 /**
  * One request and its response. Once it has ended it is never begun, so {@link #wasSent} is certain from then on.
  *
- * <p>The pool calls {@link #connected}. The library's I/O thread then calls {@link #produceRequest} and
- * {@link #produce} to write the request, and {@link #consumeResponse}, {@link #consume} and {@link #streamEnd} with the
- * response. Any thread may end the exchange, as a timeout does, and then reads the result and calls {@link #release}.
+ * <p>The pool calls {@link #connected}. The callbacks of the library's I/O thread then move the request and the
+ * response on independently, because a server may respond before it has read the request:
+ *
+ * <pre>
+ * request   NOT_BEGUN --beginRequest---> WRITING --finishRequest---> WRITTEN
+ * response  AWAITED   --beginResponse--> READING --finishResponse--> READ
+ * </pre>
+ *
+ * <p>Only those four methods change a state. The exchange {@linkplain #ended ends} when the response is read, but a
+ * success also waits until the request is written. Any thread may end it earlier with a failure, as a timeout does. The
+ * thread that ends it reads the result and calls {@link #release}.
  *
  * <p>Through a proxy's tunnel the library runs this handler twice on one connection. The first run sends only CONNECT.
  * Its response starts TLS and calls {@link #connected} again, and the second run sends the request.
  */
 final class Exchange implements AsyncClientExchangeHandler {
+    /** The CONNECT that opens a tunnel isn't part of the request. */
+    private enum RequestState {
+        NOT_BEGUN,
+        WRITING,
+        /** The connection has taken the last byte. */
+        WRITTEN
+    }
+
+    private enum ResponseState {
+        AWAITED,
+        /** The status and the headers have arrived. */
+        READING,
+        READ
+    }
+
     private final HttpRequest request;
     private final Route route;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -53,8 +76,8 @@ final class Exchange implements AsyncClientExchangeHandler {
     /** The response's status and headers; null until they have arrived. */
     private volatile HttpResponse head;
 
-    /** Whether the connection has taken the last byte of the request. */
-    private volatile boolean fullyWritten;
+    /** It leaves {@code NOT_BEGUN} under this object's lock, which {@link #wasSent} takes too. */
+    private volatile RequestState requestState = RequestState.NOT_BEGUN;
 
     /** Whether the headers allow another request on the connection. */
     private volatile boolean keepsConnection;
@@ -63,15 +86,54 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     // Only the I/O thread uses the next two fields.
     private RequestHead requestHead;
-    private boolean responseEnded;
-
-    /** Whether writing the request has begun, which CONNECT doesn't count as. This object's lock protects the field. */
-    private boolean begun;
+    private ResponseState responseState = ResponseState.AWAITED;
 
     Exchange(HttpRequest request, Route route, long maxBytes) {
         this.request = request;
         this.route = route;
         this.responseBody = new ResponseBody(maxBytes);
+    }
+
+    /** Returns whether the request may be written, which is false if the exchange has ended meanwhile. */
+    private synchronized boolean beginRequest() {
+        require(requestState == RequestState.NOT_BEGUN, "begin its request");
+        if (ended.isDone()) {
+            return false;
+        }
+        requestState = RequestState.WRITING;
+        return true;
+    }
+
+    private void finishRequest() {
+        require(requestState != RequestState.NOT_BEGUN, "finish its request");
+        requestState = RequestState.WRITTEN;
+        endIfComplete();
+    }
+
+    private void beginResponse(HttpResponse response) {
+        require(responseState == ResponseState.AWAITED, "begin its response");
+        responseState = ResponseState.READING;
+        head = response;
+    }
+
+    /** This can happen twice, because the body of a proxy's status 407 isn't waited for. */
+    private void finishResponse() {
+        require(responseState != ResponseState.AWAITED, "finish its response");
+        responseState = ResponseState.READ;
+        endIfComplete();
+    }
+
+    private void endIfComplete() {
+        if (responseState == ResponseState.READ && !isAnsweredEarly()) {
+            ended.complete(null);
+        }
+    }
+
+    private void require(boolean isPossible, String transition) {
+        if (!isPossible) {
+            throw new IllegalStateException(
+                    "an exchange can't " + transition + " in the states " + requestState + " and " + responseState);
+        }
     }
 
     /**
@@ -83,13 +145,7 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     /** Whether any of the request may have been written. */
     synchronized boolean wasSent() {
-        return begun;
-    }
-
-    /** Returns whether the request may be written, which is false if the exchange has ended meanwhile. */
-    private synchronized boolean begin() {
-        begun = !ended.isDone();
-        return begun;
+        return requestState != RequestState.NOT_BEGUN;
     }
 
     /** Whether the response was aborted because its body exceeds the limit. */
@@ -99,7 +155,7 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     /** Whether the server has reported success for a request that it doesn't have completely. */
     boolean isAnsweredEarly() {
-        return head != null && head.getCode() < HttpStatus.SC_REDIRECTION && !fullyWritten;
+        return head != null && head.getCode() < HttpStatus.SC_REDIRECTION && requestState != RequestState.WRITTEN;
     }
 
     /**
@@ -152,7 +208,7 @@ final class Exchange implements AsyncClientExchangeHandler {
     /** Frees the response's body, and returns the connection to the pool or closes it. */
     void release(boolean reusable) {
         responseBody.close();
-        if (reusable && keepsConnection && fullyWritten && connection.isConnected()) {
+        if (reusable && keepsConnection && requestState == RequestState.WRITTEN && connection.isConnected()) {
             connection.releaseAndReuse();
         } else if (connection != null) {
             connection.releaseAndDiscard();
@@ -164,27 +220,27 @@ final class Exchange implements AsyncClientExchangeHandler {
         boolean needsTunnel = route.isTunnel() && HttpCoreContext.cast(context).getSSLSession() == null;
         if (needsTunnel) {
             channel.sendRequest(route.connect(request), /* entityDetails= */ null, context);
-        } else if (begin()) {
+        } else if (beginRequest()) {
             request.bodyPublisher().ifPresent(requestBody::begin);
             long length = requestBody.remaining();
             requestHead = route.head(request);
             channel.sendRequest(requestHead, length == 0 ? null : new BasicEntityDetails(length, null), context);
-            // The library calls produce only for a request with a body.
-            fullyWritten |= length == 0;
+            if (length == 0) {
+                finishRequest(); // the library calls produce only for a request with a body
+            }
         }
     }
 
     @Override
     public int available() {
-        return fullyWritten ? 0 : 1;
+        return requestState == RequestState.WRITTEN ? 0 : 1;
     }
 
     @Override
     public void produce(DataStreamChannel channel) throws IOException {
         if (requestBody.writeTo(channel) && requestHead.isFlushed()) {
             channel.endStream();
-            fullyWritten = true;
-            endIfComplete();
+            finishRequest();
         }
     }
 
@@ -193,11 +249,11 @@ final class Exchange implements AsyncClientExchangeHandler {
         // Before the request is sent, a response is the proxy's answer to CONNECT. Of those, status 407 becomes the
         // result without its body, 200 opens the tunnel, and any other is a failure.
         if (wasSent() || response.getCode() == HttpStatus.SC_PROXY_AUTHENTICATION_REQUIRED) {
-            head = response;
+            beginResponse(response);
             keepsConnection =
                     wasSent() && DefaultConnectionReuseStrategy.INSTANCE.keepAlive(requestHead, response, context);
             if (body == null || !wasSent()) {
-                streamEnd(List.of());
+                finishResponse();
             } else if (BodyLength.of(response).isEmpty()) {
                 throw new IOException("the response has no valid Content-Length, or oversized headers");
             }
@@ -223,14 +279,7 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     @Override
     public void streamEnd(List<? extends Header> trailers) {
-        responseEnded = true;
-        endIfComplete();
-    }
-
-    private void endIfComplete() {
-        if (responseEnded && !isAnsweredEarly()) {
-            ended.complete(null);
-        }
+        finishResponse();
     }
 
     @Override
