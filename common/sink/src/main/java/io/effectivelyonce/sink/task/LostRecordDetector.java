@@ -28,9 +28,21 @@ import org.slf4j.LoggerFactory;
  * <p>For example, the last record had the offset 99, the next has 150, and the partition now begins at 150. Then the
  * offsets 100 to 149 are lost. If the partition still begins at 0, the same gap is harmless.
  *
- * <p>Between {@link #open} and {@link #close}, the task calls {@link #check} for each batch, {@link #idle} after an
- * empty poll, and {@link #committing} before each commit. Connect doesn't show a partition's oldest offset, so this
- * class computes it from the <em>lead</em>, a metric of the consumer: its position minus the oldest offset.
+ * <p>Connect doesn't show a partition's oldest offset, so this class computes it from the <em>lead</em>, a metric of
+ * the consumer: its position minus the oldest offset.
+ *
+ * <p>Between {@link #open} and {@link #close}, a partition has a {@link PartitionState}, which has one method for each
+ * call that Connect can cause. The calls may come in any order, and one for another partition is ignored:
+ *
+ * <pre>
+ * call        BEFORE_FIRST_BATCH                 READING
+ * committing  learns where the sink starts       follows dropped records and rewinds
+ * idle        does nothing                       learns how far the consumer has read
+ * check       examines the batch, then READING   examines the batch if it doesn't begin at the next offset
+ * </pre>
+ *
+ * <p>Only one order matters: without a commit before the first batch, the start is unknown, and a loss before that
+ * batch isn't counted. {@link #open} and {@link #keepPollsShortWhileUnassigned} get Connect to make that commit.
  */
 public final class LostRecordDetector {
     public static final Metric METRIC = Metric.of(
@@ -55,7 +67,13 @@ public final class LostRecordDetector {
 
     private static final int MOST_GAPS_KEPT = 3;
 
+    private enum Phase {
+        BEFORE_FIRST_BATCH,
+        READING
+    }
+
     private static final class PartitionState {
+        Phase phase = Phase.BEFORE_FIRST_BATCH;
         /** The offset after the last delivered record. Before the first one, it is the committed offset, if known. */
         long next = UNKNOWN;
         /**
@@ -63,8 +81,27 @@ public final class LostRecordDetector {
          * records lie between {@code next} and this offset.
          */
         long consumerPosition = UNKNOWN;
-        /** The oldest offset that Kafka still has in the partition is at least this offset. */
+        /** The oldest offset that Kafka still has in the partition is at least this offset. Known while reading. */
         long beginning = UNKNOWN;
+
+        void onCommit(long offset) {
+            boolean wasRewound = offset < next;
+            if (wasRewound) {
+                consumerPosition = UNKNOWN;
+            }
+            next = offset;
+        }
+
+        void onEmptyPoll(long lead) {
+            consumerPosition = Math.max(consumerPosition, beginning + lead);
+        }
+
+        void onBatch(OffsetSpan span, long estimatedBeginning) {
+            phase = Phase.READING;
+            beginning = estimatedBeginning;
+            next = span.last() + 1;
+            consumerPosition = UNKNOWN;
+        }
     }
 
     private final SinkTaskContext context;
@@ -76,7 +113,10 @@ public final class LostRecordDetector {
     private final Function<TopicPartition, OptionalLong> leadOf;
 
     private final Map<TopicPartition, PartitionState> states = new HashMap<>();
+
+    /** The largest losses of each partition, which outlast its assignment. */
     private final Map<TopicPartition, List<CommitMetadata.Gap>> gaps = new HashMap<>();
+
     private final LongAdder count = new LongAdder();
 
     /** How many short polls the task has asked for since it started or last got partitions. */
@@ -119,9 +159,19 @@ public final class LostRecordDetector {
         delivered.forEach((partition, next) -> {
             PartitionState state = states.get(partition);
             if (state != null) {
-                boolean wasRewound = next.offset() < state.next;
-                state.consumerPosition = wasRewound ? UNKNOWN : state.consumerPosition;
-                state.next = next.offset();
+                state.onCommit(next.offset());
+            }
+        });
+    }
+
+    /**
+     * Stores the consumer's position after an empty poll. The offsets between the last delivered record and that
+     * position contained no records.
+     */
+    void idle() {
+        states.forEach((partition, state) -> {
+            if (state.phase == Phase.READING) {
+                leadOf.apply(partition).ifPresent(state::onEmptyPoll);
             }
         });
     }
@@ -137,28 +187,28 @@ public final class LostRecordDetector {
     }
 
     private void check(TopicPartition partition, OffsetSpan span, PartitionState state) {
-        boolean mayHaveSkipped = span.first() != state.next;
         // The first batch is also examined without a gap, because idle() needs the beginning.
-        if (mayHaveSkipped || state.beginning == UNKNOWN) {
-            state.beginning = estimateBeginning(partition, span);
-            long expected = Math.max(state.next, state.consumerPosition);
-            boolean startIsUnknown = state.next <= 0;
-            if (startIsUnknown) {
-                logUnknownStart(partition, span, state);
-            } else if (state.beginning > expected && span.first() > expected) {
-                report(partition, new CommitMetadata.Gap(expected, span.first()));
-            }
+        if (state.phase == Phase.READING && span.first() == state.next) {
+            state.onBatch(span, state.beginning);
+            return;
         }
-        state.next = span.last() + 1;
-        state.consumerPosition = UNKNOWN;
+        long beginning = estimateBeginning(partition, span);
+        long expected = Math.max(state.next, state.consumerPosition);
+        boolean startIsUnknown = state.next <= 0;
+        if (startIsUnknown) {
+            logUnknownStart(partition, span, beginning);
+        } else if (beginning > expected && span.first() > expected) {
+            report(partition, new CommitMetadata.Gap(expected, span.first()));
+        }
+        state.onBatch(span, beginning);
     }
 
     /**
      * Logs that the task cannot tell whether records were lost. A committed offset of 0 is treated like a missing
      * offset, because an operator sets 0 to replay from the beginning.
      */
-    private static void logUnknownStart(TopicPartition partition, OffsetSpan span, PartitionState state) {
-        if (state.beginning > 0 && span.first() <= state.beginning) {
+    private static void logUnknownStart(TopicPartition partition, OffsetSpan span, long beginning) {
+        if (beginning > 0 && span.first() <= beginning) {
             LOG.info(
                     "topic {}, partition {}: the task starts at offset {}, the oldest that Kafka has, and can't tell whether"
                             + " the sink had read the earlier ones. That is expected for a new sink and for a replay from the"
@@ -175,20 +225,6 @@ public final class LostRecordDetector {
      */
     private long estimateBeginning(TopicPartition partition, OffsetSpan span) {
         return Math.max(0, span.last() + 1 - leadOf.apply(partition).orElse(Long.MAX_VALUE));
-    }
-
-    /**
-     * Stores the consumer's position after an empty poll. The offsets between the last delivered record and that
-     * position contained no records.
-     */
-    void idle() {
-        states.forEach((partition, state) -> {
-            if (state.beginning != UNKNOWN) {
-                leadOf.apply(partition)
-                        .ifPresent(lead ->
-                                state.consumerPosition = Math.max(state.consumerPosition, state.beginning + lead));
-            }
-        });
     }
 
     private void report(TopicPartition partition, CommitMetadata.Gap gap) {
