@@ -27,28 +27,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the requests of records. These are the steps for a record, in the order of the methods here:
- *
- * <ol>
- *   <li>It waits in the queue until the previous record with the same key has its outcome.
- *   <li>The task claims the event: the {@link RequestStore} records that an attempt is about to send its request.
- *   <li>The sender makes that attempt.
- *   <li>The store records the result.
- *   <li>The record has its outcome, or goes back into the queue to be sent again.
- * </ol>
+ * Sends the requests of records. {@link DeliveryState} has the states of a record and all its transitions, and the
+ * methods here are in the order of those states, after those that the delivery thread calls.
  *
  * <p>A record's <em>turn</em> begins when it is taken from the queue, and always ends in one of the three
- * {@code endTurn} methods, which take it out of {@link #unfinished}. If it was granted the claim, it gets there through
- * {@link #storeResult}. No step calls an earlier one: a requeued record waits until {@link #proceed} takes it again.
+ * {@code endTurn} methods, which take it out of {@link #unfinished}. No step calls an earlier one: a requeued record
+ * waits until {@link #proceed} takes it again. A delivery is <em>active</em> until its partition is revoked.
  *
- * <p>A claim comes with a <em>lease</em>, the time during which no other attempt may claim the event. A delivery is
- * <em>active</em> until its partition is revoked. A request is <em>in doubt</em> if it is unknown whether the receiver
- * has processed it. The {@link Delivery} takes over the store's doubt in {@link #onGiven}, and gets a new one in
- * {@link #onFailure}. The doubt lasts until {@link #decideUnknown} resolves it, or a later claim shows it resolved.
+ * <p>The {@link Delivery} takes over the store's doubt in {@link #onGiven}, and gets a new one in {@link #onFailure}.
+ * The doubt lasts until {@link #decideUnknown} resolves it, or a later claim shows it resolved.
  *
- * <p>If the process dies, the partition's next task reads the record again. After the second step, the store shows that
- * the request may have been sent; after the fourth step, it shows the result. With a {@link LateClaimStore} the second
- * step only reads, and the sender has the attempt recorded during the third.
+ * <p>If the process dies, the partition's next task reads the record again. After {@code CLAIMING}, the store shows
+ * that the request may have been sent; after {@code STORING}, it shows the result. With a {@link LateClaimStore},
+ * {@code CLAIMING} only reads, and the sender has the attempt recorded while it is {@code IN_FLIGHT}.
  *
  * <p>Used only by the delivery thread, on which all callbacks run too. A callback may run later, or before the call
  * returns, so each caller changes its state before the call. All times are on the clock {@link #nanos}.
@@ -88,18 +79,19 @@ final class Deliveries<R extends Request> {
     /** Whether the store is a {@link LateClaimStore}. */
     private final boolean claimsLate;
 
-    /** The attempts of the records between the second step and the end of the fourth. */
+    /** The attempts of the records in the states from {@code CLAIMING} to {@code STORING}. */
     private final Map<Delivery<R>, Attempt> unfinished = new HashMap<>();
 
-    /** The recorded requests that wait until fewer requests are in flight. */
+    /** The records in the state {@code CLAIMED}, in the order in which they are sent. */
     private final Deque<Claimed<R>> claimed = new ArrayDeque<>();
 
     /** The time from which {@link #flushIfDue} writes even while claimed requests are waiting to be sent. */
     private long flushDue;
 
-    /** Whether {@code sender.prepare} has yet to call back. No other record begins meanwhile. */
+    /** Whether a record is in the state {@code PREPARING}. No other record begins meanwhile. */
     private boolean preparing;
 
+    /** Whether {@link #stop} was called. The requests in flight still get their results stored. */
     private boolean stopping;
 
     /** Whether the receiver has confirmed a request of this task, so that an HTML page isn't its usual response. */
@@ -165,24 +157,42 @@ final class Deliveries<R extends Request> {
         return claimed.isEmpty() ? next : Math.min(next, flushDue - now);
     }
 
-    private void beginNext(long now) {
-        while (!isStopped() && !preparing && limits.canClaim(claimed.size(), now)) {
-            // A probe is a single request that tests whether the receiver works again, after several records failed.
-            boolean needsProbe = health.isProbing() && health.allFail();
-            Optional<Delivery<R>> next = needsProbe ? queue.nextProbe(now) : queue.next(now);
-            if (next.isEmpty()) {
-                return;
-            }
-            makeFlushDueForNewClaim(now);
-            begin(next.get(), now);
-        }
+    /** Drops unsent records of revoked partitions. */
+    void dropRevoked() {
+        queue.dropRevoked();
+        failing.dropRevoked();
+        List<Claimed<R>> revoked =
+                claimed.stream().filter(each -> !each.delivery().isActive()).toList();
+        claimed.removeAll(revoked);
+        revoked.forEach(each -> storeThenRequeue(each.delivery(), nanos.getAsLong(), REVOKED));
     }
 
-    /** A request can't be sent until its claim is written. A late claim only reads, so it needs no write yet. */
-    private void makeFlushDueForNewClaim(long now) {
-        if (!claimsLate) {
-            flushDue = now;
-        }
+    /** Stops sending requests. */
+    void stop() {
+        stopping = true;
+    }
+
+    boolean hasUnfinished(Set<PartitionAssignment> assignments) {
+        return unfinished.keySet().stream()
+                .anyMatch(delivery -> assignments.contains(delivery.pending().assignment()));
+    }
+
+    boolean hasUnfinished() {
+        return !unfinished.isEmpty();
+    }
+
+    /** Whether a granted attempt has no recorded result yet. */
+    boolean awaitsResults() {
+        return unfinished.size() > limits.beingClaimed();
+    }
+
+    boolean hasFailing() {
+        return !failing.isEmpty();
+    }
+
+    /** The records that will be sent again, and those that wait for them. */
+    List<PendingRecord<R>> heldUp() {
+        return queue.heldUp(failing.all());
     }
 
     /**
@@ -200,11 +210,30 @@ final class Deliveries<R extends Request> {
         return stopping || results.stopped();
     }
 
+    // QUEUED and PREPARING
+
+    private void beginNext(long now) {
+        while (!isStopped() && !preparing && limits.canClaim(claimed.size(), now)) {
+            // A probe is a single request that tests whether the receiver works again, after several records failed.
+            boolean needsProbe = health.isProbing() && health.allFail();
+            Optional<Delivery<R>> next = needsProbe ? queue.nextProbe(now) : queue.next(now);
+            if (next.isEmpty()) {
+                return;
+            }
+            if (!claimsLate) {
+                // A request can't be sent until its claim is written. A late claim only reads, and needs no write.
+                flushDue = now;
+            }
+            begin(next.get(), now);
+        }
+    }
+
     /**
      * Prepares the sender before the request is recorded. Otherwise its outcome would be unknown if the process died
      * meanwhile.
      */
     private void begin(Delivery<R> delivery, long now) {
+        delivery.moveTo(DeliveryState.PREPARING);
         preparing = true;
         sender.prepare(
                 delivery,
@@ -221,25 +250,18 @@ final class Deliveries<R extends Request> {
         // This counts towards record.max.attempts. Without a request, there is no response for failures().add to judge.
         delivery.failures().countAttempt(failure);
         // noAttemptLeft is empty while decideUnknown must decide about a doubt. It uses the time only to see whether
-        // the
-        // receiver still knows the idempotency key of the request in doubt.
+        // the receiver still knows the idempotency key of the request in doubt.
         if (policy.noAttemptLeft(delivery, began).isPresent()) {
-            claimOnlyToReject(delivery);
+            // Only the store can say whether the record is a duplicate. If it isn't one, onGiven asks again and
+            // stores the rejection, unless the claim has found a doubt for decideUnknown.
+            claim(delivery);
         } else {
             endTurnAndRequeue(
                     delivery, reportFailureAndGetDueTime(delivery, failure, nanos.getAsLong()), failure.message());
         }
     }
 
-    /**
-     * Claims the event of a record that has no attempt left, because only the store can say whether it is a duplicate.
-     * If it isn't one, {@link #onGiven} asks {@code noAttemptLeft} again and stores the rejection. A claim doesn't
-     * change the count of failed attempts, so the answer differs only if there is now a doubt for
-     * {@link #decideUnknown}.
-     */
-    private void claimOnlyToReject(Delivery<R> delivery) {
-        claim(delivery);
-    }
+    // CLAIMING
 
     private void claim(Delivery<R> delivery) {
         long now = nanos.getAsLong();
@@ -247,6 +269,7 @@ final class Deliveries<R extends Request> {
             endTurnAndRequeue(delivery, now, "the task is stopping");
             return;
         }
+        delivery.moveTo(DeliveryState.CLAIMING);
         Attempt attempt = attempts.of(delivery);
         limits.claimBegan(attempt.request().body().length);
         unfinished.put(delivery, attempt);
@@ -257,16 +280,8 @@ final class Deliveries<R extends Request> {
     }
 
     /**
-     * Acts on the store's answer. {@code errorFor} gives the rejections in this list, and no others.
-     *
-     * <ul>
-     *   <li>{@code Sent} (delivered earlier): a duplicate, or rejected if it is from another topic of the same name.
-     *   <li>{@code Rejected} (earlier) and {@code Unwritable} (the store can't hold the event): always rejected.
-     *   <li>{@code Refused} (the options don't fit the stored ones): stops the task.
-     *   <li>{@code Given} (the claim is granted): goes on to {@link #onGiven}, and is only reported if it is too old.
-     *   <li>{@code TooOld} (the store may have forgotten it): skipped, unless {@code behavior.on.too.old} rejects it.
-     *   <li>{@code Taken} (another attempt has the claim): requeued.
-     * </ul>
+     * Acts on the store's answer, for which {@link EventAttempts#errorFor} lists the rejections. Without one, a record
+     * that is {@code TooOld} is skipped, and one whose event is {@code Taken} is requeued.
      *
      * @param asked when the store was asked; the lease has begun no earlier
      */
@@ -299,6 +314,7 @@ final class Deliveries<R extends Request> {
         if (exhausted.isPresent()) {
             storeThenReject(delivery, exhausted.get());
         } else if (delivery.isActive()) {
+            delivery.moveTo(DeliveryState.CLAIMED);
             claimed.add(new Claimed<>(delivery, asked + DeliveryConfig.SEND_WITHIN.toNanos()));
             sendClaimed();
         } else {
@@ -316,6 +332,8 @@ final class Deliveries<R extends Request> {
             endTurnWithOutcome(delivery, Outcome.DUPLICATE);
         }
     }
+
+    // CLAIMED
 
     /**
      * Sends or gives up the waiting requests until the limit is reached. Only {@link #proceed} and a granted claim lead
@@ -359,17 +377,20 @@ final class Deliveries<R extends Request> {
      */
     private void decideUnknown(Delivery<R> delivery, long now) {
         switch (unknownRequests.report(delivery)) {
-            case RESEND -> clearDoubtAndResend(delivery, now);
+            case RESEND -> {
+                delivery.clearDoubt();
+                sendRequest(delivery, now);
+            }
             // The sender asks the receiver whether it has processed the request, and clears the doubt if it hasn't.
             case RECONCILE -> sender.reconcile(delivery, beginRequest(delivery, now));
-            case SKIP -> storeUnknownThenSkip(delivery);
-            case FAIL -> storeUnknownThenFail(delivery);
+            case SKIP ->
+                storeFailure(delivery, RequestStatus.UNKNOWN, () -> endTurnWithOutcome(delivery, Outcome.FILTERED));
+            case FAIL ->
+                storeFailure(
+                        delivery,
+                        RequestStatus.UNKNOWN,
+                        () -> endTurnWithRejection(delivery, unknownRequests.failure(delivery)));
         }
-    }
-
-    private void clearDoubtAndResend(Delivery<R> delivery, long now) {
-        delivery.clearDoubt();
-        sendRequest(delivery, now);
     }
 
     /** Only an attempt that gets here has sent a request; a question to {@code sender.reconcile} is none. */
@@ -378,8 +399,11 @@ final class Deliveries<R extends Request> {
         sender.send(delivery, beginRequest(delivery, now));
     }
 
+    // IN_FLIGHT
+
     /** Counts a request in flight, and returns what handles its result. */
     private Consumer<AttemptResult> beginRequest(Delivery<R> delivery, long sent) {
+        delivery.moveTo(DeliveryState.IN_FLIGHT);
         InFlightLimit.Work work = limits.requestBegan(sent);
         return result -> {
             long now = nanos.getAsLong();
@@ -459,16 +483,7 @@ final class Deliveries<R extends Request> {
         return now + Math.max(backoff.toNanos(), policy.requestedPause(result));
     }
 
-    private void storeUnknownThenSkip(Delivery<R> delivery) {
-        storeFailure(delivery, RequestStatus.UNKNOWN, () -> endTurnWithOutcome(delivery, Outcome.FILTERED));
-    }
-
-    private void storeUnknownThenFail(Delivery<R> delivery) {
-        storeFailure(
-                delivery,
-                RequestStatus.UNKNOWN,
-                () -> endTurnWithRejection(delivery, unknownRequests.failure(delivery)));
-    }
+    // STORING
 
     /**
      * {@code behavior.on.unknown} doesn't decide about a page. If the receiver confirms with it, every request would be
@@ -492,20 +507,15 @@ final class Deliveries<R extends Request> {
      * Stores a result other than {@code sent}. A request in doubt is stored as unknown, whatever {@code status} says.
      */
     private void storeFailure(Delivery<R> delivery, RequestStatus status, Runnable endTurn) {
-        uncountClaimThatOnlyFoundDoubt(delivery);
-        storeResult(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), endTurn);
-    }
-
-    /**
-     * Each claim raises the event's attempt number, which other tasks take for a new request in doubt. So a claim that
-     * has only found an earlier request in doubt, and has sent nothing, takes its number back. Otherwise two tasks that
-     * ask {@code sender.reconcile} about one event would keep restarting each other's wait before a "no" is trusted.
-     */
-    private void uncountClaimThatOnlyFoundDoubt(Delivery<R> delivery) {
+        // Each claim raises the event's attempt number, which other tasks take for a new request in doubt. So a claim
+        // that has only found an earlier request in doubt, and has sent nothing, takes its number back. Otherwise two
+        // tasks that ask sender.reconcile about one event would keep restarting each other's wait before a "no" is
+        // trusted.
         if (delivery.takeBackNumberIfOnlyFoundDoubt()) {
             // The delivery has lowered its copy of the number. notSent() makes the store lower its own with the result.
             unfinished.put(delivery, unfinished.get(delivery).notSent());
         }
+        storeResult(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), endTurn);
     }
 
     /**
@@ -513,6 +523,7 @@ final class Deliveries<R extends Request> {
      * requeued instead.
      */
     private void storeResult(Delivery<R> delivery, RequestStatus status, Optional<String> response, Runnable endTurn) {
+        delivery.moveTo(DeliveryState.STORING);
         store.storeResult(unfinished.get(delivery), status, response, recorded -> {
             if (recorded) {
                 endTurn.run();
@@ -522,6 +533,8 @@ final class Deliveries<R extends Request> {
             }
         });
     }
+
+    // The end of a turn: QUEUED again, or FINISHED
 
     private void endTurnWithOutcome(Delivery<R> delivery, Outcome outcome) {
         results.done(delivery.pending(), outcome);
@@ -536,6 +549,7 @@ final class Deliveries<R extends Request> {
     /** A record of a revoked partition is dropped instead. */
     private void endTurnAndRequeue(Delivery<R> delivery, long due, String reason) {
         if (delivery.isActive()) {
+            delivery.moveTo(DeliveryState.QUEUED);
             unfinished.remove(delivery);
             if (LOG.isDebugEnabled()) {
                 long millis =
@@ -550,46 +564,9 @@ final class Deliveries<R extends Request> {
     }
 
     private void forget(Delivery<R> delivery) {
+        delivery.moveTo(DeliveryState.FINISHED);
         unfinished.remove(delivery);
         failing.remove(delivery);
         queue.finished(delivery);
-    }
-
-    /** Drops unsent records of revoked partitions. */
-    void dropRevoked() {
-        queue.dropRevoked();
-        failing.dropRevoked();
-        List<Claimed<R>> revoked =
-                claimed.stream().filter(each -> !each.delivery().isActive()).toList();
-        claimed.removeAll(revoked);
-        revoked.forEach(each -> storeThenRequeue(each.delivery(), nanos.getAsLong(), REVOKED));
-    }
-
-    /** Stops sending requests. */
-    void stop() {
-        stopping = true;
-    }
-
-    boolean hasUnfinished(Set<PartitionAssignment> assignments) {
-        return unfinished.keySet().stream()
-                .anyMatch(delivery -> assignments.contains(delivery.pending().assignment()));
-    }
-
-    boolean hasUnfinished() {
-        return !unfinished.isEmpty();
-    }
-
-    /** Whether a granted attempt has no recorded result yet. */
-    boolean awaitsResults() {
-        return unfinished.size() > limits.beingClaimed();
-    }
-
-    boolean hasFailing() {
-        return !failing.isEmpty();
-    }
-
-    /** The records that will be sent again, and those that wait for them. */
-    List<PendingRecord<R>> heldUp() {
-        return queue.heldUp(failing.all());
     }
 }

@@ -71,6 +71,7 @@ public final class Delivery<R extends Request> {
     private final Set<Once> happened = EnumSet.noneOf(Once.class);
     private final Backoff backoff;
     private final Failures failures = new Failures();
+    private DeliveryState state = DeliveryState.QUEUED;
     private long due;
     private boolean waitsAlone;
 
@@ -94,6 +95,13 @@ public final class Delivery<R extends Request> {
     Delivery(PendingRecord<R> pending, Backoff backoff) {
         this.pending = pending;
         this.backoff = backoff;
+    }
+
+    void moveTo(DeliveryState next) {
+        if (!state.mayBecome(next)) {
+            throw new IllegalStateException("the delivery of " + this + " can't go from " + state + " to " + next);
+        }
+        state = next;
     }
 
     public PendingRecord<R> pending() {
