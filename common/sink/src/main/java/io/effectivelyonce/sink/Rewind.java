@@ -78,7 +78,7 @@ public record Rewind(Reason reason, long newOffset, long origin, long stored, Sc
         }
     }
 
-    /** Returns a rewind to the offset that the server has stored. */
+    /** Returns a rewind to the offset that the server has stored, which skips nothing. */
     public static Rewind toStored(Reason reason, long stored, long origin) {
         return new Rewind(reason, stored, origin, stored, Scan.NONE, ReadPosition.NONE);
     }

@@ -10,7 +10,8 @@ import java.util.Optional;
  * What a sink does if its stored offsets may belong to another topic of the same name. That follows from what protects
  * its writes.
  *
- * @param seeksBeginning whether the consumer continues at the oldest record if it seeks to an offset that has expired
+ * @param seeksBeginning whether the consumer continues at the oldest record if it seeks to an offset that has expired,
+ *     which it does only if {@code auto.offset.reset} is earliest
  * @param retention how long claims are kept; empty if they don't expire
  */
 public record CheckpointPolicy(Response response, boolean seeksBeginning, Optional<Duration> retention) {

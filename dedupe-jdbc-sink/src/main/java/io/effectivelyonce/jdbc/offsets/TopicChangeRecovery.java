@@ -24,41 +24,20 @@ import org.slf4j.LoggerFactory;
  * Finds out where a sink must continue if its stored offset may belong to another topic of the same name, which was
  * recreated or is on another cluster. Such an offset says nothing about which of this topic's records the database has.
  *
- * <p>For example, the sink has read up to record 99. The <em>stored offset</em> is then 100, and the
- * <em>checkpoint</em> is offset 99 with the newest timestamp up to there, say 12:00. {@link StoredCheckpoint} holds
- * both. A record at offset 40 from 15:00 contradicts that checkpoint.
- *
- * <p>If the sink's ids or versions are offsets, it then stops ({@code policy.stops()}), and this class only preserves
- * the checkpoint. If they come from the producer ({@code policy.readsAgain()}), these steps follow:
+ * <p>For example, the sink has read up to record 99, and the newest timestamp was 12:00. The {@link StoredCheckpoint}
+ * then has the stored offset 100 and a checkpoint at 99, which a record at offset 40 from 15:00 contradicts. If the
+ * sink's ids or versions are offsets, it stops, and this class only preserves the checkpoint. Otherwise:
  *
  * <ol>
  *   <li>The contradiction is a <em>suspicion</em>. The task requests a {@link Rewind}, and rolls its transaction back.
- *   <li>The partition's next assignment, which is <em>begun by</em> that rewind, <em>scans</em> the partition: it reads
- *       from the beginning, skips the records before 12:00, and writes the others again.
+ *   <li>The partition's next assignment <em>scans</em> the partition: it reads from the beginning, skips the records
+ *       before 12:00, and writes the others again.
  *   <li>Its first transaction is preceded by one that lowers the stored offset, which ends the suspicion.
  * </ol>
  *
- * <p>The suspicion can also arise in the same topic: if it is compacted and the database has lost commits, or if a
- * transform that dropped records was removed and the timestamps are out of order.
- *
- * <p>{@link JdbcOffsetStore} calls this class under its lock. There are three independent ways to a suspicion:
- *
- * <ul>
- *   <li>Each transaction calls {@link #compareWithCheckpoint}.
- *   <li>After lost commits, {@link #extendToCheckpointRecord} makes the task read the checkpoint's record again, and
- *       {@link #checkCheckpointRecord} gets the first record that arrives.
- *   <li>While a partition {@link #awaitsRecords}, {@link #polledNothing} makes the task read its last records again, so
- *       that the next transaction has something to compare.
- * </ul>
- *
- * <p>A rewind has four offsets. The task seeks to {@code newOffset()}, and skips records at most until
- * {@code scan().until()}. Without the rewind it would have continued at {@code origin()}. A stored offset that is later
- * found below {@code stored()} means a further loss of commits. {@code Rewind.toStored} seeks to {@code stored()} and
- * skips nothing; {@code withScan} replaces only the new offset and the scan.
- *
- * <p>A {@link PartitionOffsetState} and its {@code checkpointState()} last for one assignment, so each rewind resets
- * them. A partition's <em>watermark</em> is the offset below which every record has its outcome. The task can go back
- * to the oldest record only if {@code auto.offset.reset} is earliest ({@code policy.seeksBeginning()}).
+ * <p>{@link JdbcOffsetStore} calls this class under its lock. A suspicion comes from {@link #compareWithCheckpoint},
+ * from {@link #checkCheckpointRecord} after lost commits, or from the records that {@link #polledNothing} has read
+ * again.
  */
 final class TopicChangeRecovery {
 
@@ -97,8 +76,9 @@ final class TopicChangeRecovery {
     }
 
     /**
-     * Compares what the task has read with the checkpoint that a transaction has found. Returns whether the transaction
-     * may CONTINUE, must be rolled back to REPEAT, or must be rolled back to LOWER_ROWS first.
+     * Compares what the task has read with the checkpoint that a transaction has found. Each transaction calls this
+     * method. Returns whether the transaction may CONTINUE, must be rolled back to REPEAT, or must be rolled back to
+     * LOWER_ROWS first.
      */
     Decision compareWithCheckpoint(PartitionOffsetState<?> partition, OffsetUpdates updates) {
         StoredCheckpoint stored = updates.storedCheckpoint(partition.name());
@@ -113,7 +93,11 @@ final class TopicChangeRecovery {
         return scanIfContradicted(partition, stored);
     }
 
-    /** This is step 1 of the class comment. */
+    /**
+     * This is step 1 of the class comment. A suspicion can also arise in the same topic: if it is compacted and the
+     * database has lost commits, or if a transform that dropped records was removed and the timestamps are out of
+     * order.
+     */
     private Decision scanIfContradicted(PartitionOffsetState<?> partition, StoredCheckpoint stored) {
         // Later, hasReadAllRecords and isStoredOffsetAhead look at what the transactions have found.
         partition.checkpointState().recordFound(stored);
