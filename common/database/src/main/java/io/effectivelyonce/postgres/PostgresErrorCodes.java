@@ -157,9 +157,9 @@ final class PostgresErrorCodes {
     }
 
     /**
-     * Returns the cause of a failure to insert a claim, which is the row with an applied event's id. A record supplies
-     * only that id, so it is at fault only if the database's encoding can't store the id (22021, 22P05). Returns empty
-     * for any other error, except for a missing partition.
+     * Returns the cause of a failure to insert a claim. A record supplies only that id, so it is at fault only if the
+     * database's encoding can't store the id (22021, 22P05). Returns empty for any other error, except for a missing
+     * partition.
      */
     static Optional<FailureCause> causeOfClaim(PostgresErrorFields failure) {
         if (failure.state().equals("23514") && causeOf(failure) == FailureCause.RECORD_OR_TABLE) {

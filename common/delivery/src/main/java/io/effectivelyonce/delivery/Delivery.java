@@ -12,13 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A record whose request is being sent, with the results of its attempts so far. An attempt is in doubt if it is
- * unknown whether the receiver has processed it.
+ * A record whose request is being sent, with the results of its attempts so far.
  *
- * <p>The table is the optional delivery table, which all tasks share. It has a row for each event. A task claims an
- * event by asking the table for an attempt, and stores the result there. A sink that claims late sends that claim to
- * the table only just before the request takes effect. An attempt either sends the request, or only asks the receiver's
- * {@code reconcile.url} what became of an earlier one.
+ * <p>The table is the optional delivery table, in which all tasks claim events (see {@code RequestStore}). An attempt
+ * either sends the request, or only asks the receiver's {@code reconcile.url} what became of an earlier one.
  *
  * <p>The row has an attempt number, of which {@link #attemptNumber} is this task's copy. A claim raises the number by
  * one. An attempt that finds a doubt and sends nothing takes its number back. Without a table the number is always 0.

@@ -21,12 +21,8 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Creates the attempts with which a task claims events in the delivery table, and turns the table's answers into errors
- * and warnings. Used only by the delivery thread.
- *
- * <p>The delivery table has a row for each event, which says whether its request or mail was sent. Before it sends, a
- * task <em>claims</em> the event by offering an {@link Attempt}, and the table answers with a {@link ClaimResponse}. A
- * record is <em>too old</em> if its row may have been cleaned up, so that a missing row proves nothing.
+ * Creates the attempts with which a task claims events (see {@code RequestStore}), and turns the table's answers into
+ * errors and warnings. Used only by the delivery thread.
  */
 final class EventAttempts {
 

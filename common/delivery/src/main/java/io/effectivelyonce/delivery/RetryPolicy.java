@@ -26,8 +26,8 @@ import java.util.random.RandomGenerator;
  *       the record may have caused, unless the receiver requests a pause.
  * </ul>
  *
- * <p>Refusals and errors don't count while an outage explains them. An attempt is in doubt if it is unknown whether the
- * receiver has processed it. No method changes anything. All times are on the clock of {@link System#nanoTime()}.
+ * <p>Refusals and errors don't count while an outage explains them. No method changes anything. All times are on the
+ * clock of {@link System#nanoTime()}.
  */
 final class RetryPolicy {
 

@@ -18,8 +18,7 @@ import org.slf4j.LoggerFactory;
  * writer has one. Only the task thread uses this class.
  *
  * <ul>
- *   <li>A record has its <em>outcome</em> once the task is done with it, as when it is written, filtered or
- *       dead-lettered. The tracker knows the records without one.
+ *   <li>The tracker knows the records without an {@link Outcome}.
  *   <li>The <em>offset store</em> keeps offsets on the target server, with the data. Kafka never gets a higher offset
  *       than the server has, so that a lower one on the server shows lost commits.
  *   <li>A <em>rewind</em> reads a partition again from a <em>new offset</em>, and begins a new assignment. That is

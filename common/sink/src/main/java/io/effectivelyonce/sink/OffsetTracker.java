@@ -21,9 +21,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * at once, even if an earlier one stays pending for long, so the records in memory are exactly those that count against
  * the limits. Only the task thread uses this class.
  *
- * <p>An <i>assignment</i> is one uninterrupted reading of a partition. It ends when the partition is revoked or
- * <i>rewound</i>, which means read again from an earlier offset. A record is <i>delivered</i> when Connect hands it to
- * the task. A {@link ReadPosition} is the offset of a delivered record, with the newest timestamp up to there. The
+ * <p>Each {@link PartitionAssignment} is tracked by itself. A record is <i>delivered</i> when Connect hands it to the
+ * task. A {@link ReadPosition} is the offset of a delivered record, with the newest timestamp up to there. The
  * <i>limits</i> bound the number and the memory of the pending records.
  */
 final class OffsetTracker<E> {

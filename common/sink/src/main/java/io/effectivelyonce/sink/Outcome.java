@@ -2,7 +2,10 @@ package io.effectivelyonce.sink;
 
 import java.util.Locale;
 
-/** The outcome of a record. Every record gets exactly one, and its offset may be committed only after that. */
+/**
+ * The outcome of a record, which it has once it is written, dropped or in the dead letter queue. Every record gets
+ * exactly one, and its offset may be committed only after that.
+ */
 public enum Outcome {
     /** The effect was committed. */
     APPLIED,

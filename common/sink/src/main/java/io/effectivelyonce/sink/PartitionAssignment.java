@@ -181,9 +181,8 @@ public final class PartitionAssignment {
     }
 
     /**
-     * Returns whether the partition still has an old record where the checkpoint with this offset ends. A checkpoint is
-     * an offset with the newest timestamp that the sink had read by then. The result is empty if the task has not
-     * {@linkplain Rewind#toCheck read ahead} to that offset.
+     * Returns whether the partition still has an old record where the checkpoint with this offset ends. The result is
+     * empty if the task has not {@linkplain Rewind#toCheck read ahead} to that offset.
      */
     public Optional<Boolean> confirmsCheckpointAt(long offset) {
         return Optional.ofNullable(checkedCheckpoints.get(offset));

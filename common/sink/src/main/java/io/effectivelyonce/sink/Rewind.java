@@ -7,10 +7,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * {@link Rewinder} hands it to the next one. Nothing else keeps a rewind, so it ends with its assignment, and the next
  * task that gets the partition finds its cause again.
  *
- * <p>An <em>assignment</em> lasts from when a task gets a partition until it loses or rewinds it. The <em>server</em>
- * is the sink's database, whose offset store commits the offset together with the events, and can lose commits in a
- * failover. A record has its <em>outcome</em> once it is written, dropped or in the dead letter queue. A
- * <em>checkpoint</em> is an offset with the newest timestamp up to it, by which a recreated topic is recognised.
+ * <p>The <em>server</em> is the sink's database, whose offset store commits the offset together with the events, and
+ * can lose commits in a failover.
  *
  * <p>For example, a task is about to read offset 120 and finds that the server has lost commits and stores 100. The
  * rewind then has the {@code origin} 120, and both {@code stored} and {@code newOffset} are 100. If the record at 95

@@ -22,10 +22,9 @@ import java.util.Set;
  * altered if that is enough. Otherwise this consumer's ids are copied to a new table, and the old table stays as it is,
  * because other consumers may still need it.
  *
- * <p>A <em>claim</em> is the row with the id of an event that a consumer has applied. The old table is often an
- * application's own, and a {@link ClaimsLayout} lists its columns and unique keys. A column is <em>convertible</em> if
- * its values can be turned into text ids, and <em>numbered</em> if the database generates them. With a retention, old
- * claims are removed, and the <em>cutoff</em> is the day before which they may be gone.
+ * <p>The old table is often an application's own, and a {@link ClaimsLayout} lists its columns and unique keys. A
+ * column is <em>convertible</em> if its values can be turned into text ids, and <em>numbered</em> if the database
+ * generates them.
  */
 public abstract class ClaimsMigration {
     protected final ClaimsConfig config;

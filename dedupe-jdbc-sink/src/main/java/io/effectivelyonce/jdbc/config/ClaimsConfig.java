@@ -5,8 +5,7 @@ import io.effectivelyonce.sink.event.EventIdType;
 import java.util.Optional;
 
 /**
- * The settings for claims. A claim is a row with the consumer name and an event id, which shows that the event was
- * applied.
+ * The settings for claims.
  *
  * @param consumer the name under which events are claimed
  * @param type how event ids are stored

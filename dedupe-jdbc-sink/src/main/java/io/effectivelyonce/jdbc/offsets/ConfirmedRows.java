@@ -16,8 +16,8 @@ import java.util.TreeMap;
  * succeeded. If a later transaction finds less in a row, the database has lost commits, as in a failover.
  *
  * <p>That works only if each transaction raises a row. Usually that is the <em>partition's row</em>, which gets the
- * <em>safe offset</em>: the offset below which all records have their outcome. Where that row may not rise, a
- * <em>counter row</em> gets a rising value from the clock. For example:
+ * <em>safe offset</em>: the offset below which all records have their outcome. Where that row may not rise, a counter
+ * row ({@link OffsetUpdate}) rises instead. For example:
  *
  * <ul>
  *   <li>The partition's row has 100, and records 100 to 109 are written. The row rises to 110.

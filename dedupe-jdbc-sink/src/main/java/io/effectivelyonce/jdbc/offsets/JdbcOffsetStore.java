@@ -33,14 +33,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * round trip. If it finds 100 where this task has committed 120, commits were lost, and the task reads again from 100.
  * The check runs even if the connection didn't break, because a pooler may have switched to another server.
  *
- * <p>Besides the row with its offset, a partition can have two things in the offsets table:
- *
- * <ul>
- *   <li>A <em>counter row</em> gets a rising value from the clock, and so shows the loss of a transaction that doesn't
- *       raise the offset.
- *   <li>A <em>checkpoint</em> is the last offset that the sink has read, with the newest timestamp up to there. A
- *       record that contradicts it suggests another topic of the same name: a recreated one, or one on another cluster.
- * </ul>
+ * <p>Besides the row with its offset, a partition can have counter rows ({@link OffsetUpdate}) and a
+ * {@link StoredCheckpoint}.
  *
  * <p>A task can have several writers. Only the first stores offsets, and each of the others raises its own counter row.
  *

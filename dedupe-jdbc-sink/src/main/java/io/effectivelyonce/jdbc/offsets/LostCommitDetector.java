@@ -15,9 +15,9 @@ import org.slf4j.LoggerFactory;
  * Decides from which offset to read again if the database may have lost commits, and logs each loss.
  *
  * <p>A partition's <em>offset row</em> in the offsets table holds its <em>stored offset</em>. A transaction with new
- * events that doesn't raise that row, as in a replay of records below it, raises a <em>counter row</em> instead, so
- * that its loss shows too. In each of these cases, a task at offset 120 goes back (a {@link Rewind}) to the stored
- * offset 100:
+ * events that doesn't raise that row, as in a replay of records below it, raises a counter row ({@link OffsetUpdate})
+ * instead, so that its loss shows too. In each of these cases, a task at offset 120 goes back (a {@link Rewind}) to the
+ * stored offset 100:
  *
  * <ul>
  *   <li>{@link #loss}: a row has less than this task has committed to it.

@@ -26,13 +26,12 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <ul>
  *   <li>{@code orders} has the next offset to read. If it is lower than this task has committed, commits were lost.
- *   <li>{@code orders (writer 1)} is a <em>counter row</em>. It rises with transactions that may not raise the offset.
- *   <li>{@code orders (read until)} and {@code orders (newest)} are the <em>checkpoint</em>: how far the sink has read,
- *       and the newest timestamp up to there. It reveals another topic of the same name, such as a recreated one.
+ *   <li>{@code orders (writer 1)} is a counter row ({@link OffsetUpdate}).
+ *   <li>{@code orders (read until)} and {@code orders (newest)} are the {@link StoredCheckpoint}.
  * </ul>
  *
- * <p>One writer's thread uses an instance, and calls it in this order. The steps in brackets are for the server's
- * <em>commit loop</em>, which commits a batch's events one by one and may stop before the last one.
+ * <p>One writer's thread uses an instance, and calls it in this order. The steps in brackets are for the commit loop,
+ * which may stop before a batch's last event.
  *
  * <ol>
  *   <li>{@link #rows} tells the first statement what to write, and {@link #read} takes the values that it has found.

@@ -28,10 +28,8 @@ import org.slf4j.LoggerFactory;
  * a suffix, as in {@code orders (newest)}:
  *
  * <ul>
- *   <li>A <em>counter row</em> has a value that rises with each transaction, so that a lost commit shows
- *       ({@link OffsetUpdate}).
- *   <li>Two rows make up the <em>checkpoint</em>, which is the last offset read and the newest timestamp up to there
- *       ({@link StoredCheckpoint}).
+ *   <li>Counter rows show lost commits ({@link OffsetUpdate}).
+ *   <li>Two rows make up the checkpoint ({@link StoredCheckpoint}).
  *   <li>Two <em>write-once rows</em> say where the consumer began ({@link PartitionStarts}).
  *   <li>Further rows have the options with which the consumer reads the topic ({@link OptionRows}).
  * </ul>

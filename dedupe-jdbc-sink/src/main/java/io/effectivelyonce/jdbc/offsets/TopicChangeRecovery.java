@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * </ol>
  *
  * <p>{@link JdbcOffsetStore} calls this class under its lock. A suspicion comes from {@link #compareWithCheckpoint},
- * from {@link #checkCheckpointRecord} after lost commits, or from the records that {@link #polledNothing} has read
- * again.
+ * from {@link #checkCheckpointRecord} after lost commits, or from the records that {@link #polledNothing} makes the
+ * task read again.
  */
 final class TopicChangeRecovery {
 

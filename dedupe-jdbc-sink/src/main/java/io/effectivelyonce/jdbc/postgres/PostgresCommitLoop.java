@@ -72,10 +72,10 @@ import org.postgresql.PGStatement;
  * commits, and waits for a synchronous standby. Even an offset that doesn't rise locks its row, and that lock causes
  * the flush too.
  *
- * <p>After a failure, the sink has to find out which events were committed. Their claims, which are their stored ids,
- * show that. A sink without claims instead raises a <em>loop counter</em>, a row of the offsets table, with each event.
- * {@link CommitLoopClaims} supplies the claim or the counter's UPDATE as one of the event's statements. That UPDATE
- * expects an even value, so an odd value makes it miss its row, which stops a running loop.
+ * <p>After a failure, the sink has to find out which events were committed. Their claims show that. A sink without
+ * claims instead raises a loop counter (see {@code LoopCounters}) with each event. {@link CommitLoopClaims} supplies
+ * the claim or the counter's UPDATE as one of the event's statements. That UPDATE expects an even value, so an odd
+ * value makes it miss its row, which stops a running loop.
  *
  * <p>The block catches no errors, because that would put each event into a subtransaction, which triggers could notice.
  *

@@ -46,9 +46,9 @@ import java.util.Optional;
  *   <li>The caller continues with other records, such as after a rebalance.
  * </ul>
  *
- * <p>The claims, which are the stored ids of applied events, show which events a failed message has committed. A sink
- * without claims learns that from its {@link LoopCounters}, which each event's transaction raises. A record is
- * <em>fresh</em> if its event has yet to be committed.
+ * <p>The claims show which events a failed message has committed. A sink without claims learns that from its
+ * {@link LoopCounters}, which each event's transaction raises. A record is <em>fresh</em> if its event has yet to be
+ * committed.
  */
 final class CommitLoopWriter {
     private static final int MOST_RECORDS = 2_000;

@@ -25,8 +25,8 @@ import java.util.Optional;
  * {@link TransactionWriter} calls the methods in the order in which they stand here. {@link OffsetUpdates} holds the
  * rows that the transaction plans to write or check.
  *
- * <p>To <em>claim</em> an event is to store its id. The <em>starts</em> are the rows that say where the consumer began
- * in each partition, and so where its claims begin. An earlier record may have been applied without leaving a claim.
+ * <p>The <em>starts</em> are the rows that say where the consumer began in each partition, and so where its claims
+ * begin. An earlier record may have been applied without leaving a claim.
  *
  * <p>A worker's task reads the starts only after it has claimed, so its first transaction may have to be repeated. For
  * example, the claims begin at offset 100, and a new task reads offset 40:
@@ -36,9 +36,6 @@ import java.util.Optional;
  *   <li>{@link #refreshStarts} reads the starts and returns true, so the caller asks {@link #beforeClaims} again.
  *   <li>The answer now has the record. The caller rolls back, and repeats the transaction with that answer.
  * </ol>
- *
- * <p>A <em>checkpoint</em> is a stored offset with a timestamp. A record that contradicts it may be from another topic
- * of the same name, which was recreated or is on another cluster.
  */
 final class OffsetSteps {
     private final DatabaseKind kind;

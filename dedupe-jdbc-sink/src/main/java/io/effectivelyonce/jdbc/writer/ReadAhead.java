@@ -28,8 +28,7 @@ import org.slf4j.LoggerFactory;
  * timeout of the waiting records. Only if a scan has dropped fewer records than the one before it does the length stay
  * the same.
  *
- * <p>An <em>assignment</em> is the time for which the task reads a partition without going back, so a rewind ends it. A
- * record <em>overtakes</em> an earlier one of its row if it is written first, which makes the earlier one stale.
+ * <p>A record <em>overtakes</em> an earlier one of its row if it is written first, which makes the earlier one stale.
  */
 final class ReadAhead {
     private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);

@@ -22,10 +22,8 @@ import org.apache.kafka.common.TopicPartition;
  * every 15 minutes, and when the task stops. A checkpoint that is late or overwritten is still true, and only covers
  * fewer offsets. This class is thread-safe.
  *
- * <p>A checkpoint says that the sink had read up to the offset {@code to} by the time {@code readAt}, and had seen no
- * timestamp above {@code newest}. A newer record at a covered offset then reveals another topic of the same name, whose
- * offsets would be mistaken for old ids or versions. An assignment is one period in which the task has a partition, and
- * its completed offset is the one up to which all records have their outcome.
+ * <p>An {@link OffsetCheckpoint} reveals another topic of the same name, whose offsets would be mistaken for old ids or
+ * versions. An assignment's completed offset is the one up to which all records have their outcome.
  *
  * <p>This class sends no request. To store, {@link IndexRegistry} reads the {@code _meta}, calls {@link #addTo}, and
  * writes the result if there is one. Tasks can overwrite each other, so {@code needsStoring} stays set until a later

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * Claims events in PostgreSQL, and finds out why an attempt wasn't granted. The column {@code claim} has the id of the
  * row's latest attempt, and the column {@code attempt} its number. {@link DeliveryRow} has the same rules in Java.
  *
- * <p>The table has a row for each consumer and event. To claim an event is to ask for an attempt to send its request.
- * That is granted unless the row's status is {@code sent}, or {@code rejected} while rejected requests are not sent
- * again, or {@code sending} under another attempt's unexpired lease. An attempt is in doubt if the receiver may have
- * processed it: its status is {@code unknown}, or it has left the row in {@code sending}.
+ * <p>The table has a row for each consumer and event. A {@linkplain RequestStore claim} is granted unless the row's
+ * status is {@code sent}, or {@code rejected} while rejected requests are not sent again, or {@code sending} under
+ * another attempt's unexpired lease. An attempt is in doubt if its status is {@code unknown}, or it has left the row in
+ * {@code sending}.
  *
  * <p>An event is too old if the retention may have deleted its row, so that a missing row proves nothing. The
  * configuration decides whether that prevents sending.

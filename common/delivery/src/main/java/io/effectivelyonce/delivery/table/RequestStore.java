@@ -4,7 +4,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Records requests before they are sent, and their results afterwards. All callbacks run on the caller's thread. */
+/**
+ * Records requests before they are sent, and their results afterwards. All callbacks run on the caller's thread.
+ *
+ * <p>To <em>claim</em> an event is to ask the store for an {@link Attempt} to send its request. A granted attempt has a
+ * <em>lease</em>, the time during which no other attempt may claim the event. The words in doubt and too old are
+ * defined in docs/getting-started/concepts.md#glossary.
+ */
 public interface RequestStore {
 
     /** Claims the event, which records that its request is about to be sent. */

@@ -29,9 +29,7 @@ import org.apache.kafka.common.TopicPartition;
  * shop      orders (read until)    0          42             a part of the checkpoint
  * }</pre>
  *
- * <p>A <em>counter row</em> rises with each transaction, so that a lost commit shows. A <em>write-once row</em> says
- * where the consumer began. The <em>checkpoint</em> is the last offset that the sink has read, with the newest
- * timestamp up to there. A record that contradicts it suggests that the topic was recreated.
+ * <p>{@link OffsetsTable} lists the kinds of rows.
  */
 public final class MySqlOffsetsTable extends OffsetsTable {
     /** Reads the binary column as text. */

@@ -36,9 +36,8 @@ import java.util.UUID;
  * table is partitioned, and is part of the key only if the table is partitioned. An existing table may differ from that
  * as far as {@link ClaimsLayout} describes.
  *
- * <p>A <em>claim</em> is the row with the id of an event that a consumer has applied. With a retention, old claims are
- * removed, and {@code config.daily()} says that the table has a partition for each day. A second table then holds the
- * <em>cutoff</em>, which is the day before which claims may be gone. Its row with the empty consumer applies to all
+ * <p>With a retention, old claims are removed, and {@code config.daily()} says that the table has a partition for each
+ * day. A second table then holds the retention cutoff, as a day. Its row with the empty consumer applies to all
  * consumers.
  */
 public final class PostgresClaimsTable extends ClaimsTable {

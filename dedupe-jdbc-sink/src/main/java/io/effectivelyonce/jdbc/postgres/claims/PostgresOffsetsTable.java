@@ -23,8 +23,8 @@ import org.apache.kafka.common.TopicPartition;
  * or filtered.
  *
  * <p>Some rows hold other values than a partition's offset. Their topic has a suffix that begins with a space, which no
- * topic's name can contain. For example, {@code ('shop', 'orders (loop 1)', 0, 8194)} is a <em>loop counter</em>, which
- * the server's commit loop raises with each event of partition 0 of {@code orders}.
+ * topic's name can contain. For example, {@code ('shop', 'orders (loop 1)', 0, 8194)} is a loop counter (see
+ * {@code LoopCounters}) for partition 0 of {@code orders}.
  */
 public final class PostgresOffsetsTable extends OffsetsTable {
     public PostgresOffsetsTable(OffsetsConfig config) {
