@@ -224,7 +224,7 @@ public final class TableNameFormat {
         List<String> parts = new ArrayList<>();
         char quoteOfDatabase = syntax.quoted("").charAt(0);
         int at = 0;
-        // The loop also runs at the end of the text after a final dot, in order to refuse the empty part there.
+        // A part is also read at the end of the text after a final dot, in order to refuse it as empty.
         while (at <= text.length()) {
             boolean quotedPart = at < text.length() && (text.charAt(at) == '"' || text.charAt(at) == quoteOfDatabase);
             int end = quotedPart ? text.indexOf(text.charAt(at), at + 1) : dotOrEnd(text, at);

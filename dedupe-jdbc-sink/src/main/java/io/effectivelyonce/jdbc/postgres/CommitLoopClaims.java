@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.postgres;
 
-import static io.effectivelyonce.jdbc.postgres.statement.LoopStatement.variable;
+import static io.effectivelyonce.jdbc.postgres.statement.StatementBranch.variable;
 
 import io.effectivelyonce.jdbc.claims.ClaimsLayout;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
@@ -9,8 +9,8 @@ import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig.ExpectedRows;
 import io.effectivelyonce.jdbc.dialect.CommitLoop;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresClaimsTable;
-import io.effectivelyonce.jdbc.postgres.statement.LoopStatement;
-import io.effectivelyonce.jdbc.postgres.statement.LoopStatement.Execution;
+import io.effectivelyonce.jdbc.postgres.statement.StatementBranch;
+import io.effectivelyonce.jdbc.postgres.statement.StatementBranch.Execution;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +22,13 @@ import java.util.Optional;
 final class CommitLoopClaims {
     private final Optional<ClaimsConfig> claims;
     private final String consumer;
-    private final LoopStatement statement;
+    private final StatementBranch statement;
 
     /**
      * Stops the loop if the event is older than the retention cutoff. As in an ordinary transaction, the cutoff is read
      * after the claim.
      */
-    private final Optional<LoopStatement> cutoffCheck;
+    private final Optional<StatementBranch> cutoffCheck;
 
     CommitLoopClaims(JdbcSinkConfig config, Optional<ClaimsLayout> layout) {
         OffsetsConfig offsets = config.offsets().orElseThrow();
@@ -38,7 +38,7 @@ final class CommitLoopClaims {
                 claims.map(known -> claim(known, layout.orElseThrow())).orElseGet(() -> raiseLoopCounter(offsets));
         this.cutoffCheck = claims.filter(any -> config.tooOld() != TooOldBehavior.APPLY)
                 .flatMap(known -> new PostgresClaimsTable(known).cutoffQuery(variable(0)))
-                .map(query -> LoopStatement.internal(
+                .map(query -> StatementBranch.internal(
                         "PERFORM WHERE ((" + query + ")::date > " + day(1) + ") IS NOT TRUE", 2, ExpectedRows.ONE));
     }
 
@@ -46,11 +46,11 @@ final class CommitLoopClaims {
      * Returns the INSERT of a claim. The event was new when the message was prepared, so the message fails if another
      * task has claimed the event since.
      */
-    private static LoopStatement claim(ClaimsConfig claims, ClaimsLayout layout) {
+    private static StatementBranch claim(ClaimsConfig claims, ClaimsLayout layout) {
         boolean dated = claims.retention().isPresent();
         String values =
                 variable(0) + ", " + variable(1) + "::" + claims.type().columnType() + (dated ? ", " + day(2) : "");
-        return LoopStatement.internal(
+        return StatementBranch.internal(
                 new PostgresClaimsTable(claims).insert(layout, values), dated ? 3 : 2, ExpectedRows.ONE);
     }
 
@@ -58,8 +58,8 @@ final class CommitLoopClaims {
         return "date '1970-01-01' + " + variable(parameter) + "::int";
     }
 
-    private static LoopStatement raiseLoopCounter(OffsetsConfig offsets) {
-        return LoopStatement.internal(
+    private static StatementBranch raiseLoopCounter(OffsetsConfig offsets) {
+        return StatementBranch.internal(
                 "UPDATE " + offsets.table().sql() + " SET next_offset = " + variable(4) + "::bigint WHERE consumer = "
                         + variable(0) + " AND topic = " + variable(1) + " AND partition = " + variable(2)
                         + "::int AND next_offset = " + variable(3) + "::bigint",

@@ -12,9 +12,9 @@ import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresTransactionStarter;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
-import io.effectivelyonce.jdbc.postgres.statement.LoopStatement;
-import io.effectivelyonce.jdbc.postgres.statement.LoopStatement.Execution;
 import io.effectivelyonce.jdbc.postgres.statement.PostgresStatements;
+import io.effectivelyonce.jdbc.postgres.statement.StatementBranch;
+import io.effectivelyonce.jdbc.postgres.statement.StatementBranch.Execution;
 import io.effectivelyonce.jdbc.postgres.table.CommitLoopRowStatements;
 import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.sink.RecordException;
@@ -84,8 +84,8 @@ import org.postgresql.PGStatement;
  */
 final class PostgresCommitLoop implements CommitLoop {
     /** Takes a lock that all tasks of the consumer share, so that events with several statements can't deadlock. */
-    private static final LoopStatement LOCK_CONSUMER = LoopStatement.internal(
-            "PERFORM " + PostgresTransactionStarter.CONSUMER_LOCK.replace("?", LoopStatement.variable(0)),
+    private static final StatementBranch LOCK_CONSUMER = StatementBranch.internal(
+            "PERFORM " + PostgresTransactionStarter.CONSUMER_LOCK.replace("?", StatementBranch.variable(0)),
             /* parameters= */ 1,
             StatementConfig.ExpectedRows.ANY);
 
@@ -147,13 +147,13 @@ final class PostgresCommitLoop implements CommitLoop {
     @Override
     public int commitEach(List<Event> events, List<OffsetUpdates.Bound> offsets, boolean takesTurns)
             throws DatabaseException {
-        Map<LoopStatement, Integer> labels = new LinkedHashMap<>();
+        Map<StatementBranch, Integer> labels = new LinkedHashMap<>();
         Optional<CommitLoopRowStatements> rows = config.table().map(CommitLoopRowStatements::new);
         StringBuilder input = new StringBuilder();
         int eventCount = 0;
         try {
             while (eventCount < events.size()
-                    && input.length() < LoopStatement.MOST_CHARACTERS
+                    && input.length() < StatementBranch.MOST_CHARACTERS
                     && labels.size() < MOST_BRANCHES
                     && fitsMessage(events.get(eventCount))) {
                 appendEvent(executions(events.get(eventCount), rows, takesTurns), input, labels);
@@ -194,7 +194,7 @@ final class PostgresCommitLoop implements CommitLoop {
      * statement and its arguments, and then the label "commit". A statement that has no label yet gets the next number.
      */
     private static void appendEvent(
-            List<Execution> executions, StringBuilder input, Map<LoopStatement, Integer> labels) {
+            List<Execution> executions, StringBuilder input, Map<StatementBranch, Integer> labels) {
         for (Execution execution : executions) {
             execution.appendTo(input, labels.computeIfAbsent(execution.statement(), first -> labels.size()));
         }
@@ -258,10 +258,10 @@ final class PostgresCommitLoop implements CommitLoop {
      * timeout only when the block begins, so such a session gets it just before the block, and the block's first
      * transaction resets it for later statements.
      */
-    private String sql(Map<LoopStatement, Integer> labels) {
+    private String sql(Map<StatementBranch, Integer> labels) {
         Map<String, String> usualSettings = starter.settings().byName();
         boolean setsSessionTimeout = usualSettings.containsKey(TIMEOUT);
-        String block = LoopStatement.DECLARATIONS
+        String block = StatementBranch.DECLARATIONS
                 + firstTransaction(setsSessionTimeout)
                 + transactionPerEvent(labels, usualSettings)
                 + lastTransaction(usualSettings);
@@ -269,7 +269,7 @@ final class PostgresCommitLoop implements CommitLoop {
                 + set("synchronous_commit", "off", /* local= */ true)
                 + (setsSessionTimeout ? ", " + set(TIMEOUT, usualSettings.get(TIMEOUT), /* local= */ false) : "")
                 + "; COMMIT; DO "
-                + LoopStatement.quoted(block) + "; SELECT current_setting('effectively_once.loop')::int";
+                + StatementBranch.quoted(block) + "; SELECT current_setting('effectively_once.loop')::int";
     }
 
     /**
@@ -292,7 +292,7 @@ final class PostgresCommitLoop implements CommitLoop {
      * Commits each event with the usual settings, but without two timeouts and with {@code synchronous_commit} off. The
      * final ROLLBACK undoes the part of an event after which a branch has exited, or else ends an empty transaction.
      */
-    private static String transactionPerEvent(Map<LoopStatement, Integer> labels, Map<String, String> usualSettings) {
+    private static String transactionPerEvent(Map<StatementBranch, Integer> labels, Map<String, String> usualSettings) {
         Map<String, String> settings = new LinkedHashMap<>(usualSettings);
         settings.keySet().removeAll(List.of(TIMEOUT, "idle_in_transaction_session_timeout"));
         settings.put("synchronous_commit", "off");
@@ -320,7 +320,7 @@ final class PostgresCommitLoop implements CommitLoop {
      * Returns a {@code WHEN 'label' THEN} for each statement, which runs it and moves {@code "loop at"} past its
      * arguments. If the statement affects an unexpected number of rows, the branch exits {@code "loop events"}.
      */
-    private static String branches(Map<LoopStatement, Integer> labels) {
+    private static String branches(Map<StatementBranch, Integer> labels) {
         return labels.entrySet().stream()
                 .map(branch -> branch.getKey().checking(branch.getValue()))
                 .collect(Collectors.joining());

@@ -13,7 +13,7 @@ public record Attempt(int size, CommitKind commit, boolean takesTurn) {
     public enum CommitKind {
         /** The events share one transaction, in which their writes may be combined. */
         SHARED,
-        /** A loop on the server commits each event separately, and may stop before the last one. */
+        /** The commit loop commits each event separately, and may stop before the last one. */
         LOOP,
         /** One event is alone in its transaction, and is written exactly as configured. */
         ALONE

@@ -19,8 +19,7 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
         /** Each event gets a transaction that the sink begins and commits, and the sink waits for the flush of each. */
         SEPARATE_TRANSACTION,
         /**
-         * Each event gets a transaction that a loop on the server commits, and the sink waits for one flush for many
-         * events.
+         * Each event gets a transaction that the commit loop commits, and the sink waits for one flush for many events.
          */
         SEPARATE_COMMIT,
         /** Events share a transaction, but several executions are never combined into one SQL statement. */

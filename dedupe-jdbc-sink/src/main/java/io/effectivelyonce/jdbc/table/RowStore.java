@@ -59,7 +59,7 @@ public interface RowStore {
     default void forgetTables() {}
 
     /**
-     * Records the columns of a write that runs in the server-side loop and not through this store, so that
+     * Records the columns of a write that runs in the commit loop and not through this store, so that
      * {@link #hasWrittenColumn} knows them.
      */
     default void rememberColumns(RowWrite write) {}

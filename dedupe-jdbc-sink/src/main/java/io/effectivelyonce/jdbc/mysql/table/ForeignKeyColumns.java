@@ -45,7 +45,7 @@ final class ForeignKeyColumns {
         MySqlTableCatalog catalog = new MySqlTableCatalog(connection, new HiddenTriggerWarning());
         List<End> ends =
                 new ArrayList<>(List.of(new End(TableName.parse(table.sql(), IdentifierSyntax.MYSQL), column)));
-        // The list grows during the loop, until every linked column has been visited.
+        // The list grows meanwhile, until every linked column has been visited.
         for (int i = 0; i < ends.size(); i++) {
             End end = ends.get(i);
             Optional<TableDefinition> definition = catalog.read(end.table());

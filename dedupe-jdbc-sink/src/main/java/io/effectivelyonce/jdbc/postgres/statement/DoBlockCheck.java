@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks whether a loop on the server can run the events, or whether the sink has to send each event separately.
+ * Checks whether a DO block can run the events, or whether the sink has to send each event separately.
  *
- * <p>The <i>loop</i> is a DO block that runs many events and commits after each of them, which saves a round trip for
- * each event. To <i>refuse</i> it is to throw a {@link NotCombinableException} with the reason.
+ * <p>A {@link StatementBlock} and the commit loop are both DO blocks, which save a round trip for each event. To
+ * <i>refuse</i> one is to throw a {@link NotCombinableException} with the reason.
  *
- * <p>The loop is one statement of the client, so a function that reads the client's statement, such as
+ * <p>A DO block is one statement of the client, so a function that reads the client's statement, such as
  * {@code statement_timestamp()}, returns the same value for all events in it. The queries call such a function a
  * <i>reader</i>. Objects with an OID below 16384 are built in. {@code Catalog.uncompiled} runs a query without the
  * server's JIT compiler, and has nothing to do with the column {@code compiled}.
@@ -109,7 +109,7 @@ public final class DoBlockCheck {
     }
 
     /**
-     * Refuses a loop if any code in the database could behave differently in a loop than in statements that a client
+     * Refuses DO blocks if any code in the database could behave differently in one than in statements that a client
      * sends.
      */
     static void refuseIfCodeCouldNotice(Connection connection) throws SQLException, NotCombinableException {
@@ -139,8 +139,8 @@ public final class DoBlockCheck {
     }
 
     /**
-     * Decides how events that may not share a transaction are committed: by a loop on the server if possible, and
-     * otherwise by the sink. It must be called between transactions, and the caller rolls back afterwards.
+     * Decides how events that may not share a transaction are committed: by the commit loop if possible, and otherwise
+     * by the sink. It must be called between transactions, and the caller rolls back afterwards.
      *
      * @param separateCommit the restriction that lets the loop commit each event, with the reason why events can't
      *     share a transaction

@@ -36,8 +36,8 @@ import org.postgresql.PGStatement;
  *       <em>executor</em>.
  *   <li>A <em>plan</em> is the sink's, not the server's. It says how the runs of a statement may be <em>combined</em>,
  *       as by COPY or arrays. That needs a <em>footprint</em>, which lists all that a run can read or change.
- *   <li>Runs can also be sent to a <em>loop</em> on the server. The <em>block</em> is one that stays in the current
- *       transaction, whereas the <em>commit loop</em> commits each event separately.
+ *   <li>Runs can also be sent in a DO block. A {@link StatementBlock} stays in the current transaction, whereas the
+ *       commit loop commits each event separately.
  * </ul>
  */
 public final class PostgresStatements implements Statements {
@@ -56,13 +56,13 @@ public final class PostgresStatements implements Statements {
     /** Is present if the events of a batch must keep their order, or may not share a statement or a transaction. */
     private final Optional<BatchRestriction> batchRestriction;
 
-    private final Loop loop;
+    private final DoBlocks doBlocks;
 
     /**
      * @param block is empty if there is an obstacle or no statement
      * @param obstacle why the statements can run neither in a block nor in the commit loop, if they can't
      */
-    private record Loop(Optional<StatementBlock> block, Optional<String> obstacle) {}
+    private record DoBlocks(Optional<StatementBlock> block, Optional<String> obstacle) {}
 
     private PostgresStatements(Connection connection, JdbcSinkConfig config, LockTimeout lockTimeout)
             throws DatabaseException {
@@ -83,8 +83,8 @@ public final class PostgresStatements implements Statements {
                     connection, executors.stream().map(StatementExecutor::plan).toList());
             this.isSharingProvedSafe = sharingObstacle.isEmpty();
             doing = "preparing the loop of statements";
-            this.loop = prepareLoop(/* runsOtherCode= */ sharingObstacle.isPresent());
-            this.batchRestriction = chooseRestriction(config, sharingObstacle, loop.obstacle());
+            this.doBlocks = prepareDoBlocks(/* runsOtherCode= */ sharingObstacle.isPresent());
+            this.batchRestriction = chooseRestriction(config, sharingObstacle, doBlocks.obstacle());
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, doing, e);
         }
@@ -102,16 +102,16 @@ public final class PostgresStatements implements Statements {
     }
 
     /** @param runsOtherCode whether the statements may run code that is not in their text, such as triggers */
-    private Loop prepareLoop(boolean runsOtherCode) throws SQLException {
+    private DoBlocks prepareDoBlocks(boolean runsOtherCode) throws SQLException {
         try {
             if (runsOtherCode) {
                 DoBlockCheck.refuseIfCodeCouldNotice(connection);
             }
             Optional<StatementBlock> block =
                     executors.isEmpty() ? Optional.empty() : Optional.of(StatementBlock.of(connection, executors));
-            return new Loop(block, /* obstacle= */ Optional.empty());
+            return new DoBlocks(block, /* obstacle= */ Optional.empty());
         } catch (NotCombinableException e) {
-            return new Loop(/* block= */ Optional.empty(), Optional.of(e.getMessage()));
+            return new DoBlocks(/* block= */ Optional.empty(), Optional.of(e.getMessage()));
         }
     }
 
@@ -153,14 +153,14 @@ public final class PostgresStatements implements Statements {
     }
 
     public boolean canRunInLoop() {
-        return loop.obstacle().isEmpty();
+        return doBlocks.obstacle().isEmpty();
     }
 
     /** Returns the executions of one event in the form that the server's commit loop takes. */
-    public List<LoopStatement.Execution> inLoop(List<StatementRun> ofEvent) {
-        List<LoopStatement.Execution> executions = new ArrayList<>(ofEvent.size());
+    public List<StatementBranch.Execution> inLoop(List<StatementRun> ofEvent) {
+        List<StatementBranch.Execution> executions = new ArrayList<>(ofEvent.size());
         for (StatementRun run : arranged(BatchOrder.EVENT, ofEvent)) {
-            executions.add(executor(run.statement()).inLoop().with(arguments(run)));
+            executions.add(executor(run.statement()).branch().with(arguments(run)));
         }
         return executions;
     }
@@ -183,14 +183,14 @@ public final class PostgresStatements implements Statements {
         // The block takes runs of different statements in any order, so with a block only combining needs adjacent
         // runs.
         boolean gainsFromBeingConsecutive =
-                executor.plan().combines() || loop.block().isEmpty();
+                executor.plan().combines() || doBlocks.block().isEmpty();
         if (order == BatchOrder.EVENT && gainsFromBeingConsecutive) {
             explanation =
                     explanation.with(groups.whyNotConsecutive(executor).stream().toList());
         }
-        if (loop.obstacle().isPresent() && explanation.method() == StatementExplanation.Method.ROW_BY_ROW) {
+        if (doBlocks.obstacle().isPresent() && explanation.method() == StatementExplanation.Method.ROW_BY_ROW) {
             explanation = explanation.with(List.of("It can't run in a loop on the server, because "
-                    + loop.obstacle().get() + "."));
+                    + doBlocks.obstacle().get() + "."));
         }
         return explanation;
     }
@@ -277,7 +277,7 @@ public final class PostgresStatements implements Statements {
     }
 
     Optional<StatementBlock> block() {
-        return loop.block();
+        return doBlocks.block();
     }
 
     StatementGroups groups() {

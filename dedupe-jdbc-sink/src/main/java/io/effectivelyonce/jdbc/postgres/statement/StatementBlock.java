@@ -22,7 +22,7 @@ import java.util.Set;
  *
  * <p>The input is an array with the position of each execution's statement, followed by its arguments. For two
  * executions of the first statement, {@code DELETE FROM t WHERE id = :id}, it is <code>{0,"7",0,"8",end}</code>. The
- * last element matches no branch, and so ends the loop. The block is then, slightly shortened:
+ * last element matches no branch, and so ends the block. Its SQL is then, slightly shortened:
  *
  * <pre>{@code
  * DECLARE
@@ -52,10 +52,10 @@ final class StatementBlock {
     private static final int MOST_EXECUTIONS = 2_000;
 
     /**
-     * The slot takes one branch for each statement. The loop ends after a tenth of a second, because
+     * The slot takes one branch for each statement. The block ends after a tenth of a second, because
      * {@code statement_timeout} is meant for one execution but applies to the whole block.
      */
-    private static final String BLOCK = LoopStatement.DECLARATIONS + """
+    private static final String BLOCK = StatementBranch.DECLARATIONS + """
                 "loop counts" int[] := '{}';
             BEGIN
                 LOOP
@@ -81,7 +81,7 @@ final class StatementBlock {
     private StatementBlock(Connection connection, String block) {
         this.connection = connection;
         // IS NULL keeps the server from sending the whole input back.
-        this.sql = "SELECT set_config('effectively_once.loop', ?, true) IS NULL; DO " + LoopStatement.quoted(block)
+        this.sql = "SELECT set_config('effectively_once.loop', ?, true) IS NULL; DO " + StatementBranch.quoted(block)
                 + "; SELECT current_setting('effectively_once.loop')::int[]";
     }
 
@@ -104,7 +104,7 @@ final class StatementBlock {
             for (String reader : readers) {
                 refuseIf(statement.mentions(Set.of(reader)), statement + " uses " + reader);
             }
-            cases.append(statement.inLoop().counting(statement.position()));
+            cases.append(statement.branch().counting(statement.position()));
         }
         StatementBlock block = new StatementBlock(connection, BLOCK.formatted(cases));
         DoBlockCheck.refuseIfFails(() -> block.send(List.of()));
@@ -127,9 +127,9 @@ final class StatementBlock {
      */
     private Integer[] send(List<Execution> executions) throws SQLException {
         StringBuilder input = new StringBuilder("{");
-        for (int i = 0; i < executions.size() && input.length() < LoopStatement.MOST_CHARACTERS; i++) {
+        for (int i = 0; i < executions.size() && input.length() < StatementBranch.MOST_CHARACTERS; i++) {
             StatementExecutor statement = executions.get(i).statement();
-            statement.inLoop().with(executions.get(i).arguments()).appendTo(input, statement.position());
+            statement.branch().with(executions.get(i).arguments()).appendTo(input, statement.position());
         }
         try (PreparedStatement message = connection.prepareStatement(sql)) {
             message.setFetchSize(ConnectionFactory.ALL_ROWS);

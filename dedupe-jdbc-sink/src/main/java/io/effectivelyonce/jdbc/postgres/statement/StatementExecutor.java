@@ -33,7 +33,7 @@ public final class StatementExecutor {
     private final List<String> types;
     private final List<KeyType> sortTypes;
     private final boolean returnsRows;
-    private final LoopStatement inLoop;
+    private final StatementBranch branch;
     private final StatementPlan plan;
     private final CombinedExecution combined;
     private final ArgumentEncoder encoder;
@@ -62,7 +62,7 @@ public final class StatementExecutor {
         }
         this.sortTypes = statement.sortTypes(encoder.types());
         this.returnsRows = returnsRows(connection, sql);
-        this.inLoop = LoopStatement.of(statement, types, returnsRows);
+        this.branch = StatementBranch.of(statement, types, returnsRows);
         this.plan = new StatementPlan(connection, statement, types, sharesTransaction);
         this.combined = new CombinedExecution(connection, this, plan);
     }
@@ -130,8 +130,8 @@ public final class StatementExecutor {
         return sql;
     }
 
-    LoopStatement inLoop() {
-        return inLoop;
+    StatementBranch branch() {
+        return branch;
     }
 
     /** Returns whether the statement's SQL contains one of these names. */

@@ -4,9 +4,9 @@ import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
 
 import io.effectivelyonce.jdbc.config.StatementConfig.ExpectedRows;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.postgres.statement.LoopStatement;
-import io.effectivelyonce.jdbc.postgres.statement.LoopStatement.Execution;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
+import io.effectivelyonce.jdbc.postgres.statement.StatementBranch;
+import io.effectivelyonce.jdbc.postgres.statement.StatementBranch.Execution;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.PlannedRow;
 import io.effectivelyonce.jdbc.table.RowWrite;
@@ -68,8 +68,8 @@ public final class CommitLoopRowStatements {
 
     private final TableConfig config;
     private final RowSqlBuilder sql;
-    private final Map<RowCommand, LoopStatement> commands = new HashMap<>();
-    private final Map<Write, LoopStatement> writes = new HashMap<>();
+    private final Map<RowCommand, StatementBranch> commands = new HashMap<>();
+    private final Map<Write, StatementBranch> writes = new HashMap<>();
 
     public CommitLoopRowStatements(TableConfig config) {
         this.config = config;
@@ -82,7 +82,7 @@ public final class CommitLoopRowStatements {
      * {@code c1} and so on.
      */
     private static String argumentsAsRow(int columns) {
-        return "(SELECT " + SqlFragments.listed(columns, i -> LoopStatement.variable(i) + " AS c" + i) + ") AS s";
+        return "(SELECT " + SqlFragments.listed(columns, i -> StatementBranch.variable(i) + " AS c" + i) + ") AS s";
     }
 
     /** Returns the statements, with their arguments, that the loop runs for one change. */
@@ -128,7 +128,7 @@ public final class CommitLoopRowStatements {
                 locked && write.setsAnyColumn() && write.definition().countsRows();
         return writes.computeIfAbsent(
                         new Write(write.form(), mustAffectOneRow ? ExpectedRows.ONE : ExpectedRows.ANY),
-                        id -> LoopStatement.internal(
+                        id -> StatementBranch.internal(
                                 sql.of(write), write.columns().size(), id.rows()))
                 .with(write.textValues());
     }
@@ -144,7 +144,7 @@ public final class CommitLoopRowStatements {
         Collections.addAll(arguments, furtherArguments);
         return commands.computeIfAbsent(
                         new RowCommand(kind, row.definition(), row.keyNames(), planned.asksDeletedRows()),
-                        id -> LoopStatement.internal(
+                        id -> StatementBranch.internal(
                                 sqlOf(id, argumentsAsRow(arguments.size())),
                                 arguments.size(),
                                 kind == Kind.SAVE_DELETE ? ExpectedRows.ANY : ExpectedRows.ONE))

@@ -9,16 +9,17 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Turns a statement into a branch of a PL/pgSQL loop. The loop reads an array of texts, which contains for each
- * execution the label of its branch and then its arguments. So values are bound, and never become a part of the SQL. A
- * branch for the label 0 and a statement with one parameter looks like this:
+ * Turns a statement into a branch of a DO block, which is a {@link StatementBlock} or the commit loop. The DO block
+ * reads an array of texts, which contains for each execution the label of its branch and then its arguments. So values
+ * are bound, and never become a part of the SQL. A branch for the label 0 and a statement with one parameter looks like
+ * this:
  *
  * <pre>{@code
  * WHEN '0' THEN DECLARE "loop parameter 0" "int8" := "loop input"["loop at" + 1];
  * BEGIN DELETE FROM t WHERE id = "loop parameter 0"; "loop at" := "loop at" + 2; END;
  * }</pre>
  */
-public final class LoopStatement {
+public final class StatementBranch {
     /**
      * Declares the variables that the branches use, at the beginning of a DO block. A block has no parameters, so it
      * reads its input from a setting.
@@ -33,7 +34,7 @@ public final class LoopStatement {
                 "loop count" int;
             """;
 
-    /** Once the loop's input has this many characters, further executions go into the next message. */
+    /** Once the DO block's input has this many characters, further executions go into the next message. */
     public static final int MOST_CHARACTERS = 1_000_000;
 
     /** The PL/pgSQL command that runs the statement, without a semicolon. */
@@ -47,8 +48,8 @@ public final class LoopStatement {
     private final ExpectedRows rows;
 
     /** Holds one execution of a statement, with the text of each argument. */
-    public record Execution(LoopStatement statement, List<String> arguments) {
-        /** Appends the label and the arguments to the loop's input, with a comma after each element. */
+    public record Execution(StatementBranch statement, List<String> arguments) {
+        /** Appends the label and the arguments to the DO block's input, with a comma after each element. */
         public void appendTo(StringBuilder input, int label) {
             input.append(label).append(',');
             for (String argument : arguments) {
@@ -58,7 +59,7 @@ public final class LoopStatement {
         }
     }
 
-    private LoopStatement(String command, boolean returnsRows, List<String> types, ExpectedRows rows) {
+    private StatementBranch(String command, boolean returnsRows, List<String> types, ExpectedRows rows) {
         this.command = command;
         this.returnsRows = returnsRows;
         this.types = types;
@@ -69,12 +70,12 @@ public final class LoopStatement {
      * Creates a statement that the sink has written, and not the user. It returns no rows. Its parameters are all
      * texts, and its SQL names them with {@link #variable}.
      */
-    public static LoopStatement internal(String command, int parameters, ExpectedRows rows) {
-        return new LoopStatement(command, false, Collections.nCopies(parameters, "text"), rows);
+    public static StatementBranch internal(String command, int parameters, ExpectedRows rows) {
+        return new StatementBranch(command, false, Collections.nCopies(parameters, "text"), rows);
     }
 
     /** @param types the types of the parameters as the driver names them */
-    static LoopStatement of(StatementConfig statement, List<String> types, boolean returnsRows) {
+    static StatementBranch of(StatementConfig statement, List<String> types, boolean returnsRows) {
         // A procedure that is called through EXECUTE can't commit, just as in an ordinary transaction. Otherwise it
         // could commit half of an event. EXECUTE also parses its statement each time, so that 'now' doesn't stay the
         // time of the first event.
@@ -91,9 +92,9 @@ public final class LoopStatement {
         }
         String command = dynamic
                 ? "EXECUTE " + quoted(text.toString()) + (types.isEmpty() ? "" : " USING ")
-                        + SqlFragments.listed(types.size(), LoopStatement::variable)
+                        + SqlFragments.listed(types.size(), StatementBranch::variable)
                 : text.toString();
-        return new LoopStatement(
+        return new StatementBranch(
                 command, returnsRows, types.stream().map(PostgresType::quoted).toList(), statement.rows());
     }
 
@@ -120,8 +121,8 @@ public final class LoopStatement {
     }
 
     /**
-     * Returns a branch that exits the loop {@code "loop events"} if the number of affected rows is not the expected
-     * one.
+     * Returns a branch that exits the commit loop, whose label is {@code "loop events"}, if the number of affected rows
+     * is not the expected one.
      */
     public String checking(int label) {
         String exit = " EXIT \"loop events\" WHEN \"loop count\" ";
