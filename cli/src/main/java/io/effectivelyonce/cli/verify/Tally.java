@@ -180,6 +180,10 @@ final class Tally {
         return sum(outcome -> List.of(grades).contains(outcome.grade()));
     }
 
+    static long sum(List<Tally> tallies, Grade... grades) {
+        return tallies.stream().mapToLong(each -> each.count(grades)).sum();
+    }
+
     long total() {
         return count(Grade.values());
     }

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * One run of {@code verify}. It chooses the check for each connector, and derives the verdict and the exit code from
- * the results.
+ * One run of {@code verify}. It chooses the check for each connector, and prints the results with their
+ * {@link RunVerdict}.
  */
 public final class Verification {
     /** The members that the JSON of each connector has. {@link #ROW_COUNTS} has those of each table. */
@@ -90,7 +90,7 @@ public final class Verification {
                 unnamedConnectors.add(other.name());
             }
         }
-        boolean isAnyLeftOut = false;
+        boolean anyLacksEvidence = false;
         for (Connector connector : chosen) {
             Optional<Sink> sink = cluster.asSink(connector);
             if (sink.isPresent() || connector.readsOutbox()) {
@@ -98,7 +98,8 @@ public final class Verification {
                 Tally records =
                         tally(connector.name(), connector.name(), tally -> check(connector, sink, since, tally));
                 connectors.add(records);
-                isAnyLeftOut |= isLeftOut(List.of(records), tables.subList(earlierTables, tables.size()));
+                anyLacksEvidence |=
+                        RunVerdict.lacksEvidence(List.of(records), tables.subList(earlierTables, tables.size()));
             } else if (names.isEmpty()) {
                 uncheckedConnectors.add(new Omission(connector.name(), omissions(connector)));
             } else {
@@ -108,11 +109,9 @@ public final class Verification {
         }
         report.table("connectors", rows(connectors, "connector", RECORD_COUNTS));
         // Each named connector must be checkable. In a whole pipeline, one that leaves no evidence is only listed.
-        boolean uncheckable = names.isEmpty()
-                ? isUncheckable(connectors) || isLeftOut(connectors, tables)
-                : isAnyUncheckable(connectors) || isAnyLeftOut;
+        boolean lacksEvidence = names.isEmpty() ? RunVerdict.lacksEvidence(connectors, tables) : anyLacksEvidence;
         String period = since.equals(Instant.EPOCH) ? "" : " since " + since.truncatedTo(ChronoUnit.SECONDS);
-        return conclude(uncheckable || !hasSeenEvents, period, "Everything is accounted for.");
+        return conclude(lacksEvidence || !hasSeenEvents, period, "Everything is accounted for.");
     }
 
     private void check(Connector connector, Optional<Sink> sink, Instant since, Tally tally) {
@@ -187,8 +186,11 @@ public final class Verification {
                 }
             }));
         }
-        return conclude(
-                sum(tables, Grade.values()) == 0 || isAnyUncheckable(tables), "", "The copy equals its source.");
+        // Each table must be checkable, unless it is empty or left out.
+        boolean anyLacksEvidence =
+                tables.stream().anyMatch(table -> RunVerdict.lacksEvidence(List.of(table), List.of()));
+        boolean hasNoRows = Tally.sum(tables, Grade.values()) == 0;
+        return conclude(anyLacksEvidence || hasNoRows, "", "The copy equals its source.");
     }
 
     /** Compares the rows with these keys, or all rows if no keys are given. */
@@ -224,26 +226,6 @@ public final class Verification {
         return tally;
     }
 
-    /** Returns whether there were records or rows, and none of them could be checked. */
-    private static boolean isUncheckable(List<Tally> tallies) {
-        return sum(tallies, Grade.CORRECT, Grade.WRONG) == 0 && sum(tallies, Grade.UNCHECKABLE) > 0;
-    }
-
-    /** Returns whether these connectors had nothing to check but tables that can't be compared. */
-    private static boolean isLeftOut(List<Tally> connectors, List<Tally> tables) {
-        return !tables.isEmpty()
-                && tables.stream().allMatch(Tally::isWhollyLeftOut)
-                && sum(connectors, Grade.values()) == 0;
-    }
-
-    private static boolean isAnyUncheckable(List<Tally> tallies) {
-        return tallies.stream().map(List::of).anyMatch(Verification::isUncheckable);
-    }
-
-    private static long sum(List<Tally> tallies, Grade... grades) {
-        return tallies.stream().mapToLong(each -> each.count(grades)).sum();
-    }
-
     private static List<ReportRow> rows(List<Tally> tallies, String heading, List<String> members) {
         return tallies.stream().map(each -> each.row(heading, members)).toList();
     }
@@ -251,10 +233,10 @@ public final class Verification {
     /**
      * Prints the examples, the totals and the verdict, and returns whether the run has succeeded.
      *
-     * @param uncheckable whether too little could be checked for the run to succeed
+     * @param checkedTooLittle whether too little could be checked for the run to succeed
      * @param period the words about the period in the last line; may be empty
      */
-    private boolean conclude(boolean uncheckable, String period, String verdictIfComplete) {
+    private boolean conclude(boolean checkedTooLittle, String period, String verdictIfComplete) {
         if (!tables.isEmpty()) {
             report.table("tables", rows(tables, "table", ROW_COUNTS));
         }
@@ -270,15 +252,11 @@ public final class Verification {
         List<Omission> leftOut = Stream.concat(all.stream().map(Tally::omission), uncheckedConnectors.stream())
                 .filter(each -> !each.parts().isEmpty())
                 .toList();
-        long correct = sum(all, Grade.CORRECT);
-        long wrong = sum(all, Grade.WRONG);
-        long unchecked = sum(all, Grade.values()) - correct - wrong;
-        boolean alarm = all.stream().anyMatch(Tally::needsAttention);
-        String verdict =
-                leftOut.isEmpty() && unnamedConnectors.isEmpty() ? verdictIfComplete : "Nothing wrong was found.";
-        if (alarm || uncheckable) {
-            verdict = alarm || correct > 0 ? "This needs attention." : "Nothing was checked.";
-        }
+        long correct = Tally.sum(all, Grade.CORRECT);
+        long wrong = Tally.sum(all, Grade.WRONG);
+        long unchecked = Tally.sum(all, Grade.values()) - correct - wrong;
+        boolean listsOmissions = !leftOut.isEmpty() || !unnamedConnectors.isEmpty();
+        RunVerdict verdict = RunVerdict.of(all, checkedTooLittle, listsOmissions);
         ReportRow counts =
                 new ReportRow().cell("correct", correct).cell("wrong", wrong).cell("not-checked", unchecked);
         Map<String, Object> summary = counts.json();
@@ -289,10 +267,10 @@ public final class Verification {
                                 unnamedConnectors.stream().map(name -> name + " (not named)"))
                         .toList());
         report.json("summary", summary);
-        report.message(
-                correct + " correct, " + wrong + " wrong, " + unchecked + " not checked" + period + ". " + verdict);
+        report.message(correct + " correct, " + wrong + " wrong, " + unchecked + " not checked" + period + ". "
+                + verdict.text(verdictIfComplete));
         printLeftOut(leftOut);
-        return !alarm && !uncheckable;
+        return verdict.isSuccess();
     }
 
     private void printLeftOut(List<Omission> leftOut) {
