@@ -132,7 +132,7 @@ final class CorrectedReapply {
                             corrected, openRecords(planned, original.raw().topic())));
         }
         if (skip.confirms(plan, isWritten ? "" : "write the correction, ")) {
-            carryOut(skip, plan, corrected, isWritten);
+            carryOut(new SkipExecution(command, skip, plan), plan, corrected, isWritten);
         }
         return ExitCodes.OK;
     }
@@ -157,7 +157,7 @@ final class CorrectedReapply {
         return Stream.concat(deadLetters, skipped);
     }
 
-    private void carryOut(SkipSteps skip, SkipSteps.Plan plan, RecordEvidence corrected, boolean isWritten) {
+    private void carryOut(SkipExecution skip, SkipSteps.Plan plan, RecordEvidence corrected, boolean isWritten) {
         Repairs repairs = command.repairs(plan.evidence());
         // The decision of an interrupted run is carried on, so that it doesn't stay unfinished.
         Optional<Decision> interrupted = corrected.decisions().stream()
@@ -168,11 +168,11 @@ final class CorrectedReapply {
         command.steps.requireDecisions();
         if (isWritten) {
             command.steps.store(interrupted.map(Decision::done).stream().toList());
-            skip.carryOut(plan, () -> {}, (stopped, moveOffset) -> moveOffset.run());
+            skip.run(() -> {}, (stopped, moveOffset) -> moveOffset.run());
             return;
         }
         AtomicBoolean isReached = new AtomicBoolean();
-        skip.carryOut(plan, () -> command.steps.store(List.of(decision)), (stopped, moveOffset) -> {
+        skip.run(() -> command.steps.store(List.of(decision)), (stopped, moveOffset) -> {
             isReached.set(true);
             write(corrected, repairs, decision);
             moveOffset.run();

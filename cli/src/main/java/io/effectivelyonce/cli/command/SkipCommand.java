@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Moves a sink's offset past one record, which gets no effect. {@link SkipSteps} has the checks and the steps. */
+/** Moves a sink's offset past one record, which gets no effect. {@link SkipSteps} has the checks and the plan. */
 @Command(
         name = "skip",
         description = "Skips the record that has stopped a task, and no other record.",
@@ -55,8 +55,8 @@ final class SkipCommand extends AbstractRepairCommand {
         }
         if (skip.confirms(plan, /* atRecord= */ "")) {
             // Repairs stores the operator's decision as unfinished, moves the offset, and stores it as finished.
-            skip.carryOut(
-                    plan, () -> {}, (stopped, moveOffset) -> repairs(stopped).skip(record, moveOffset));
+            new SkipExecution(this, skip, plan)
+                    .run(() -> {}, (stopped, moveOffset) -> repairs(stopped).skip(record, moveOffset));
         }
         return ExitCodes.OK;
     }

@@ -13,28 +13,22 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.repair.EarlierRecord;
-import io.effectivelyonce.cli.sink.OffsetMover;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.cli.sink.SinkOffsets.ReadState;
-import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.PrintedCommand;
-import io.effectivelyonce.sink.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Moves a sink's offset past one record, for a skip or a repair in place. The new offset also lies past the uncommitted
- * records before that one, so the CLI first writes those itself. An earlier record that can't be written is an
- * obstacle, and must be skipped first.
+ * Plans to move a sink's offset past one record, for a skip or a repair in place, and refuses if that isn't safe. The
+ * new offset also lies past the uncommitted records before that one, so the CLI first writes those itself. An earlier
+ * record that can't be written is an obstacle, and must be skipped first.
  *
  * <p>A task <i>resumes</i> at the offset that Kafka has committed, or at the one that the sink has stored in its
  * database if that is lower. If the task has no offset, or one that is out of range, {@code auto.offset.reset} decides.
@@ -48,7 +42,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * the task may never read ({@link #assumeOffsetAfterReset}). It doesn't lift {@link #refuseIfTopicsCollide},
  * {@link #requireAmong}, or the refusal for an obstacle ({@link #blockedBy}).
  *
- * <p>Only {@link #carryOut} changes anything.
+ * <p>This class only reads. A {@link SkipExecution} makes all changes.
  */
 final class SkipSteps {
 
@@ -70,12 +64,10 @@ final class SkipSteps {
     private final List<OffsetRange> partitionRanges;
     private final SinkEvidence evidence;
 
-    /** Once the CLI has written an earlier record, a task that starts at the old offset would write it again. */
-    private boolean hasWritten;
-
     /** The offsets that Kafka had when the command began. */
     private SinkOffsets kafkaOffsets;
 
+    /** The records at which tasks have stopped. An interrupted correction counts as such a failure. */
     private List<RecordPosition> failedRecords;
 
     /** A machine that can't read the skipped value may lack a converter's server, and so fail at valid records too. */
@@ -199,7 +191,7 @@ final class SkipSteps {
         return isPast(kafkaOffsets, position);
     }
 
-    private static boolean isPast(SinkOffsets offsets, RecordPosition position) {
+    static boolean isPast(SinkOffsets offsets, RecordPosition position) {
         return offsets.of(position) == ReadState.COMMITTED_PAST;
     }
 
@@ -208,37 +200,6 @@ final class SkipSteps {
             throw CommandException.refused("nothing was changed: " + connector + " has stopped because two topics"
                     + " have the same ids, so a skip would lose a new event; follow " + MessageParts.COLLIDING_TOPICS);
         }
-    }
-
-    /**
-     * @param beforeStop runs if the connector is about to be stopped
-     * @param atRecord runs after the earlier records are written. It gets the evidence of that time, and the step that
-     *     moves the offset, which it must run
-     */
-    void carryOut(Plan plan, Runnable beforeStop, BiConsumer<SinkEvidence, Runnable> atRecord) {
-        // A restarted task forgets that Kafka has removed unread records, so such losses are stored first.
-        new RemovedRecords(sink).storeNewLosses().ifPresent(report::message);
-        if (plan.resumesPastRecord()) {
-            command.restartFailedTasks();
-        } else {
-            stopConnectorAndSkip(plan.position(), beforeStop, atRecord);
-        }
-        // This pauses the connector if it was paused when the command began, and otherwise resumes it.
-        boolean isRunning = sink.connect().restore(sink.connector());
-        report.message((isRunning ? "Resumed" : "Paused") + " after " + plan.position()
-                + ". A replay would meet the record again.");
-    }
-
-    /** Leaves the connector stopped. After a failure, it returns to its earlier state unless the CLI has written. */
-    private void stopConnectorAndSkip(
-            RecordPosition position, Runnable beforeStop, BiConsumer<SinkEvidence, Runnable> atRecord) {
-        // This task writes the earlier records here, and refuses every record that the worker's task would refuse.
-        command.steps.startTaskForSkip();
-        sink.connect().requireAccessToOffsets(sink.connector());
-        beforeStop.run();
-        Runnable whileStopped = () -> writeEarlierAndMoveOffset(position, atRecord);
-        BooleanSupplier mayResumeAfterFailure = () -> !hasWritten;
-        sink.connect().stopFor(sink.connector(), whileStopped, mayResumeAfterFailure);
     }
 
     RecordEvidence printRecord(RecordPosition position) {
@@ -259,7 +220,7 @@ final class SkipSteps {
         if (!blocksSkipOfFailedRecord(record)) {
             requireAmong(failedRecords, position);
         }
-        SinkOffsets assumed = hasNoUsableOffset(offsets, partitionRange)
+        SinkOffsets assumed = offsets.usesOffsetReset(partitionRange)
                 ? assumeOffsetAfterReset(offsets, partitionRange, position, failedRecords.contains(position))
                 : offsets;
         if (failedRecords.isEmpty() && !force) {
@@ -268,27 +229,18 @@ final class SkipSteps {
         return assumed;
     }
 
-    /** Returns whether the partition has no offset, or one outside of its range, so that auto.offset.reset applies. */
-    private static boolean hasNoUsableOffset(SinkOffsets offsets, OffsetRange partitionRange) {
-        return offsets.usesOffsetReset(partitionRange);
-    }
-
     /**
-     * Returns whether the partition has no usable offset, and {@code auto.offset.reset} isn't {@code earliest}. The CLI
-     * then can't know which earlier records the task was meant to read, so it plans and writes none.
+     * The partition has no offset, or one outside of its range. With {@code earliest}, this returns the offsets
+     * unchanged. Otherwise they begin at the record, because the CLI can't know which earlier records the task was
+     * meant to read.
      */
-    private static boolean resetsToOtherThanEarliest(SinkOffsets offsets, OffsetRange partitionRange) {
-        return offsets.skipsRecords(partitionRange);
-    }
-
-    /** With {@code earliest}, this returns the offsets unchanged, and otherwise they begin at the record. */
     private SinkOffsets assumeOffsetAfterReset(
             SinkOffsets offsets, OffsetRange partitionRange, RecordPosition position, boolean failedThere) {
         if (sink.offsetReset().isEmpty()) {
             throw CommandException.usage(connector + " has no offset in " + position.partition()
                     + ", so the worker's auto.offset.reset says where it begins; give --worker-config");
         }
-        if (!resetsToOtherThanEarliest(offsets, partitionRange)) {
+        if (!offsets.skipsRecords(partitionRange)) {
             return offsets;
         }
         String situation = connector + " has no offset in " + position.partition() + ", and auto.offset.reset is "
@@ -302,9 +254,13 @@ final class SkipSteps {
         return offsets.committedAt(position);
     }
 
-    /** Returns the start that {@link #assumeOffsetAfterReset} has planned with, but from the offsets after the stop. */
-    private static long firstOffsetToWrite(SinkOffsets offsets, OffsetRange partitionRange, RecordPosition skipped) {
-        return resetsToOtherThanEarliest(offsets, partitionRange) ? skipped.offset() : offsets.start(partitionRange);
+    /**
+     * Returns the earlier records as {@link #assumeOffsetAfterReset} has planned them, for the offsets after the stop.
+     */
+    OffsetRange rangeToWrite(SinkOffsets offsets, RecordPosition skipped) {
+        OffsetRange partitionRange = rangeOf(skipped);
+        long first = offsets.skipsRecords(partitionRange) ? skipped.offset() : offsets.start(partitionRange);
+        return partitionRange.notBefore(first).before(skipped.offset());
     }
 
     /**
@@ -313,12 +269,7 @@ final class SkipSteps {
      */
     private boolean blocksSkipOfFailedRecord(RecordEvidence record) {
         return failedRecords.stream().anyMatch(failed -> isBefore(record.position(), failed))
-                && isObstacleOnWorkerToo(record);
-    }
-
-    /** Returns true for every obstacle of {@link #stepFor} except an unreadable record, as the worker may read that. */
-    private boolean isObstacleOnWorkerToo(RecordEvidence record) {
-        return EarlierRecord.of(record, sink.settings()).isRejectedByWorker();
+                && EarlierRecord.of(record, sink.settings()).isRejectedByWorker();
     }
 
     private static boolean isBefore(RecordPosition one, RecordPosition other) {
@@ -326,7 +277,7 @@ final class SkipSteps {
     }
 
     /** The skip replaces the offset in the database, after which no task would notice that a restore has lowered it. */
-    private SinkOffsets loweredToStoredOffsets(SinkOffsets inKafka) {
+    SinkOffsets loweredToStoredOffsets(SinkOffsets inKafka) {
         return inKafka.notAfter(
                 sink.inspector()
                         .storedOffsets(partitionRanges.stream()
@@ -367,9 +318,9 @@ final class SkipSteps {
 
     /**
      * Returns what the skip does with an earlier record: write it, leave it out, or refuse because it is an obstacle.
-     * Both the plan's search for obstacles and {@link #write} decide by this method.
+     * Both the plan's search for obstacles and the {@link SkipExecution} decide by this method.
      */
-    private EarlierRecord stepFor(RecordEvidence record) {
+    EarlierRecord stepFor(RecordEvidence record) {
         EarlierRecord step = EarlierRecord.of(record, sink.settings());
         return step == EarlierRecord.UNREADABLE && wasDroppedByWorker(record) ? EarlierRecord.NOTHING_TO_WRITE : step;
     }
@@ -384,7 +335,7 @@ final class SkipSteps {
                 && isCommittedInKafka(unreadable.position());
     }
 
-    private CommandException blockedBy(RecordEvidence earlier, String obstacle) {
+    CommandException blockedBy(RecordEvidence earlier, String obstacle) {
         PrintedCommand correction = PrintedCommand.of("reapply", connector)
                 .with("--record", earlier.position())
                 .with("--value-file FILE");
@@ -429,45 +380,6 @@ final class SkipSteps {
                     + record.position()
                     + ". A skip would then lose a new event. Add --force only if the topic was neither recreated nor moved; otherwise "
                     + ReusedOffsets.REMEDY);
-        }
-    }
-
-    /**
-     * Writes the uncommitted records before the skipped one, which the new offset would skip too, and then moves the
-     * offset.
-     */
-    private void writeEarlierAndMoveOffset(RecordPosition position, BiConsumer<SinkEvidence, Runnable> atRecord) {
-        // The offsets are read again, because the tasks may have committed until they stopped.
-        SinkEvidence stopped = new SinkEvidence(sink);
-        SinkOffsets resumeOffsets = loweredToStoredOffsets(stopped.offsets());
-        if (isPast(resumeOffsets, position)) {
-            return;
-        }
-        SinkEvidence resuming = stopped.withOffsets(resumeOffsets);
-        OffsetRange partitionRange = rangeOf(position);
-        long first = firstOffsetToWrite(resumeOffsets, partitionRange, position);
-        OffsetRange rest = partitionRange.notBefore(first).before(position.offset());
-        for (List<ConsumerRecord<byte[], byte[]>> earlier = sink.reader().firstBatch(rest);
-                !earlier.isEmpty();
-                earlier = sink.reader()
-                        .firstBatch(
-                                rest.notBefore(earlier.get(earlier.size() - 1).offset() + 1))) {
-            resuming.assess(earlier).forEach(this::write);
-        }
-        RecordPosition next = new RecordPosition(position.partition(), position.offset() + 1);
-        atRecord.accept(resuming, () -> OffsetMover.to(List.of(next), sink));
-    }
-
-    private void write(RecordEvidence record) {
-        EarlierRecord step = stepFor(record);
-        if (step.isObstacle()) {
-            throw blockedBy(record, step.obstacle());
-        }
-        if (step == EarlierRecord.WRITE) {
-            hasWritten = true;
-            if (command.steps.write(record.recordToWrite(), Optional.empty()).outcome() == Outcome.REJECTED) {
-                throw blockedBy(record, "it was rejected; skip that first");
-            }
         }
     }
 }
