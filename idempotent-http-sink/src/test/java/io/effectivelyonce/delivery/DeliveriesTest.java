@@ -1,6 +1,7 @@
 package io.effectivelyonce.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -339,6 +340,16 @@ class DeliveriesTest {
 
         assertThat(inFlight).isEmpty();
         assertThat(results).containsExactly(RequestStatus.NOT_DONE);
+    }
+
+    @Test
+    void refusesSecondClaimInOneTurn() {
+        fetchesToken = true;
+        start(1, Map.of());
+        fetched.run();
+
+        assertThatIllegalStateException().isThrownBy(fetched::run).withMessageContaining("from CLAIMING to CLAIMING");
+        assertThat(claims).hasSize(1);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.effectivelyonce.elasticsearch.document.TestOperations;
 import io.effectivelyonce.sink.Outcome;
@@ -91,6 +92,15 @@ class PendingDocumentsTest {
         assertThat(documents.take(9, 9_999))
                 .extracting(PendingDocumentsTest::text)
                 .containsExactly("write a 2");
+    }
+
+    @Test
+    void refusesToEndAnOperationTwice() {
+        QueuedOperation first = partitions.send(TestOperations.write("a", 1)).get(0);
+        documents.reject(first);
+        partitions.send(TestOperations.write("a", 2));
+
+        assertThatIllegalStateException().isThrownBy(() -> documents.reject(first));
     }
 
     @Test
