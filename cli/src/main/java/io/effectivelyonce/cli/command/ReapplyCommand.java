@@ -39,10 +39,10 @@ import picocli.CommandLine.Option;
 /**
  * Writes chosen events from this machine. Without --execute, a run only prints its plan.
  *
- * <p>An applied event may have a <em>claim</em>: the row in which the sink has stored its id, and when it was applied.
- * Such an event is repeated by removing its claim, which takes two runs. If orders:0:41 was applied at 10:00:00, the
- * first run prints "--applied-before …10:00:00.000001Z --repeat orders:0:41", and the second must give that. A third
- * run finds a claim that is newer than that time, and leaves the record out.
+ * <p>An applied event may have a claim, which also says when it was applied. Such an event is repeated by removing its
+ * claim, which takes two runs. If orders:0:41 was applied at 10:00:00, the first run prints "--applied-before
+ * …10:00:00.000001Z --repeat orders:0:41", and the second must give that. A third run finds a claim that is newer than
+ * that time, and leaves the record out.
  *
  * <p>Fields and methods that aren't declared here come from {@link AbstractWriteCommand}. Its {@code steps} run the
  * sink's task on this machine, and store <em>decisions</em>, which say that an operator has written or dismissed a

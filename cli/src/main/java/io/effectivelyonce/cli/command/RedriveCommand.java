@@ -41,8 +41,7 @@ import picocli.CommandLine.Option;
  * <em>open</em> if its record has since neither had its effect nor been dismissed. Only open ones are written.
  *
  * <p>The superclasses provide the {@code sink}, the {@code report} that is printed, the options {@code execute} and
- * {@code force}, and the {@code steps} that all repairs share. A <em>decision</em> is the stored record of what an
- * operator has done with a record.
+ * {@code force}, and the {@code steps} that all repairs share.
  */
 @Command(
         name = "redrive",

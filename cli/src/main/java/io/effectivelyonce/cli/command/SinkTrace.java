@@ -30,8 +30,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * Makes the rows in which {@code trace} shows what became of the selected records in one sink.
  *
- * <p>A claim is the row in which the sink has stored an event's id. A decision is a stored action on a record, such as
- * an operator's write or dismissal. An event has expired if Kafka has removed its record.
+ * <p>An event has expired if Kafka has removed its record.
  *
  * @param search the operator's selection, by position, key or event id
  * @param values whether the rows also show the records' values

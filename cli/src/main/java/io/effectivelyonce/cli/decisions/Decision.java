@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Something that an operator did about a record. The decision is stored before it is carried out and again when it is
- * finished, so that an interrupted run of the CLI leaves a trace.
+ * Something that an operator did about a record: a write, a dismissal, a skip or a replay. The decision is stored
+ * before it is carried out and again when it is finished, so that an interrupted run of the CLI leaves a trace.
  *
  * @param key the decision's unique record key in its topic
  * @param recordFingerprint the record's {@link DeadLetter#fingerprint}; empty for a request in doubt, of which only the

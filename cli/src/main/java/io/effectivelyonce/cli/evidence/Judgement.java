@@ -13,9 +13,6 @@ import java.util.Optional;
  * shows counts most, then dead letters and decisions, then offsets. Each method {@code by…} returns empty if its rules
  * don't apply.
  *
- * <p>A claim is the row in which the sink has stored an event's id. A decision is an operator's write, dismissal, skip
- * or replay of a record, which the CLI has stored.
- *
  * <p>The target is the table, index or service that the sink writes. The rules treat its {@link Finding} in these
  * groups:
  *

@@ -4,9 +4,9 @@ import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Set;
 
 /**
- * Recognises a record whose effect a replay would put after those of later records. If offset 5 has no claim, which is
- * the row with its event id, and offset 6 has one, a replay writes 5 and drops 6. Only such a record can undo an event,
- * because tasks otherwise write in order.
+ * Recognises a record whose effect a replay would put after those of later records. If offset 5 has no claim and offset
+ * 6 has one, a replay writes 5 and drops 6. Only such a record can undo an event, because tasks otherwise write in
+ * order.
  */
 final class LateWrite {
     /** With these findings, a sink that records its events would write a record. */

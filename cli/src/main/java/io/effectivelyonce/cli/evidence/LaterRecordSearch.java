@@ -31,7 +31,7 @@ import org.apache.kafka.common.TopicPartition;
  * evidence. This can be repeated. A <i>name</i> is an object that stands for one row, document, address or record key,
  * and a later record counts if it shares a name with the candidate. The {@link Scope} of the candidate's write chooses
  * its names. A candidate without a version is searched from its offset on. One with a version is searched from offset
- * 0, because any record may have a higher version. A claim is the row in which the sink has stored an event's id.
+ * 0, because any record may have a higher version.
  *
  * <p>For example, a repair is about to write offset 5, which sets row 7. If offset 9 has set row 7 too, it is the later
  * record, whose effect the repair would undo. This class finds such pairs, {@link LaterRecordRule} judges them, and

@@ -22,10 +22,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * about it, and whether its offset is committed. This class only answers single questions. {@link Judgement} weighs the
  * answers against each other, and returns the record's {@link #state}.
  *
- * <p>A <em>claim</em> is the row in which a sink stores the id of an applied event, under the sink's consumer name. A
- * <em>decision</em> is an operator's write, dismissal, skip or replay of the record. The CLI stores it before it acts,
- * and again as finished afterwards, so an unfinished decision was interrupted. A dismissal writes a claim too, but has
- * no effect.
+ * <p>A {@link Decision} that is unfinished was interrupted. A dismissal writes a claim too, but has no effect.
  *
  * @param inKafka is empty if only the id of the event is left, because Kafka has removed its record. The methods that
  *     need it then throw

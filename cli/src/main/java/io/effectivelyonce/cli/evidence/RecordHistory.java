@@ -9,10 +9,9 @@ import java.util.Optional;
 /**
  * Says what a record's dead letter and the operators' decisions still show, given what the target shows today.
  *
- * <p>A decision is a write, dismissal, skip or replay, and was interrupted unless it is finished. One that
- * {@code lacksDetails} was stored by version 0.2.0, without an event id, a consumer name or the time of a claim, which
- * is the row in which the sink stores an event's id. The finding {@code ABSENT} means that the target itself shows that
- * the effect is absent, and {@code INVALID} that the sink can't read the record.
+ * <p>A decision was interrupted unless it is finished. One that {@code lacksDetails} was stored by version 0.2.0,
+ * without an event id, a consumer name or the time of a claim. The finding {@code ABSENT} means that the target itself
+ * shows that the effect is absent, and {@code INVALID} that the sink can't read the record.
  */
 record RecordHistory(RecordEvidence record) {
     /**

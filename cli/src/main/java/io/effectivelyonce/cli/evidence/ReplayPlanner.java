@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 /**
  * Works out what would happen if a sink's tasks read some ranges of offsets.
  *
- * <p>A claim is the row in which the sink has stored an event's id. A record is <em>written late</em> if the sink would
- * write it now, after it has already read later ones. It is <em>certainly first</em> if it has had no effect yet.
+ * <p>A record is <em>written late</em> if the sink would write it now, after it has already read later ones. It is
+ * <em>certainly first</em> if it has had no effect yet.
  */
 final class ReplayPlanner {
     private final SinkEvidence sink;

@@ -4,8 +4,7 @@ import io.effectivelyonce.sink.inspect.Finding;
 
 /**
  * Chooses a record's {@link ReplayEffect} by its {@link Finding}, which is what the target shows of the value in the
- * topic. A record is <em>unread</em> if the sink has yet to read it for the first time. A <em>decision</em> is an
- * operator's stored action on it, and a <em>claim</em> is the row in which a sink stores an event's id.
+ * topic. A record is <em>unread</em> if the sink has yet to read it for the first time.
  */
 final class ReplayRules {
     private ReplayRules() {}

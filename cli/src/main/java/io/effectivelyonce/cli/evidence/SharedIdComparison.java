@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Compares the records that share one claim, which is the row in which the sink has stored their event id. The first
- * record that can have made the claim counts as applied, and the others as dropped.
+ * Compares the records that share one claim. The first record that can have made the claim counts as applied, and the
+ * others as dropped.
  *
  * <p>The first record of an id is the one that is given to {@link #compare} first. So callers must hold back the
  * records that can't be trusted to have made the claim: see {@link #comesLast} and {@link #followsItsClaim}. A record

@@ -37,16 +37,14 @@ import org.apache.kafka.common.TopicPartition;
  * once, in this order and before the target is queried, so every record below those offsets has its claim or its dead
  * letter by then. Not thread-safe.
  *
- * <p>A claim is the row in which the sink has stored an event's id. {@link #gather} looks each record up by itself. The
- * other methods then compare records: with those that share their id, and with later ones that write the same row or
- * document.
+ * <p>{@link #gather} looks each record up by itself. The other methods then compare records: with those that share
+ * their id, and with later ones that write the same row or document.
  *
  * <p>Such a <em>later record</em> shows that a record without an effect was superseded, or that writing it now would
  * undo something. A {@link LaterRecordSearch} collects such records. When it finishes, it reads the topics and stores
  * what it finds in each record's evidence.
  *
- * <p>A <em>decision</em> is the stored record of a repair, such as a skip, a dismissal or a corrected value. A
- * {@link Finding} says what the sink's target shows of a record. A sink has a consumer name if it stores claims.
+ * <p>A {@link Finding} says what the sink's target shows of a record. A sink has a consumer name if it stores claims.
  */
 public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions decisions, DeadLetterQueue queue) {
 

@@ -4,9 +4,9 @@ import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
 
 /**
- * Says what writing a record would do if the target lacks its claim, which is the row with its event id, or lacks its
- * effect. A missing claim doesn't prove that the record had no effect, for example if its id has changed. So the
- * record's state decides, both for a replay and for a write by the CLI.
+ * Says what writing a record would do if the target lacks its claim or its effect. A missing claim doesn't prove that
+ * the record had no effect, for example if its id has changed. So the record's state decides, both for a replay and for
+ * a write by the CLI.
  */
 final class UnclaimedReplay {
     private UnclaimedReplay() {}

@@ -9,8 +9,7 @@ import java.util.Optional;
 /**
  * Words the risks of writing a record from the CLI, which the operator must accept with a {@link RiskFlag}.
  *
- * <p>A claim is the row in which a sink stores an event's id, and a record has a consumer name if it would get one. A
- * decision is an operator's stored write, dismissal, skip or replay.
+ * <p>A record has a consumer name if it would get a claim.
  */
 record WriteRisk(RecordEvidence record) {
     private static final String MAY_REPEAT = "it may have had its effect: ";

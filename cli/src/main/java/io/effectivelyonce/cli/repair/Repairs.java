@@ -14,8 +14,7 @@ import java.util.Optional;
 
 /**
  * Carries out an operator's decisions. Each is stored as unfinished before its first step. So if the CLI is killed
- * between two steps, the evidence still gives a true verdict, and a second run does no more than the first was to do. A
- * claim is the row in which the sink stores an event's id, and by which it drops that event's records as duplicates.
+ * between two steps, the evidence still gives a true verdict, and a second run does no more than the first was to do.
  *
  * @param queueEnds the end offsets of the dead letter queue, by which a decision is later ordered among dead letters
  */

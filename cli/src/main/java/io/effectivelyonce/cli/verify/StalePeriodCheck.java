@@ -24,7 +24,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * what happens when the producer's versions have begun again, and the target gets no more updates.
  *
  * <p>The period is the offsets that {@code verify} checks. A change is one version of one row or document, and is stale
- * if the target already has a higher version. A claim is the row in which the JDBC sink stores an event's id.
+ * if the target already has a higher version.
  *
  * <p>{@link #add} collects the suspect changes until a record may have had an effect. If none had, {@link #finish}
  * removes the suspects that have a harmless explanation, and fails the period if any is left.
