@@ -3,8 +3,8 @@ package io.effectivelyonce.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.delivery.config.DeliveryOptions;
-import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
+import io.effectivelyonce.delivery.table.DeliveryAttempt;
 import io.effectivelyonce.delivery.table.DeliveryTableInspector;
 import io.effectivelyonce.delivery.table.NoRequestStore;
 import io.effectivelyonce.http.config.HttpSinkConfig;
@@ -131,7 +131,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
      */
     private Evidence withoutRow(
             ConvertedRecord<DeliveryRequest> read, Optional<DeliveryTableInspector.Coverage> table) {
-        Attempt attempt = Attempt.of(/* consumer= */ "", read.event(), read.record());
+        DeliveryAttempt attempt = DeliveryAttempt.of(/* consumer= */ "", read.event(), read.record());
         if (table.isPresent()) {
             return table.get().withoutRow(attempt);
         }

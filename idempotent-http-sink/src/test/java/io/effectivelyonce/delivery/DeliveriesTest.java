@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
-import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
+import io.effectivelyonce.delivery.table.DeliveryAttempt;
 import io.effectivelyonce.delivery.table.RequestStatus;
 import io.effectivelyonce.delivery.table.RequestStore;
 import io.effectivelyonce.http.config.HttpSinkConfig;
@@ -73,18 +73,18 @@ class DeliveriesTest {
 
     private final RequestStore store = new RequestStore() {
         @Override
-        public void claim(Attempt attempt, Consumer<ClaimResponse> then) {
+        public void claim(DeliveryAttempt attempt, Consumer<ClaimResponse> then) {
             claims.add(then);
         }
 
         @Override
-        public void lookUp(Attempt attempt, Consumer<ClaimResponse> then) {
+        public void lookUp(DeliveryAttempt attempt, Consumer<ClaimResponse> then) {
             then.accept(GIVEN);
         }
 
         @Override
         public void storeResult(
-                Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+                DeliveryAttempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
             results.add(status);
             then.accept(true);
         }

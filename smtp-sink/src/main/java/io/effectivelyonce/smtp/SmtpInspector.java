@@ -1,7 +1,7 @@
 package io.effectivelyonce.smtp;
 
 import io.effectivelyonce.delivery.config.DeliveryOptions;
-import io.effectivelyonce.delivery.table.Attempt;
+import io.effectivelyonce.delivery.table.DeliveryAttempt;
 import io.effectivelyonce.delivery.table.DeliveryTableInspector;
 import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.inspect.DedupeTable;
@@ -111,7 +111,7 @@ public final class SmtpInspector extends SinkInspector<Mail> {
     protected List<Evidence> examine(List<ConvertedRecord<Mail>> events) {
         DeliveryTableInspector.Coverage table = stored.coverage();
         return events.stream()
-                .map(read -> table.withoutRow(Attempt.of(/* consumer= */ "", read.event(), read.record())))
+                .map(read -> table.withoutRow(DeliveryAttempt.of(/* consumer= */ "", read.event(), read.record())))
                 .toList();
     }
 

@@ -1,8 +1,8 @@
 package io.effectivelyonce.delivery;
 
 import io.effectivelyonce.delivery.config.DeliveryConfig;
-import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
+import io.effectivelyonce.delivery.table.DeliveryAttempt;
 import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.delivery.table.RequestStatus;
 import io.effectivelyonce.delivery.table.RequestStore;
@@ -80,7 +80,7 @@ final class Deliveries<R extends Request> {
     private final boolean claimsLate;
 
     /** The attempts of the records in the states from {@code CLAIMING} to {@code STORING}. */
-    private final Map<Delivery<R>, Attempt> unfinished = new HashMap<>();
+    private final Map<Delivery<R>, DeliveryAttempt> unfinished = new HashMap<>();
 
     /** The records in the state {@code CLAIMED}, in the order in which they are sent. */
     private final Deque<Claimed<R>> claimed = new ArrayDeque<>();
@@ -270,7 +270,7 @@ final class Deliveries<R extends Request> {
             return;
         }
         delivery.moveTo(DeliveryState.CLAIMING);
-        Attempt attempt = attempts.of(delivery);
+        DeliveryAttempt attempt = attempts.of(delivery);
         limits.claimBegan(attempt.request().body().length);
         unfinished.put(delivery, attempt);
         store.claim(attempt, answer -> {
@@ -323,7 +323,7 @@ final class Deliveries<R extends Request> {
         }
     }
 
-    private void onDuplicate(Delivery<R> delivery, Attempt attempt, ClaimResponse.Sent sent) {
+    private void onDuplicate(Delivery<R> delivery, DeliveryAttempt attempt, ClaimResponse.Sent sent) {
         Optional<RecordException> rejection = attempts.errorFor(delivery, attempt, sent);
         if (rejection.isPresent()) {
             endTurnWithRejection(delivery, rejection.get());

@@ -1,8 +1,8 @@
 package io.effectivelyonce.delivery;
 
 import io.effectivelyonce.core.Backoff;
-import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
+import io.effectivelyonce.delivery.table.DeliveryAttempt;
 import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
@@ -73,7 +73,7 @@ public final class Delivery<R extends Request> {
     private boolean waitsAlone;
 
     // The current attempt.
-    private Attempt attempt;
+    private DeliveryAttempt attempt;
 
     /** The row's attempt number as this task has left it; 0 before the first claim. */
     private int attemptNumber;
@@ -128,7 +128,7 @@ public final class Delivery<R extends Request> {
      *
      * @param asked when the table was asked
      */
-    void beginAttempt(Attempt granted, ClaimResponse.Given given, long asked, long now) {
+    void beginAttempt(DeliveryAttempt granted, ClaimResponse.Given given, long asked, long now) {
         attempt = granted;
         if (given.doubt().isPresent()) {
             adoptStoredDoubt(given.doubt().get(), given.attemptNumber(), asked, now);
@@ -239,7 +239,7 @@ public final class Delivery<R extends Request> {
     }
 
     /** The attempt that the table has granted last; null before the first one. */
-    public Attempt attempt() {
+    public DeliveryAttempt attempt() {
         return attempt;
     }
 

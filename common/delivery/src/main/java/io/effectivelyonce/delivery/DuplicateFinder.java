@@ -1,7 +1,7 @@
 package io.effectivelyonce.delivery;
 
-import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
+import io.effectivelyonce.delivery.table.DeliveryAttempt;
 import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.delivery.table.RequestStore;
 
@@ -15,7 +15,7 @@ final class DuplicateFinder<R extends Request> {
 
     /** Gives a duplicate its outcome. The queue no longer offers the record. */
     interface Listener<R extends Request> {
-        void found(Delivery<R> duplicate, Attempt attempt, ClaimResponse.Sent sent);
+        void found(Delivery<R> duplicate, DeliveryAttempt attempt, ClaimResponse.Sent sent);
     }
 
     private final DeliveryQueue<R> queue;
@@ -37,7 +37,7 @@ final class DuplicateFinder<R extends Request> {
             return;
         }
         for (Delivery<R> delivery : queue.nextToLookUp(BATCH_SIZE)) {
-            Attempt attempt = attempts.of(delivery);
+            DeliveryAttempt attempt = attempts.of(delivery);
             unanswered++;
             store.lookUp(attempt, answer -> {
                 unanswered--;

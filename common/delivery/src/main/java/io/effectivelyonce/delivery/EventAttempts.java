@@ -2,8 +2,8 @@ package io.effectivelyonce.delivery;
 
 import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
-import io.effectivelyonce.delivery.table.Attempt;
 import io.effectivelyonce.delivery.table.ClaimResponse;
+import io.effectivelyonce.delivery.table.DeliveryAttempt;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.redrive.DeadLetterConverter;
@@ -46,9 +46,9 @@ final class EventAttempts {
         this.metrics = metrics;
     }
 
-    Attempt of(Delivery<?> delivery) {
+    DeliveryAttempt of(Delivery<?> delivery) {
         SinkRecord record = recordOf(delivery);
-        return Attempt.of(consumer, delivery.pending().event(), record);
+        return DeliveryAttempt.of(consumer, delivery.pending().event(), record);
     }
 
     /**
@@ -73,7 +73,7 @@ final class EventAttempts {
      *   <li>{@code Taken}: another task has claimed the event, which is no error.
      * </ul>
      */
-    Optional<RecordException> errorFor(Delivery<?> delivery, Attempt attempt, ClaimResponse answer) {
+    Optional<RecordException> errorFor(Delivery<?> delivery, DeliveryAttempt attempt, ClaimResponse answer) {
         if (answer instanceof ClaimResponse.Given given) {
             return given.tooOld().flatMap(found -> reportTooOld(delivery, found));
         }

@@ -39,7 +39,7 @@ public final class SameRules {
     private final SplittableRandom random;
     private final DeliveryTableConfig options;
     private final TableConnection real;
-    private final Map<String, List<Attempt>> attemptsByEvent = new HashMap<>();
+    private final Map<String, List<DeliveryAttempt>> attemptsByEvent = new HashMap<>();
 
     public SameRules(HttpSinkConfig config, long seed) {
         this.random = new SplittableRandom(seed);
@@ -75,7 +75,7 @@ public final class SameRules {
     private TableWork randomWork(int group) {
         TableWork work = TableWork.nothing();
         for (String event : List.of(group + "a", group + "b", group + "c")) {
-            List<Attempt> earlier = attemptsByEvent.computeIfAbsent(event, absent -> new ArrayList<>());
+            List<DeliveryAttempt> earlier = attemptsByEvent.computeIfAbsent(event, absent -> new ArrayList<>());
             if (random.nextInt(3) > 0) {
                 RequestStatus status = random.nextInt(12) == 0 ? RequestStatus.SENT : RESULTS[random.nextInt(3)];
                 work.results()
@@ -92,17 +92,18 @@ public final class SameRules {
     }
 
     /** Mostly the latest attempt, sometimes an older one, and at first one that the table has lost. */
-    private Attempt attemptToFinish(String event, List<Attempt> earlier, RequestStatus status) {
+    private DeliveryAttempt attemptToFinish(String event, List<DeliveryAttempt> earlier, RequestStatus status) {
         if (earlier.isEmpty()) {
             return newAttempt(event);
         }
-        Attempt attempt = earlier.get(random.nextInt(4) > 0 ? earlier.size() - 1 : random.nextInt(earlier.size()));
+        DeliveryAttempt attempt =
+                earlier.get(random.nextInt(4) > 0 ? earlier.size() - 1 : random.nextInt(earlier.size()));
         return (status == RequestStatus.UNKNOWN || status == RequestStatus.REJECTED) && random.nextBoolean()
                 ? attempt.notSent()
                 : attempt;
     }
 
-    private Attempt newAttempt(String event) {
+    private DeliveryAttempt newAttempt(String event) {
         UUID id = new UUID(0, random.nextLong());
         DeliveryRequest request = new DeliveryRequest(
                 "POST",
@@ -113,7 +114,7 @@ public final class SameRules {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        return new Attempt(options.consumer(), "mails", request, id, true, false);
+        return new DeliveryAttempt(options.consumer(), "mails", request, id, true, false);
     }
 
     /** What the sink uses of each response to an attempt, apart from times. */
@@ -125,7 +126,7 @@ public final class SameRules {
 
     private String describe(String event, ClaimResponse answer) {
         if (answer instanceof ClaimResponse.Given given) {
-            List<Attempt> attempts = attemptsByEvent.get(event);
+            List<DeliveryAttempt> attempts = attemptsByEvent.get(event);
             byte[] own = attempts.get(attempts.size() - 1).request().body();
             Optional<String> doubt = given.doubt()
                     .map(found -> "in doubt with " + new String(found.body().orElse(own), UTF_8));

@@ -7,7 +7,7 @@ import io.effectivelyonce.delivery.Delivery;
 import io.effectivelyonce.delivery.DeliveryMetrics;
 import io.effectivelyonce.delivery.Sender;
 import io.effectivelyonce.delivery.Statuses;
-import io.effectivelyonce.delivery.table.Attempt;
+import io.effectivelyonce.delivery.table.DeliveryAttempt;
 import io.effectivelyonce.delivery.table.RequestStore;
 import io.effectivelyonce.sink.json.JsonObjects;
 import io.effectivelyonce.smtp.config.SmtpSinkConfig;
@@ -107,7 +107,7 @@ public final class MailSender implements Sender<Mail> {
         long start = System.nanoTime();
         Login login = server.logins().current();
         SmtpConnection connection = server.take();
-        Attempt attempt = delivery.attempt();
+        DeliveryAttempt attempt = delivery.attempt();
         metrics.sending(delivery.request().size());
         CompletableFuture<AttemptResult> running =
                 CompletableFuture.supplyAsync(() -> attempt(connection, delivery, attempt, login), attempts);
@@ -137,7 +137,8 @@ public final class MailSender implements Sender<Mail> {
     }
 
     /** Takes the three steps. It blocks, so it runs on one of the threads for attempts. */
-    private AttemptResult attempt(SmtpConnection connection, Delivery<Mail> delivery, Attempt attempt, Login login) {
+    private AttemptResult attempt(
+            SmtpConnection connection, Delivery<Mail> delivery, DeliveryAttempt attempt, Login login) {
         try {
             Optional<Reply> failure = connection.upload(delivery.request(), login, uploadTimeout);
             if (failure.isPresent()) {
@@ -165,7 +166,7 @@ public final class MailSender implements Sender<Mail> {
     }
 
     /** Has the attempt committed, and returns whether it was granted. */
-    private boolean awaitClaim(SmtpConnection connection, Delivery<Mail> delivery, Attempt attempt) {
+    private boolean awaitClaim(SmtpConnection connection, Delivery<Mail> delivery, DeliveryAttempt attempt) {
         CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
         thread.execute(() -> {
             if (delivery.isActive()) {

@@ -31,7 +31,7 @@ record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource c
         return tooOld;
     }
 
-    Optional<ClaimResponse.TooOld> check(Attempt attempt) {
+    Optional<ClaimResponse.TooOld> check(DeliveryAttempt attempt) {
         return attempt.restamped() ? ofUnknownAge() : attempt.recordTime().flatMap(this::check);
     }
 

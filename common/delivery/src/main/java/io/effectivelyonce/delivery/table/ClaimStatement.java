@@ -112,7 +112,8 @@ final class ClaimStatement {
             throws SQLException {
         statement.setLong(before + 1, lease.toMillis());
         statement.setString(before + 2, work.consumer());
-        statement.setObject(before + 3, attempts(work).map(Attempt::eventId).toArray(String[]::new));
+        statement.setObject(
+                before + 3, attempts(work).map(DeliveryAttempt::eventId).toArray(String[]::new));
         statement.setObject(
                 before + 4,
                 attempts(work).map(attempt -> attempt.id().toString()).toArray(String[]::new));
@@ -127,7 +128,7 @@ final class ClaimStatement {
                         .toArray(Boolean[]::new));
     }
 
-    private static Stream<Attempt> attempts(TableWork work) {
+    private static Stream<DeliveryAttempt> attempts(TableWork work) {
         return work.claimRequests().stream().map(TableWork.ClaimRequest::attempt);
     }
 
@@ -170,7 +171,7 @@ final class ClaimStatement {
         try (PreparedStatement statement = connection.prepareStatement(find)) {
             statement.setFetchSize(ConnectionFactory.ALL_ROWS);
             statement.setString(1, work.consumer());
-            statement.setObject(2, attempts(work).map(Attempt::eventId).toArray(String[]::new));
+            statement.setObject(2, attempts(work).map(DeliveryAttempt::eventId).toArray(String[]::new));
             statement.execute();
             Map<String, ClaimResponse> answers = new HashMap<>();
             ResultSet rows = statement.getResultSet();
@@ -190,7 +191,7 @@ final class ClaimStatement {
             case "sent" ->
                 new ClaimResponse.Sent(
                         row.getTimestamp("updated_at").toInstant(),
-                        Attempt.recordTime(row.getObject("claim", UUID.class)));
+                        DeliveryAttempt.recordTime(row.getObject("claim", UUID.class)));
             case "rejected" -> resendsRejected ? new ClaimResponse.Taken() : new ClaimResponse.Rejected();
             default -> new ClaimResponse.Taken();
         };

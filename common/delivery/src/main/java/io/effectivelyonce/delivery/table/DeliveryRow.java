@@ -33,7 +33,7 @@ record DeliveryRow(
     /** Why an attempt is not granted; empty if it is. */
     Optional<ClaimResponse> whyNotGranted(UUID id, boolean resendsRejected, Instant now) {
         if (status == RequestStatus.SENT) {
-            return Optional.of(new ClaimResponse.Sent(updatedAt, Attempt.recordTime(attemptId)));
+            return Optional.of(new ClaimResponse.Sent(updatedAt, DeliveryAttempt.recordTime(attemptId)));
         }
         if (status == RequestStatus.REJECTED && !resendsRejected) {
             return Optional.of(new ClaimResponse.Rejected());
@@ -57,7 +57,7 @@ record DeliveryRow(
      * What was or may have been processed is recorded even if its attempt is no longer in the row. So is the rejection
      * of a request that waits, if it was rejected before its attempt was written.
      */
-    boolean accepts(Attempt attempt, RequestStatus result) {
+    boolean accepts(DeliveryAttempt attempt, RequestStatus result) {
         UUID id = attempt.id();
         return (result == RequestStatus.REJECTED && status == RequestStatus.NOT_DONE && !attempt.counts())
                 || (attemptId.equals(id) && (status == RequestStatus.SENDING || status == result))

@@ -80,7 +80,7 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
         }
 
         /** Says what the table shows if the attempt's event has no row. */
-        public Evidence withoutRow(Attempt attempt) {
+        public Evidence withoutRow(DeliveryAttempt attempt) {
             Optional<ClaimResponse.TooOld> tooOld = ages.check(attempt);
             if (tooOld.isPresent()) {
                 return Evidence.tooOld(tooOld.get().behavior(), tooOld.get().finding());

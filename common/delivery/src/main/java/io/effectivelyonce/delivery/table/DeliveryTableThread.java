@@ -76,17 +76,18 @@ public final class DeliveryTableThread implements RequestStore {
     }
 
     @Override
-    public void claim(Attempt attempt, Consumer<ClaimResponse> then) {
+    public void claim(DeliveryAttempt attempt, Consumer<ClaimResponse> then) {
         queue.add(new TableWork.ClaimRequest(attempt, then));
     }
 
     @Override
-    public void lookUp(Attempt attempt, Consumer<ClaimResponse> then) {
+    public void lookUp(DeliveryAttempt attempt, Consumer<ClaimResponse> then) {
         queue.addLookUp(new TableWork.ClaimRequest(attempt, then));
     }
 
     @Override
-    public void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+    public void storeResult(
+            DeliveryAttempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
         queue.add(new TableWork.Result(attempt, status, response, then));
     }
 

@@ -38,7 +38,8 @@ public final class LateClaimStore implements RequestStore {
         REFUSED
     }
 
-    private record Result(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
+    private record Result(
+            DeliveryAttempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
 
     /** An attempt that was granted by reading the table, and whose result isn't on its way to the table yet. */
     private static final class Unfinished {
@@ -86,7 +87,7 @@ public final class LateClaimStore implements RequestStore {
     }
 
     @Override
-    public void claim(Attempt attempt, Consumer<ClaimResponse> then) {
+    public void claim(DeliveryAttempt attempt, Consumer<ClaimResponse> then) {
         table.lookUp(attempt, read -> {
             ClaimResponse answer = unwritable.getOrDefault(attempt.request(), read);
             if (answer instanceof ClaimResponse.Given given) {
@@ -97,12 +98,12 @@ public final class LateClaimStore implements RequestStore {
     }
 
     @Override
-    public void lookUp(Attempt attempt, Consumer<ClaimResponse> then) {
+    public void lookUp(DeliveryAttempt attempt, Consumer<ClaimResponse> then) {
         table.lookUp(attempt, then);
     }
 
     @Override
-    public void confirm(Attempt attempt, Consumer<Boolean> then) {
+    public void confirm(DeliveryAttempt attempt, Consumer<Boolean> then) {
         Unfinished granted = unfinished.get(attempt.id());
         if (granted == null) {
             then.accept(false); // a timer asks for renewals, so one can arrive after the result
@@ -116,13 +117,13 @@ public final class LateClaimStore implements RequestStore {
         }
     }
 
-    private void write(Attempt attempt, Unfinished granted, State meanwhile, Consumer<Boolean> then) {
+    private void write(DeliveryAttempt attempt, Unfinished granted, State meanwhile, Consumer<Boolean> then) {
         granted.state = meanwhile;
         table.claim(attempt, answer -> onWritten(attempt, granted, answer, then));
         table.flush();
     }
 
-    private void onWritten(Attempt attempt, Unfinished granted, ClaimResponse answer, Consumer<Boolean> then) {
+    private void onWritten(DeliveryAttempt attempt, Unfinished granted, ClaimResponse answer, Consumer<Boolean> then) {
         switch (granted.state) {
             case WRITING -> {
                 granted.written = answer;
@@ -142,7 +143,8 @@ public final class LateClaimStore implements RequestStore {
     }
 
     @Override
-    public void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+    public void storeResult(
+            DeliveryAttempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
         Unfinished granted = unfinished.remove(attempt.id());
         if (granted == null) {
             throw new IllegalStateException("an attempt can't get a result if it wasn't granted, or has one already");
@@ -173,7 +175,8 @@ public final class LateClaimStore implements RequestStore {
      * result is {@code UNKNOWN}, and otherwise stays as it is. Any other row gets the result, except that
      * {@code NOT_DONE} needs no write.
      */
-    private void storeUnclaimed(Attempt attempt, Unfinished granted, RequestStatus status, Consumer<Boolean> then) {
+    private void storeUnclaimed(
+            DeliveryAttempt attempt, Unfinished granted, RequestStatus status, Consumer<Boolean> then) {
         boolean wasInDoubt = granted.read.doubt().isPresent();
         if (wasInDoubt && status == RequestStatus.UNKNOWN) {
             takeOverDoubt(attempt, granted, then);
@@ -189,7 +192,7 @@ public final class LateClaimStore implements RequestStore {
      * may be alive, and could otherwise still store {@code NOT_DONE}. A request that this task has skipped would then
      * be missing from the list of unknown ones.
      */
-    private void takeOverDoubt(Attempt attempt, Unfinished granted, Consumer<Boolean> then) {
+    private void takeOverDoubt(DeliveryAttempt attempt, Unfinished granted, Consumer<Boolean> then) {
         table.claim(attempt, answer -> {
             if (granted.isConfirmedBy(answer)) {
                 table.storeResult(attempt.notSent(), RequestStatus.UNKNOWN, Optional.empty(), then);
@@ -200,7 +203,7 @@ public final class LateClaimStore implements RequestStore {
     }
 
     /** Gives up an attempt whose row has changed since it was read. A request that was in doubt stays so. */
-    private void withdraw(Attempt attempt, ClaimResponse written, Consumer<Boolean> then) {
+    private void withdraw(DeliveryAttempt attempt, ClaimResponse written, Consumer<Boolean> then) {
         if (!(written instanceof ClaimResponse.Given given)) {
             then.accept(false);
         } else if (given.doubt().isPresent()) {

@@ -52,7 +52,7 @@ abstract class LockedRows {
     private Map<String, Optional<UUID>> storeResult(List<TableWork.Result> results) {
         Map<String, Optional<UUID>> recorded = new HashMap<>();
         for (TableWork.Result result : results) {
-            Attempt attempt = result.attempt();
+            DeliveryAttempt attempt = result.attempt();
             DeliveryRow row = get(attempt.eventId()).orElseGet(() -> DeliveryRow.lost(attempt.id(), now()));
             if (row.accepts(attempt, result.status())) {
                 put(new Change(
@@ -69,7 +69,7 @@ abstract class LockedRows {
 
     /** A record that is too old gets no new row, by which it would count as known the next time. */
     private ClaimResponse claim(
-            Attempt attempt, Duration lease, Optional<ClaimResponse.TooOld> tooOld, boolean resendsRejected)
+            DeliveryAttempt attempt, Duration lease, Optional<ClaimResponse.TooOld> tooOld, boolean resendsRejected)
             throws SQLException {
         Optional<DeliveryRow> known = get(attempt.eventId());
         if (known.isEmpty()
@@ -91,7 +91,7 @@ abstract class LockedRows {
                 before.status() == RequestStatus.REJECTED);
     }
 
-    private Optional<ClaimResponse.Doubt> doubt(Attempt attempt, DeliveryRow row) throws SQLException {
+    private Optional<ClaimResponse.Doubt> doubt(DeliveryAttempt attempt, DeliveryRow row) throws SQLException {
         return row.inDoubtSince().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClaimResponse.Doubt(

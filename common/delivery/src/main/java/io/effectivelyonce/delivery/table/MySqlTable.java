@@ -78,10 +78,10 @@ final class MySqlTable extends DeliveryTable {
     @Override
     Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimResponse.TooOld> tooOld)
             throws SQLException, DatabaseException {
-        Stream<Attempt> attempts = Stream.concat(
+        Stream<DeliveryAttempt> attempts = Stream.concat(
                 work.results().stream().map(TableWork.Result::attempt),
                 work.claimRequests().stream().map(TableWork.ClaimRequest::attempt));
-        MySqlRows rows = new MySqlRows(connection, name, work.consumer(), attempts.map(Attempt::eventId));
+        MySqlRows rows = new MySqlRows(connection, name, work.consumer(), attempts.map(DeliveryAttempt::eventId));
         Written written = rows.apply(work, lease, tooOld, config.resendsRejected());
         rows.commit();
         return written;

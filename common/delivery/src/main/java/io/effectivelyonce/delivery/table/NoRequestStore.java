@@ -19,7 +19,7 @@ public final class NoRequestStore implements RequestStore {
     }
 
     @Override
-    public void claim(Attempt attempt, Consumer<ClaimResponse> then) {
+    public void claim(DeliveryAttempt attempt, Consumer<ClaimResponse> then) {
         Optional<ClaimResponse.TooOld> tooOld = ages.check(attempt);
         then.accept(
                 tooOld.filter(ClaimResponse.TooOld::preventsSending).isPresent()
@@ -28,16 +28,17 @@ public final class NoRequestStore implements RequestStore {
     }
 
     @Override
-    public void lookUp(Attempt attempt, Consumer<ClaimResponse> then) {
+    public void lookUp(DeliveryAttempt attempt, Consumer<ClaimResponse> then) {
         claim(attempt, then);
     }
 
     @Override
-    public void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+    public void storeResult(
+            DeliveryAttempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
         then.accept(true);
     }
 
-    public Optional<ClaimResponse.TooOld> tooOld(Attempt attempt) {
+    public Optional<ClaimResponse.TooOld> tooOld(DeliveryAttempt attempt) {
         return ages.check(attempt);
     }
 }

@@ -7,17 +7,17 @@ import java.util.function.Consumer;
 /**
  * Records requests before they are sent, and their results afterwards. All callbacks run on the caller's thread.
  *
- * <p>To <em>claim</em> an event is to ask the store for an {@link Attempt} to send its request. A granted attempt has a
- * <em>lease</em>, the time during which no other attempt may claim the event. The words in doubt and too old are
- * defined in docs/getting-started/concepts.md#glossary.
+ * <p>To <em>claim</em> an event is to ask the store for a {@link DeliveryAttempt} to send its request. A granted
+ * attempt has a <em>lease</em>, the time during which no other attempt may claim the event. The words in doubt and too
+ * old are defined in docs/getting-started/concepts.md#glossary.
  */
 public interface RequestStore {
 
     /** Claims the event, which records that its request is about to be sent. */
-    void claim(Attempt attempt, Consumer<ClaimResponse> then);
+    void claim(DeliveryAttempt attempt, Consumer<ClaimResponse> then);
 
     /** Finds the answer that an attempt would get, without writing anything. */
-    void lookUp(Attempt attempt, Consumer<ClaimResponse> then);
+    void lookUp(DeliveryAttempt attempt, Consumer<ClaimResponse> then);
 
     /**
      * Makes sure that a granted attempt is committed and has a whole lease before it. Only a sink that claims late (see
@@ -26,7 +26,7 @@ public interface RequestStore {
      * @param then gets false if the request must not be completed, because its row has changed since the attempt was
      *     granted
      */
-    default void confirm(Attempt attempt, Consumer<Boolean> then) {
+    default void confirm(DeliveryAttempt attempt, Consumer<Boolean> then) {
         then.accept(true);
     }
 
@@ -36,7 +36,7 @@ public interface RequestStore {
      * @param response the fields of the response that are kept, as JSON
      * @param then gets false if the result doesn't count, because another task has claimed the request in the meantime
      */
-    void storeResult(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then);
+    void storeResult(DeliveryAttempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then);
 
     /** Writes all attempts and results since the last call together. */
     default void flush() {}

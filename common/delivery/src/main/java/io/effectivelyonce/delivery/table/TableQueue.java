@@ -68,7 +68,7 @@ final class TableQueue {
         return taken;
     }
 
-    private static <T> List<T> take(List<T> waiting, Function<T, Attempt> attemptOf) {
+    private static <T> List<T> take(List<T> waiting, Function<T, DeliveryAttempt> attemptOf) {
         Map<String, T> byEvent = new LinkedHashMap<>();
         waiting.removeIf(each -> byEvent.putIfAbsent(attemptOf.apply(each).eventId(), each) == null);
         return List.copyOf(byEvent.values());

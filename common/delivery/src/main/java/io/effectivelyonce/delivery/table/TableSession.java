@@ -93,7 +93,7 @@ final class TableSession extends TableConnection {
     private Map<String, ClaimResponse> refuse(Connection open, TableWork work) throws DatabaseException {
         Map<String, ClaimResponse> answers = new HashMap<>();
         for (TableWork.ClaimRequest request : work.claimRequests()) {
-            Attempt attempt = request.attempt();
+            DeliveryAttempt attempt = request.attempt();
             refusal(open, attempt.topic())
                     .ifPresent(reason -> answers.put(attempt.eventId(), new ClaimResponse.Refused(reason)));
         }

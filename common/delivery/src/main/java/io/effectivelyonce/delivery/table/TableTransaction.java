@@ -40,7 +40,7 @@ final class TableTransaction {
     }
 
     private void warnIfAttemptWasLost(TableWork.Result result, DeliveryTable.Written written) {
-        Attempt attempt = result.attempt();
+        DeliveryAttempt attempt = result.attempt();
         if (!attempt.counts() && result.status() == RequestStatus.REJECTED) {
             return; // the request was rejected before its attempt was written
         }

@@ -13,10 +13,10 @@ import java.util.function.Consumer;
  */
 record TableWork(List<Result> results, List<ClaimRequest> claimRequests, boolean readOnly) {
 
-    record Result(Attempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
+    record Result(DeliveryAttempt attempt, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
 
     /** An attempt for which its event is to be claimed, and who gets the answer. */
-    record ClaimRequest(Attempt attempt, Consumer<ClaimResponse> then) {}
+    record ClaimRequest(DeliveryAttempt attempt, Consumer<ClaimResponse> then) {}
 
     static TableWork nothing() {
         return new TableWork(new ArrayList<>(), new ArrayList<>(), false);

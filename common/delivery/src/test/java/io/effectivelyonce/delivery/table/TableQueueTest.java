@@ -35,7 +35,7 @@ class TableQueueTest {
     private static TableWork.ClaimRequest request(String event) {
         Request request = new EmptyRequest(event);
         return new TableWork.ClaimRequest(
-                new Attempt("mailer", "mails", request, UUID.randomUUID(), true, false), answer -> {});
+                new DeliveryAttempt("mailer", "mails", request, UUID.randomUUID(), true, false), answer -> {});
     }
 
     private static TableWork.Result sent(String event) {

@@ -16,16 +16,17 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *     attempt back
  * @param restamped whether the record's age is unknown, because it is a {@link RestampedRecord}
  */
-public record Attempt(String consumer, String topic, Request request, UUID id, boolean counts, boolean restamped) {
+public record DeliveryAttempt(
+        String consumer, String topic, Request request, UUID id, boolean counts, boolean restamped) {
     private static final int TIME_SHIFT = 16;
     private static final long VERSION_7 = 0x7000;
 
-    public static Attempt of(String consumer, Request request, SinkRecord record) {
+    public static DeliveryAttempt of(String consumer, Request request, SinkRecord record) {
         boolean restamped = record instanceof RestampedRecord;
         long millis = record.timestamp() == null || restamped ? 0 : record.timestamp();
         long time = Long.numberOfLeadingZeros(millis) < TIME_SHIFT ? 0 : millis << TIME_SHIFT;
         long variantAndRandom = Long.MIN_VALUE | (ThreadLocalRandom.current().nextLong() >>> 2);
-        return new Attempt(
+        return new DeliveryAttempt(
                 consumer,
                 record.originalTopic(),
                 request,
@@ -34,8 +35,8 @@ public record Attempt(String consumer, String topic, Request request, UUID id, b
                 restamped);
     }
 
-    public Attempt notSent() {
-        return new Attempt(consumer, topic, request, id, false, restamped);
+    public DeliveryAttempt notSent() {
+        return new DeliveryAttempt(consumer, topic, request, id, false, restamped);
     }
 
     String eventId() {
