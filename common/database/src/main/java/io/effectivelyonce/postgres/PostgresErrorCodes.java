@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Maps PostgreSQL's errors to causes. The manual shows this mapping as a table. */
+/** Maps PostgreSQL's errors to causes. */
 final class PostgresErrorCodes {
     /**
      * The SQLSTATE classes that PostgreSQL itself uses (72 only before release 17). Any other class comes from a user's
@@ -22,48 +22,45 @@ final class PostgresErrorCodes {
     /**
      * A condition that an error must meet in addition to its SQLSTATE. Many conditions test the error's routine, which
      * is the function in the server's source code that has raised the error.
-     *
-     * @param text the condition's description in the manual
      */
-    record Clue(String text, Predicate<PostgresErrorFields> fits) {
-        static final Clue ANYTHING = new Clue("", failure -> true);
-        static final Clue NO_STATE = new Clue(
-                "no SQLSTATE: the connection broke", failure -> failure.state().length() != 5);
+    record Clue(Predicate<PostgresErrorFields> fits) {
+        static final Clue ANYTHING = new Clue(failure -> true);
+        // no SQLSTATE: the connection broke
+        static final Clue NO_STATE = new Clue(failure -> failure.state().length() != 5);
+        // the server has run out of transaction ids
         static final Clue TRANSACTION_IDS = new Clue(
-                "the server has run out of transaction ids",
                 failure -> Set.of("GetNewTransactionId", "GetNewMultiXactId").contains(failure.routine()));
-        static final Clue NOTIFY_QUEUE = new Clue(
-                "the queue of NOTIFY is full", failure -> failure.routine().equals("PreCommit_Notify"));
-        static final Clue LOGIN_REFUSED =
-                new Clue("the driver or a pooler refuses the login", PostgresErrorFields::loginRefused);
-        static final Clue CONSTRAINT = new Clue(
-                "with the name of a constraint", failure -> failure.constraint().isPresent());
-        static final Clue RAISED = new Clue(
-                "raised by a function", failure -> failure.routine().equals(PostgresErrorFields.RAISE_ROUTINE));
-        static final Clue ROW_SECURITY = new Clue(
-                "by row level security, or raised by a function",
-                failure -> Set.of("ExecWithCheckOptions", PostgresErrorFields.RAISE_ROUTINE)
+        // the queue of NOTIFY is full
+        static final Clue NOTIFY_QUEUE = new Clue(failure -> failure.routine().equals("PreCommit_Notify"));
+        // the driver or a pooler refuses the login
+        static final Clue LOGIN_REFUSED = new Clue(PostgresErrorFields::loginRefused);
+        // with the name of a constraint
+        static final Clue CONSTRAINT = new Clue(failure -> failure.constraint().isPresent());
+        // raised by a function
+        static final Clue RAISED = new Clue(failure -> failure.routine().equals(PostgresErrorFields.RAISE_ROUTINE));
+        // by row level security, or raised by a function
+        static final Clue ROW_SECURITY =
+                new Clue(failure -> Set.of("ExecWithCheckOptions", PostgresErrorFields.RAISE_ROUTINE)
                         .contains(failure.routine()));
+        // a setting is unknown
         static final Clue SETTING = new Clue(
-                "a setting is unknown",
                 failure -> Set.of("find_option", "GetConfigOptionByName").contains(failure.routine()));
-        static final Clue INSIDE_FUNCTION = new Clue(
-                "inside a function that didn't raise it",
-                failure -> failure.insidePlPgSql()
-                        && !failure.hasInternalQuery()
-                        && !failure.routine().equals(PostgresErrorFields.RAISE_ROUTINE));
-        static final Clue OF_A_VALUE =
-                new Clue("caused by a value, such as a text search query", failure -> !failure.hasInternalQuery());
-        static final Clue CLOSED = new Clue(
-                "the database accepts no connections",
-                failure -> failure.routine().equals("CheckMyDatabase"));
-        static final Clue OF_A_PARAMETER = new Clue(
-                "while a parameter is read", failure -> failure.parameter().isPresent());
-        static final Clue OF_THE_DRIVER =
-                new Clue("from the driver", failure -> failure.routine().isEmpty());
-        static final Clue USER_DEFINED_CLASS = new Clue(
-                "a class that PostgreSQL itself doesn't use",
-                failure -> !SERVER_CLASSES.contains(failure.state().substring(0, 2)));
+        // inside a function that didn't raise it
+        static final Clue INSIDE_FUNCTION = new Clue(failure -> failure.insidePlPgSql()
+                && !failure.hasInternalQuery()
+                && !failure.routine().equals(PostgresErrorFields.RAISE_ROUTINE));
+        // caused by a value, such as a text search query
+        static final Clue OF_A_VALUE = new Clue(failure -> !failure.hasInternalQuery());
+        // the database accepts no connections
+        static final Clue CLOSED = new Clue(failure -> failure.routine().equals("CheckMyDatabase"));
+        // while a parameter is read
+        static final Clue OF_A_PARAMETER =
+                new Clue(failure -> failure.parameter().isPresent());
+        // from the driver
+        static final Clue OF_THE_DRIVER = new Clue(failure -> failure.routine().isEmpty());
+        // a class that PostgreSQL itself doesn't use
+        static final Clue USER_DEFINED_CLASS =
+                new Clue(failure -> !SERVER_CLASSES.contains(failure.state().substring(0, 2)));
     }
 
     /**
@@ -71,7 +68,7 @@ final class PostgresErrorCodes {
      *
      * @param states SQLSTATEs or their classes; an empty list matches every SQLSTATE
      */
-    record Row(List<String> states, Clue clue, FailureCause cause, String description) {
+    record Row(List<String> states, Clue clue, FailureCause cause) {
         boolean fits(PostgresErrorFields failure) {
             return (states.isEmpty() || states.stream().anyMatch(failure.state()::startsWith))
                     && clue.fits().test(failure);
@@ -80,64 +77,76 @@ final class PostgresErrorCodes {
 
     /** The first entry that matches an error decides its cause. */
     static final List<Row> ROWS = List.of(
-            row("", Clue.NO_STATE, FailureCause.UNAVAILABLE, "connection lost"),
-            row("08004 08P01", Clue.LOGIN_REFUSED, FailureCause.LOGIN_REFUSED, "a wrong password or startup parameter"),
-            row("28", Clue.ANYTHING, FailureCause.LOGIN_REFUSED, "a wrong user or password"),
-            row("54000", Clue.TRANSACTION_IDS, FailureCause.UNAVAILABLE, "the server needs a vacuum"),
-            row("54000", Clue.NOTIFY_QUEUE, FailureCause.UNAVAILABLE, "a listener keeps a transaction open"),
-            row("55000", Clue.CLOSED, FailureCause.UNAVAILABLE, "maintenance"),
-            row("2200H", Clue.ANYTHING, FailureCause.UNAVAILABLE, "a sequence is used up"),
-            row("23503 23001", Clue.CONSTRAINT, FailureCause.MISSING_REFERENCE, "foreign key violation"),
-            row("23505 23P01", Clue.CONSTRAINT, FailureCause.DUPLICATE_KEY, "another row has the value"),
-            row("23502", Clue.ANYTHING, FailureCause.MISSING_VALUE, "not-null violation"),
-            row("23514", Clue.CONSTRAINT, FailureCause.INVALID_DATA, "check violation"),
-            row("23514", Clue.RAISED, FailureCause.INVALID_DATA, "check violation"),
-            row("23514", Clue.ANYTHING, FailureCause.RECORD_OR_TABLE, "there is no partition for the row"),
-            row("42501", Clue.ROW_SECURITY, FailureCause.RECORD_OR_TABLE, "the row is not allowed"),
-            row("21000", Clue.ANYTHING, FailureCause.TOO_MANY_ROWS, "more than one row, or the same row twice"),
-            row("XX000", Clue.ANYTHING, FailureCause.UNKNOWN, "an error inside the server, an extension or a proxy"),
-            row("99999", Clue.OF_THE_DRIVER, FailureCause.UNKNOWN, "a login plugin has failed"),
-            row("20 22 23 27 44 54000 54001 P0", Clue.ANYTHING, FailureCause.INVALID_DATA, "the data breaks a rule"),
-            row("42704", Clue.SETTING, FailureCause.UNKNOWN_SETTING, "a trigger, default or policy reads it"),
-            row(
-                    "42704",
-                    Clue.INSIDE_FUNCTION,
-                    FailureCause.RECORD_OR_TABLE,
-                    "a trigger uses something that doesn't exist"),
-            row("42601 42704", Clue.OF_A_VALUE, FailureCause.INVALID_DATA, "the value isn't valid for its type"),
-            row("", Clue.USER_DEFINED_CLASS, FailureCause.INVALID_DATA, "a function of your own refuses the data"),
-            row("40P01", Clue.ANYTHING, FailureCause.DEADLOCK, "deadlock"),
-            row("40001", Clue.ANYTHING, FailureCause.LASTING_CONFLICT, "another session changed the same rows"),
-            row("55P03", Clue.ANYTHING, FailureCause.LOCK_TIMEOUT, "a lock took too long"),
-            row("57014", Clue.ANYTHING, FailureCause.STATEMENT_TIMEOUT, "a statement took too long"),
-            row(
-                    "08 40 53 57 58 HV 25001 25006 25P01 25P02 25P03 25P04 55006",
-                    Clue.ANYTHING,
-                    FailureCause.UNAVAILABLE,
-                    "connection, resources, shutdown, disk, read-only"),
-            row("42501", Clue.ANYTHING, FailureCause.NO_PRIVILEGE, "a missing privilege"),
-            row("42P10", Clue.ANYTHING, FailureCause.NO_CONFLICT_KEY, "no unique index matches ON CONFLICT"),
-            row(
-                    "3F 42",
-                    Clue.OF_A_PARAMETER,
-                    FailureCause.RECORD_OR_TABLE,
-                    "the value names something that doesn't exist"),
-            row(
-                    "26 2D 3D 3F 42 55 F0 XX",
-                    Clue.ANYTHING,
-                    FailureCause.MISCONFIGURED,
-                    "a wrong statement or a missing table"),
-            row(
-                    "",
-                    Clue.ANYTHING,
-                    FailureCause.RECORD_OR_TABLE,
-                    "a value or a statement that a function doesn't support"));
+            // connection lost
+            row("", Clue.NO_STATE, FailureCause.UNAVAILABLE),
+            // a wrong password or startup parameter
+            row("08004 08P01", Clue.LOGIN_REFUSED, FailureCause.LOGIN_REFUSED),
+            // a wrong user or password
+            row("28", Clue.ANYTHING, FailureCause.LOGIN_REFUSED),
+            // the server needs a vacuum
+            row("54000", Clue.TRANSACTION_IDS, FailureCause.UNAVAILABLE),
+            // a listener keeps a transaction open
+            row("54000", Clue.NOTIFY_QUEUE, FailureCause.UNAVAILABLE),
+            // maintenance
+            row("55000", Clue.CLOSED, FailureCause.UNAVAILABLE),
+            // a sequence is used up
+            row("2200H", Clue.ANYTHING, FailureCause.UNAVAILABLE),
+            // foreign key violation
+            row("23503 23001", Clue.CONSTRAINT, FailureCause.MISSING_REFERENCE),
+            // another row has the value
+            row("23505 23P01", Clue.CONSTRAINT, FailureCause.DUPLICATE_KEY),
+            // not-null violation
+            row("23502", Clue.ANYTHING, FailureCause.MISSING_VALUE),
+            // check violation
+            row("23514", Clue.CONSTRAINT, FailureCause.INVALID_DATA),
+            // check violation
+            row("23514", Clue.RAISED, FailureCause.INVALID_DATA),
+            // there is no partition for the row
+            row("23514", Clue.ANYTHING, FailureCause.RECORD_OR_TABLE),
+            // the row is not allowed
+            row("42501", Clue.ROW_SECURITY, FailureCause.RECORD_OR_TABLE),
+            // more than one row, or the same row twice
+            row("21000", Clue.ANYTHING, FailureCause.TOO_MANY_ROWS),
+            // an error inside the server, an extension or a proxy
+            row("XX000", Clue.ANYTHING, FailureCause.UNKNOWN),
+            // a login plugin has failed
+            row("99999", Clue.OF_THE_DRIVER, FailureCause.UNKNOWN),
+            // the data breaks a rule
+            row("20 22 23 27 44 54000 54001 P0", Clue.ANYTHING, FailureCause.INVALID_DATA),
+            // a trigger, default or policy reads it
+            row("42704", Clue.SETTING, FailureCause.UNKNOWN_SETTING),
+            // a trigger uses something that doesn't exist
+            row("42704", Clue.INSIDE_FUNCTION, FailureCause.RECORD_OR_TABLE),
+            // the value isn't valid for its type
+            row("42601 42704", Clue.OF_A_VALUE, FailureCause.INVALID_DATA),
+            // a function of your own refuses the data
+            row("", Clue.USER_DEFINED_CLASS, FailureCause.INVALID_DATA),
+            // deadlock
+            row("40P01", Clue.ANYTHING, FailureCause.DEADLOCK),
+            // another session changed the same rows
+            row("40001", Clue.ANYTHING, FailureCause.LASTING_CONFLICT),
+            // a lock took too long
+            row("55P03", Clue.ANYTHING, FailureCause.LOCK_TIMEOUT),
+            // a statement took too long
+            row("57014", Clue.ANYTHING, FailureCause.STATEMENT_TIMEOUT),
+            // connection, resources, shutdown, disk, read-only
+            row("08 40 53 57 58 HV 25001 25006 25P01 25P02 25P03 25P04 55006", Clue.ANYTHING, FailureCause.UNAVAILABLE),
+            // a missing privilege
+            row("42501", Clue.ANYTHING, FailureCause.NO_PRIVILEGE),
+            // no unique index matches ON CONFLICT
+            row("42P10", Clue.ANYTHING, FailureCause.NO_CONFLICT_KEY),
+            // the value names something that doesn't exist
+            row("3F 42", Clue.OF_A_PARAMETER, FailureCause.RECORD_OR_TABLE),
+            // a wrong statement or a missing table
+            row("26 2D 3D 3F 42 55 F0 XX", Clue.ANYTHING, FailureCause.MISCONFIGURED),
+            // a value or a statement that a function doesn't support
+            row("", Clue.ANYTHING, FailureCause.RECORD_OR_TABLE));
 
     private PostgresErrorCodes() {}
 
     /** Creates a row for SQLSTATEs or classes that are separated by spaces. An empty text stands for all. */
-    private static Row row(String states, Clue clue, FailureCause cause, String description) {
-        return new Row(states.isEmpty() ? List.of() : Arrays.asList(states.split(" ")), clue, cause, description);
+    private static Row row(String states, Clue clue, FailureCause cause) {
+        return new Row(states.isEmpty() ? List.of() : Arrays.asList(states.split(" ")), clue, cause);
     }
 
     static FailureCause causeOf(PostgresErrorFields failure) {
