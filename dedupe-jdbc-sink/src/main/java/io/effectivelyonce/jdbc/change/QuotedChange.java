@@ -45,6 +45,9 @@ public final class QuotedChange {
     }
 
     private static Stream<SelectedValue> values(Change change) {
+        if (change instanceof Change.Invalid) {
+            return Stream.empty();
+        }
         return change instanceof Change.Row one
                 ? Stream.concat(one.row().key().stream(), one.row().others().stream())
                         .map(ColumnValue::value)

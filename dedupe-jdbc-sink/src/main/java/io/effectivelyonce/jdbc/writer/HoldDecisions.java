@@ -9,7 +9,6 @@ import io.effectivelyonce.jdbc.holds.KeyRows;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.WriteResult;
-import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.inspect.HeldKey;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -36,13 +35,11 @@ final class HoldDecisions {
     /**
      * A record that needs a decision.
      *
+     * @param id empty if the record has no event id that the database can store
      * @param error why the record is rejected, if its conversion or its write has failed
      */
-    record Candidate(PendingRecord<JdbcEvent> record, HeldKey key, Optional<RecordException> error) {
-        Optional<String> id() {
-            return record.event().id().map(EventId::text);
-        }
-
+    record Candidate(
+            PendingRecord<JdbcEvent> record, HeldKey key, Optional<String> id, Optional<RecordException> error) {
         int partition() {
             return record.assignment().partition().partition();
         }

@@ -18,6 +18,7 @@ import io.effectivelyonce.jdbc.writer.HoldDecisions.Follower;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.inspect.HeldKey;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -64,6 +65,9 @@ final class KeyHolds {
     /** The errors of the records whose write has failed, and whose rows are still to be added. */
     private final Map<PendingRecord<JdbcEvent>, RecordException> failed = new HashMap<>();
 
+    /** The database's encoding can't store the event ids of these records, so their rows have none. */
+    private final Set<PendingRecord<JdbcEvent>> withUnstorableId = new HashSet<>();
+
     /** These records may be written without a further question, until a write fails. */
     private final Set<PendingRecord<JdbcEvent>> admitted = new HashSet<>();
 
@@ -92,6 +96,10 @@ final class KeyHolds {
     /** Takes over a record whose write has failed, if it is to hold its key. The writer then submits it again. */
     boolean takeOver(PendingRecord<JdbcEvent> record, RecordException error) {
         boolean holds = context.holdsKeyAfter(record.record(), error);
+        if (errorOf(record).isPresent()) {
+            // Only the transaction for its row can fail for such a record, and that stores nothing of it but the id.
+            return withUnstorableId.add(record);
+        }
         if (holds) {
             failed.put(record, error);
         }
@@ -107,6 +115,7 @@ final class KeyHolds {
     void endBatch() {
         admitted.clear();
         failed.clear();
+        withUnstorableId.clear();
     }
 
     /** Frees the memory of all records, because Connect keeps a failed task after it has stopped it. */
@@ -180,8 +189,12 @@ final class KeyHolds {
             return new Result(part, decisions, reported);
         } catch (SQLException e) {
             DatabaseKind kind = config.connection().kind();
-            throw kind.database().errorOf(e).cause() == FailureCause.DUPLICATE_KEY
-                    ? new RepeatException(RepeatReason.KEY_HELD_BY_OTHER_TASK)
+            if (kind.database().errorOf(e).cause() == FailureCause.DUPLICATE_KEY) {
+                throw new RepeatException(RepeatReason.KEY_HELD_BY_OTHER_TASK);
+            }
+            DatabaseException ofId = SqlStateClassifier.ofClaim(kind, "the claim", e);
+            throw ofId.kind() == DatabaseException.Kind.RECORD
+                    ? ofId
                     : SqlStateClassifier.beforeAnyRecord(kind, "using the table of held records", e);
         }
     }
@@ -229,9 +242,13 @@ final class KeyHolds {
             boolean isIdle = error.isEmpty()
                     && record.event().isOnlyChecked()
                     && offsets.filter(stored -> stored.wasReadBefore(record)).isPresent();
+            Optional<String> id = record.event()
+                    .id()
+                    .filter(any -> !withUnstorableId.contains(record))
+                    .map(EventId::text);
             HeldKey.of(record.record())
                     .filter(key -> !isIdle && (keys.contains(key) || failing.contains(key)))
-                    .ifPresent(key -> candidates.add(new Candidate(record, key, error)));
+                    .ifPresent(key -> candidates.add(new Candidate(record, key, id, error)));
         }
         return candidates;
     }

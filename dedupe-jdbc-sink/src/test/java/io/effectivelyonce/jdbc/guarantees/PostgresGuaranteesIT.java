@@ -1,11 +1,17 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.effectivelyonce.jdbc.guarantees.claims.AbstractRetentionIT;
 import io.effectivelyonce.jdbc.guarantees.crashes.AbstractCrashPointsIT;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.Map;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +26,28 @@ class PostgresGuaranteesIT extends AbstractGuaranteesIT {
     @Override
     ServerUnderTest server() {
         return new ServerUnderTest(DATABASE, "postgresql");
+    }
+
+    @Test
+    void holdsTheKeyOfAnIdThatTheEncodingLacks() {
+        String latin = DATABASE.name() + "_latin";
+        DATABASE.run("CREATE DATABASE " + latin + " ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0");
+        JdbcSinkProperties sink = JdbcSinkProperties.oneStatement(DATABASE)
+                .set("connection.url", DATABASE.url().replace(DATABASE.name(), latin))
+                .set("statements.one.sql", "SELECT :n::int")
+                .set("event.id.from", "value.id")
+                .set("event.id.type", "text")
+                .set("preserve.key.order", "true");
+        try (SinkTaskHarness task = sink.start()) {
+            task.write(
+                    SinkRecords.row(0, "a", Map.of("id", "\u20ac1", "n", 1)),
+                    SinkRecords.row(1, "a", Map.of("id", "\u20ac2", "n", 1)),
+                    SinkRecords.row(2, "b", Map.of("id", "\u20ac3")),
+                    SinkRecords.row(3, "c", Map.of("id", "4", "n", 1)));
+
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(1);
+            assertThat(task.metric("held-records").longValue()).isEqualTo(3);
+        }
     }
 
     @Nested
