@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code effectively-once test} with the HTTP sink, which needs no other server than the test's own service. */
 class TestCommandTest {
@@ -88,6 +89,20 @@ class TestCommandTest {
                 .containsEntry("reconcile.url", "http://test/${key}")
                 .containsEntry("headers", "X-Tenant:${value.tenant}|Content-Type:text/xml");
         assertThat(redirected.values()).noneMatch(value -> value.contains("secret"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Bearer secret ${m}", "${m}-secret", "${m}secret${m}", "${m}=secret", "${header.m ?? secret}"})
+    void removesValueThatIsPartlyFixed(String value) {
+        Map<String, String> configured = Map.of(
+                "http.api.url", "https://shop/?mixed=" + value + "&order=${key}${m?}&secret${m}",
+                "headers", "Authorization:" + value + "|X-Order: ${key} |Content-Type:${header.type ?? text/xml}");
+        TestTarget target = new TestTarget("http://test", Optional.empty(), Optional.empty(), Optional.empty());
+
+        assertThat(new HttpInspector.Provider().redirect(configured, target))
+                .containsEntry("http.api.url", "http://test/?order=${key}${m?}")
+                .containsEntry("headers", "X-Order: ${key} |Content-Type:${header.type ?? text/xml}");
     }
 
     @Test

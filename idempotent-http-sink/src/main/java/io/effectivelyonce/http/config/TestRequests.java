@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.sink.selector.TemplateTexts;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -10,16 +11,13 @@ import org.apache.kafka.common.config.ConfigTransformer;
 
 /**
  * Keeps the keys in a connector's headers and queries from the service of a test. Any fixed text may be a key, so a
- * header or a parameter stays only if it takes its value from the record.
+ * header or a parameter stays only if its whole value comes from the record.
  */
 public final class TestRequests {
     /** A placeholder may contain a question mark or an ampersand, which has no meaning for the URL. */
     private static final Pattern BEFORE_QUERY = Pattern.compile("(?:\\$\\{[^}]*+}|[^?])*+");
 
     private static final Pattern PARAMETER = Pattern.compile("(?:\\$\\{[^}]*+}|[^&])++");
-
-    /** The type decides how a body is escaped. */
-    private static final Pattern CONTENT_TYPE = Pattern.compile("(?i)\\s*content-type\\s*:[^$]*");
 
     private TestRequests() {}
 
@@ -32,7 +30,7 @@ public final class TestRequests {
                 .matcher(url.substring(address.end() + 1))
                 .results()
                 .map(MatchResult::group)
-                .filter(TestRequests::isFromRecord)
+                .filter(parameter -> isFromRecord(TemplateTexts.valueOfParameter(parameter)))
                 .collect(Collectors.joining("&"));
         return address.group() + (query.isEmpty() ? "" : "?" + query);
     }
@@ -43,13 +41,24 @@ public final class TestRequests {
                 .forEach((option, separator) -> props.computeIfPresent(
                         option,
                         (name, list) -> Stream.of(list.split(Pattern.quote(separator)))
-                                .filter(header -> isFromRecord(header)
-                                        || CONTENT_TYPE.matcher(header).matches())
+                                .filter(TestRequests::mayBeSent)
                                 .collect(Collectors.joining(separator))));
     }
 
-    private static boolean isFromRecord(String text) {
-        return text.contains("${")
-                && !ConfigTransformer.DEFAULT_PATTERN.matcher(text).find();
+    /** The content type stays although it is fixed, because it decides how a body is escaped. */
+    private static boolean mayBeSent(String header) {
+        String[] nameAndValue = header.split(":", 2);
+        if (nameAndValue.length < 2 || hasReference(header)) {
+            return false;
+        }
+        return nameAndValue[0].strip().equalsIgnoreCase("Content-Type") || isFromRecord(nameAndValue[1].strip());
+    }
+
+    private static boolean isFromRecord(String value) {
+        return TemplateTexts.hasNoFixedText(value) && !hasReference(value);
+    }
+
+    private static boolean hasReference(String text) {
+        return ConfigTransformer.DEFAULT_PATTERN.matcher(text).find();
     }
 }
