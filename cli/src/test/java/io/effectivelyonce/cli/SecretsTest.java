@@ -56,6 +56,26 @@ class SecretsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"PRIVATE", "PRIVATE-${order}", "${absent ?? PRIVATE}", "PRIVATE-KEY"})
+    void previewHidesFixedTextInQuery(String value) throws IOException {
+        preview("http.api.url=http://localhost/${order}?a=" + value + "&order=${order}&key=KEY&PRIVATE")
+                .exits(0)
+                .prints("http://localhost/17?a=[hidden]&order=17&key=${dir:", ":key}&[hidden]")
+                .hides("PRIVATE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://localhost/?a=b", "http://localhost/?a=${order}"})
+    void previewHidesFixedTextAfterAddressOfProvider(String address) throws IOException {
+        file("key", address);
+
+        preview("request.body=order=${order}\nhttp.api.url=KEY&token=PRIVATE&token=${order}")
+                .exits(0)
+                .prints(":key}&token=[hidden]")
+                .hides("PRIVATE");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"Q7z", "Q7z ü%2f", "Q7z${order}Q7z"})
     void previewHidesASecretOfAnyLengthAndForm(String key) throws IOException {
         file("key", key);

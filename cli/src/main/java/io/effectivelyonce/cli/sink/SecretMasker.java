@@ -73,8 +73,10 @@ public final class SecretMasker {
         Map<String, String> values = new LinkedHashMap<>(effect.values());
         Predicate<String> noOptions = option -> false;
         values.replaceAll((name, value) -> {
-            Predicate<String> isMadeFrom = name.equals("URL") ? URL_OPTIONS.asMatchPredicate() : noOptions;
-            return value == null ? null : maskPart(value, isMadeFrom);
+            if (value == null) {
+                return null;
+            }
+            return name.equals("URL") ? maskUrl(value) : maskPart(value, noOptions);
         });
         // The action of a statement is a prefix and its NAME, and its SQL is in the option statements.NAME.sql.
         String sqlOption = effect.action().replaceFirst("^" + Effect.STATEMENT, "statements.") + ".sql";
@@ -84,6 +86,16 @@ public final class SecretMasker {
                 values,
                 maskBody(effect.body()),
                 mask(effect.remark()));
+    }
+
+    /** Only the HTTP sink has a URL. In another sink, {@code URL} is the name of a column or a parameter. */
+    private String maskUrl(String url) {
+        List<String> configured = config.keySet().stream()
+                .filter(URL_OPTIONS.asMatchPredicate())
+                .map(config::get)
+                .toList();
+        String masked = maskPart(url, URL_OPTIONS.asMatchPredicate());
+        return configured.isEmpty() ? masked : QueryMasker.mask(masked, configured);
     }
 
     /**
