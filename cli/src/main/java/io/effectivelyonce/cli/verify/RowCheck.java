@@ -123,8 +123,11 @@ final class RowCheck {
             try {
                 check = new RowCheck(run, followed, database, tally);
             } catch (KafkaException e) {
-                // A sink creates its table only with the first record.
-                if (hasHadRecord(followed) || new SqlTable(database, followed.source()).hasRow()) {
+                // A sink creates its table only with the first record. A missing index is read as an empty one.
+                if (followed.sink().inspector().cluster().isPresent()
+                        || !TableCopyReader.lacksTable(followed)
+                        || hasHadRecord(followed)
+                        || new SqlTable(database, followed.source()).hasRow()) {
                     throw e;
                 }
                 tally.leaveOut("its copy, because the table is empty and its topic has never had a record");

@@ -136,6 +136,22 @@ final class SqlTable {
         this.nameWithSchema = name.schema().isPresent() ? name : run(this::findSchema);
     }
 
+    /** Returns whether the server says that it has no such table. Any other failure is thrown. */
+    static boolean isMissing(OnDemandConnection database, TableName name) {
+        String noSuchTable = name.syntax() == IdentifierSyntax.POSTGRES ? "42P01" : "42S02";
+        return database.run("reading " + name, connection -> {
+            try {
+                Sql.run(connection, "SELECT 1 FROM " + name.sql() + " WHERE 1 = 0");
+                return false;
+            } catch (SQLException e) {
+                if (noSuchTable.equals(e.getSQLState())) {
+                    return true;
+                }
+                throw e;
+            }
+        });
+    }
+
     private List<Column> selectedColumns(Connection connection, String selected) throws SQLException {
         try (Statement query = connection.createStatement()) {
             ResultSetMetaData all = query.executeQuery("SELECT " + selected + " FROM " + name.sql() + " WHERE 1 = 0")

@@ -41,14 +41,26 @@ final class TableCopyReader implements CopyReader {
                 ? sink.option("pk.mode").equalsIgnoreCase("record_key")
                 : fields.equals(sourceKey.stream().map(Column::name).collect(Collectors.toSet()));
         FollowedTable.refuseIf(!hasSourceKey, "pk.mode and pk.fields don't name the source's primary key");
-        List<String> name = sink.targetOf(followed.routed()).orElseThrow();
         ConnectionConfig login = SinkDatabase.login(sink);
         this.database = new OnDemandConnection(login);
-        this.table = new SqlTable(database, new TableName(name, login.database().identifiers()));
+        this.table = new SqlTable(database, nameOfCopy(followed, login));
         this.sourceKey = sourceKey;
         this.key = sourceKey.stream().map(this::keyColumn).toList();
         this.version = table.column(sink.option("version.column"));
         this.onNul = sink.settings().is(NulBehavior.OPTION, "replace") ? NulBehavior.REPLACE : NulBehavior.KEEP;
+    }
+
+    /** Returns whether the copy's server says that it has no such table, and throws if the server can't be asked. */
+    static boolean lacksTable(FollowedTable followed) {
+        ConnectionConfig login = SinkDatabase.login(followed.sink());
+        try (OnDemandConnection database = new OnDemandConnection(login)) {
+            return SqlTable.isMissing(database, nameOfCopy(followed, login));
+        }
+    }
+
+    private static TableName nameOfCopy(FollowedTable followed, ConnectionConfig login) {
+        List<String> name = followed.sink().targetOf(followed.routed()).orElseThrow();
+        return new TableName(name, login.database().identifiers());
     }
 
     private Column keyColumn(Column source) {

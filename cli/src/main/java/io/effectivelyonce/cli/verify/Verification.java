@@ -189,8 +189,7 @@ public final class Verification {
         // Each table must be checkable, unless it is empty or left out.
         boolean anyLacksEvidence =
                 tables.stream().anyMatch(table -> RunVerdict.lacksEvidence(List.of(table), List.of()));
-        boolean hasNoRows = Tally.sum(tables, Grade.values()) == 0;
-        return conclude(anyLacksEvidence || hasNoRows, "", "The copy equals its source.");
+        return conclude(anyLacksEvidence || leftOut.containsAll(sources), "", "The copy equals its source.");
     }
 
     /** Compares the rows with these keys, or all rows if no keys are given. */

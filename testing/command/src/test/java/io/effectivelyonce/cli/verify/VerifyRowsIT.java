@@ -123,6 +123,15 @@ class VerifyRowsIT extends AbstractVerifyIT {
     }
 
     @Test
+    void acceptsEmptyTableWhoseCopyHasYetToBeCreated() throws Exception {
+        captureATable(0);
+        useDatabase("connection.");
+        followIntoATable();
+
+        run("verify NAME --rows").exits(0).prints("Nothing wrong was found.", "because the table is empty");
+    }
+
+    @Test
     void failsIfOnlyTableIsLeftOut() throws Exception {
         captureATable(3);
         useDatabase("connection.");

@@ -122,6 +122,21 @@ class VerifyTablesIT {
     }
 
     @Test
+    void acceptsEmptyCopyOfEmptyTable() throws Exception {
+        postgres.run("""
+                create schema app; create table app.orders (id int primary key);
+                create table orders (id int primary key)""");
+        String login = login(postgres.server().user(), postgres.server().password());
+        configure("postgresql.PostgresConnector", postgres.url(), login, "app", postgres.url(), login);
+
+        verify().exits(0).prints("0 correct", "equals its source");
+        verify("--leave-out", "app.orders").exits(1).prints("Nothing was checked");
+
+        configure("postgresql.PostgresConnector", postgres.url(), login, "app", postgres.url(), login("nobody", "x"));
+        verify().exits(1).prints("cannot know", "check the connector's address");
+    }
+
+    @Test
     void resolvesReferencesInPatterns() throws Exception {
         postgres.run("create table orders (id int primary key, secret text); insert into orders values (1)");
         String login = login(postgres.server().user(), postgres.server().password());
