@@ -163,7 +163,7 @@ public final class Verification {
     public boolean checkRows(List<String> names, Set<String> leftOut) {
         Sink sink = cluster.sink(names.get(0));
         // All source tables are looked up first, so that the command isn't refused after a long comparison.
-        List<FollowedTable> followed = FollowedTable.all(sink, cluster.connectors(names.subList(1, names.size())));
+        List<FollowedTable> followed = FollowedTable.all(sink, sourcesAfter(sink, names));
         if (followed.isEmpty()) {
             throw CommandException.refused("no topic matches topics.regex of " + sink.name());
         }
@@ -190,6 +190,17 @@ public final class Verification {
         boolean anyLacksEvidence =
                 tables.stream().anyMatch(table -> RunVerdict.lacksEvidence(List.of(table), List.of()));
         return conclude(anyLacksEvidence || leftOut.containsAll(sources), "", "The copy equals its source.");
+    }
+
+    /** Returns the connectors that are named after the sink, or all that Connect has if there are none. */
+    private List<Connector> sourcesAfter(Sink sink, List<String> names) {
+        List<Connector> others = cluster.connectors(names.subList(1, names.size()));
+        if (names.size() > 1
+                && others.stream().anyMatch(each -> each.kind().sink().isPresent())) {
+            throw CommandException.usage("--rows compares one sink at a time, so only a source may follow "
+                    + sink.name() + "; run the command once for each sink");
+        }
+        return others;
     }
 
     /** Compares the rows with these keys, or all rows if no keys are given. */

@@ -137,6 +137,14 @@ class VerifyTablesIT {
     }
 
     @Test
+    void refusesSecondSink() throws Exception {
+        String login = login(postgres.server().user(), postgres.server().password());
+        configure("postgresql.PostgresConnector", postgres.url(), login, "public", postgres.url(), login);
+
+        verify(folder.resolve("sink.properties").toString()).exits(2).prints("one sink at a time");
+    }
+
+    @Test
     void resolvesReferencesInPatterns() throws Exception {
         postgres.run("create table orders (id int primary key, secret text); insert into orders values (1)");
         String login = login(postgres.server().user(), postgres.server().password());
