@@ -308,9 +308,11 @@ record SinkHealth(
                 .filter(topic -> !existing.contains(topic))
                 .toList();
         UnaryOperator<String> absence = topic -> "topic " + topic + " doesn't exist";
+        UnaryOperator<String> remark =
+                leavesTopicsToSource() ? topic -> "the source has had no row for the topic " + topic + " yet" : absence;
         // A similar name proves nothing, because tables such as orders_2026 and orders_2027 have similar topics.
         Optional<String> absent = firstMisspelling(missing, absence)
-                .or(() -> missing.stream().findFirst().map(absence));
+                .or(() -> missing.stream().findFirst().map(remark));
         if (absent.isPresent() && !leavesTopicsToSource()) {
             return Optional.of(Health.stuck(absent.get(), MISSING_TOPIC_REMEDY));
         }

@@ -87,7 +87,7 @@ class StatusIT extends AbstractCommandIT {
         run("status " + configFile()).exits(1).prints("stuck", name + ".empty doesn't exist");
 
         set("consumer.override.allow.auto.create.topics=false");
-        run("status " + configFile()).exits(0).prints("idle", name + ".empty doesn't exist");
+        run("status " + configFile()).exits(0).prints("idle", "no row for the topic " + name + ".empty yet");
     }
 
     @Test
