@@ -32,7 +32,7 @@ public final class HeldRecordReader {
     /** The size that is assumed for a record without a dead letter. */
     private static final int UNKNOWN_BYTES = 16 << 10;
 
-    /** @param record is empty if Kafka has removed both the record and its dead letter */
+    /** A row with its record, which is empty if Kafka has removed both the record and its dead letter. */
     public record Held(HeldRecord row, Optional<RecordEvidence> record) {}
 
     private final SinkEvidence sink;

@@ -74,6 +74,7 @@ class HeldKeysIT extends AbstractWalletsIT {
     }
 
     /** Sends one event for each wallet. The producer waits only for the broker, after each few events. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The test counts the lines, so it notices a failed send.
     private void bookRound(int number) {
         for (int i = 0; i < WALLETS; i++) {
             book("w" + i, number, number == 2 && i < BAD_WALLETS ? BAD : 1 + (number + i) % 9);
@@ -145,10 +146,10 @@ class HeldKeysIT extends AbstractWalletsIT {
     @Test
     void takesNeitherDuplicateNorCorrectedEventForLater() throws Exception {
         bookAll("ann", 1, BAD, 2);
-        book("ann", 1, 1);
+        book("ann", 1, 1).get();
         bookAll("bob", BAD, 3);
-        book("ann", 2, 10);
-        book("bob", 1, 20);
+        book("ann", 2, 10).get();
+        book("bob", 1, 20).get();
         book("ann", 4, 4).get();
         deploy();
         awaitOffset(9);
@@ -206,7 +207,9 @@ class HeldKeysIT extends AbstractWalletsIT {
 
     @Test
     void releasesRecordWithoutIdAlsoForReplay() throws Exception {
-        stack.producer.send(new ProducerRecord<>(name, "ann", event("ann", 1, 9)));
+        stack.producer
+                .send(new ProducerRecord<>(name, "ann", event("ann", 1, 9)))
+                .get();
         book("ann", 2, 1).get();
         deploy();
         awaitOffset(2);
@@ -241,7 +244,7 @@ class HeldKeysIT extends AbstractWalletsIT {
         deploy();
         awaitOffset(1);
         connect().stop(name);
-        book("ann", 2, 1);
+        book("ann", 2, 1).get();
         book("bob", 1, 1).get();
 
         run("skip NAME --record NAME:0:2 --force --execute").exits(1).prints(name + ":0:1", "its key is held");

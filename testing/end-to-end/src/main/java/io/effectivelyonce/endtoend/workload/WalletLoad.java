@@ -92,7 +92,7 @@ public final class WalletLoad implements AutoCloseable {
 
     private Line nextLine(String wallet) {
         Line last = lastLines.getOrDefault(wallet, new Line(wallet, 0, 0, 0));
-        long amount = 1 + random.nextInt(1000);
+        long amount = 1L + random.nextInt(1000);
         Line line = new Line(wallet, last.number() + 1, amount, last.balance() + amount);
         lastLines.put(wallet, line);
         lines.add(line);
