@@ -113,8 +113,12 @@ final class Writes implements AutoCloseable {
     public void close() {
         outcomes.close();
         if (expected > 0) {
-            report.message(done + " of " + expected + " have their effect."
-                    + (untried == 0 ? "" : " " + untried + " were not tried, and wait behind the records above."));
+            report.message(done + " of " + expected + " have their effect.");
+        }
+        if (untried > 0) {
+            report.message(untried + (untried == 1 ? " was" : " were") + " not tried, because a record above holds the"
+                    + " key. Correct that record with --value-file, or dismiss it. If a later record has to go first,"
+                    + " re-drive that one with --record and --out-of-order.");
         }
     }
 }

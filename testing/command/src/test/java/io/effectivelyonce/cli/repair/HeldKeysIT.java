@@ -104,7 +104,7 @@ class HeldKeysIT extends AbstractWalletsIT {
                 .prints("no --out-of-order is needed", "0 of 4", "3 were not tried");
 
         String correct = "dead-letters redrive NAME --key ann --execute" + correction("ann", 2, 10);
-        run(correct).exits(1).prints("2 of 4", "1 were not tried");
+        run(correct).exits(1).prints("2 of 4", "1 was not tried");
         assertThat(balances("ann")).containsExactly("1", "11", "13");
         run(correct).exits(1).prints("has already corrected " + name + ":0:1");
         run("trace NAME --record NAME:0:4").prints("earlier dead letter of its key, " + name + ":0:3");
