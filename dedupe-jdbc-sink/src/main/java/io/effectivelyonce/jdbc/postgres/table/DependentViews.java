@@ -1,10 +1,14 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Builds the script that changes the type of a column which views use. PostgreSQL requires those views to be dropped
@@ -59,6 +63,10 @@ final class DependentViews {
                 AND NOT EXISTS (SELECT FROM views v JOIN pg_rewrite ON ev_class = v.oid AND rulename <> '_RETURN')
                 AND NOT EXISTS (SELECT FROM views v JOIN pg_attribute ON attrelid = v.oid AND (atthasdef OR attacl IS NOT NULL))""";
 
+    /** Matches a quoted name, a literal with escapes, a plain literal, whose content is the group, or white space. */
+    private static final Pattern QUOTED_OR_SPACE =
+            Pattern.compile("\"[^\"]*+\"|\\bE'(?:[^']++|'')*+'|'((?:[^']++|'')*+)'|\\s++");
+
     private DependentViews() {}
 
     /**
@@ -69,6 +77,17 @@ final class DependentViews {
             throws SQLException {
         // With this search path, the server prints all names with their schemas.
         Sql.run(connection, "SET LOCAL search_path = pg_catalog");
-        return Sql.text(connection, SCRIPT, table.sql(), column, type);
+        return Sql.text(connection, SCRIPT, table.sql(), column, type).map(DependentViews::onOneLine);
+    }
+
+    /** The server prints a view on several lines, but a message shows a line break as an escape, which isn't SQL. */
+    private static String onOneLine(String script) {
+        return QUOTED_OR_SPACE.matcher(script).replaceAll(part -> {
+            String literal = part.group(1);
+            String printed = literal != null
+                    ? PrintedSql.literal(IdentifierSyntax.POSTGRES, literal.replace("''", "'"))
+                    : part.group().isBlank() ? " " : part.group();
+            return Matcher.quoteReplacement(printed);
+        });
     }
 }

@@ -103,8 +103,8 @@ class SourceMigrationsIT {
     void theAdviceForAColumnUnderViewsWorksAndRestoresThem(String evolve, String target, String reason) {
         postgres.run("""
                 CREATE VIEW shown WITH (security_barrier) AS SELECT * FROM orders;
-                CREATE MATERIALIZED VIEW "Zips" AS SELECT o.zip, 'a;  b' AS note FROM shown JOIN orders o USING (id);
-                CREATE INDEX ON "Zips" (zip); COMMENT ON COLUMN shown.zip IS 'it''s short'; COMMENT ON VIEW shown IS 'all';
+                CREATE MATERIALIZED VIEW "Zips" AS SELECT o.zip, E'a;  b\\nc' AS note FROM shown JOIN orders o USING (id);
+                CREATE INDEX ON "Zips" (zip); COMMENT ON COLUMN shown.zip IS 'it''s short'; COMMENT ON VIEW shown IS E'all\\nof \\\\ it';
                 GRANT SELECT ON shown TO PUBLIC; ALTER TABLE "Zips" OWNER TO pg_read_all_data""");
         String views =
                 "SELECT relname, relowner, relacl, reloptions, relhasindex, pg_get_viewdef(oid), obj_description(oid),"
