@@ -28,6 +28,7 @@ abstract class AbstractWalletsIT extends AbstractCommandIT {
                 "dedupe.consumer=NAME",
                 "event.id.from=header.id",
                 "event.id.type=text",
+                "dedupe.table.name=NAME_claims",
                 "preserve.key.order=true",
                 "statements=book",
                 "statements.book.rows=one",
