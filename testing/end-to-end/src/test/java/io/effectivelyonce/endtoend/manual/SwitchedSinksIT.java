@@ -81,7 +81,8 @@ class SwitchedSinksIT {
         try (PageShell shell = new PageShell(shell())) {
             List<String> steps = PageConfig.blocks(STEPS, "sh");
             prepare(shell, steps, printed.get(1));
-            assertThat(shell.paste(steps.get(2)))
+            assertThat(shell.pasteFailing(steps.get(2), "changed: connector.class"))
+                    .doesNotContain("refused:")
                     .containsSubsequence(PageConfig.blocks(STEPS, "text").get(0).split("…", -1));
             shell.paste(steps.get(3));
             shell.paste(steps.get(4));

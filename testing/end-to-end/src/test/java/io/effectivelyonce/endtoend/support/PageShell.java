@@ -62,13 +62,17 @@ public final class PageShell implements AutoCloseable {
         return printed.out();
     }
 
-    /** Pastes a block whose exit code must show a failure, and which must leave the shell open. */
-    public void pasteFailing(String block, String error) throws IOException {
+    /**
+     * Pastes a block whose exit code must show a failure, and which must leave the shell open. Returns its standard
+     * output.
+     */
+    public String pasteFailing(String block, String error) throws IOException {
         Printed printed = run(block + "\necho \"The block has ended with $?.\"");
         assertThat(printed.out() + printed.errors())
                 .as(block)
                 .contains(error)
                 .containsPattern("The block has ended with [1-9]");
+        return printed.out();
     }
 
     /** Repeats commands until they print this output. */
