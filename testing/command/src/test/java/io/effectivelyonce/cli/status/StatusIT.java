@@ -83,7 +83,8 @@ class StatusIT extends AbstractCommandIT {
     @Test
     void acceptsTopicThatSourceHasYetToCreate() throws Exception {
         jdbcSink();
-        set("topics=NAME,NAME.empty");
+        // The empty topic NAME would resemble the topics of other tests.
+        set("topics=NAME.empty");
         run("status " + configFile()).exits(1).prints("stuck", name + ".empty doesn't exist");
 
         set("consumer.override.allow.auto.create.topics=false");
