@@ -81,6 +81,7 @@ final class SkipExecution {
         }
         SinkEvidence resuming = stopped.withOffsets(resumeOffsets);
         OffsetRange rest = steps.rangeToWrite(resumeOffsets, position);
+        storeFirstOffset(rest);
         List<ConsumerRecord<byte[], byte[]>> batch = sink.reader().firstBatch(rest);
         while (!batch.isEmpty()) {
             resuming.assess(batch).forEach(this::write);
@@ -89,6 +90,18 @@ final class SkipExecution {
         }
         RecordPosition next = new RecordPosition(position.partition(), position.offset() + 1);
         atRecord.accept(resuming, () -> OffsetMover.to(List.of(next), sink));
+    }
+
+    /**
+     * A sink's claims begin at the first offset that it stores, and a task can fail before it has stored one. The
+     * offset at which the task began is then stored here, because the skipped record would otherwise lie before the
+     * claims, and nobody could know later that it has had no effect.
+     */
+    private void storeFirstOffset(OffsetRange rest) {
+        if (sink.inspector().table().isPresent()
+                && sink.inspector().storedOffsets(List.of(rest.partition())).isEmpty()) {
+            sink.connect().moveOffsets(sink.connector(), List.of(rest.first()));
+        }
     }
 
     private void write(RecordEvidence record) {

@@ -134,6 +134,22 @@ class SkipIT extends AbstractCommandIT {
     }
 
     @Test
+    void appliesSkippedFirstRecordWithoutForce() throws Exception {
+        jdbcSink();
+        send("broken", "no JSON");
+        pay(2);
+        deploy();
+        awaitFailure();
+        run("skip NAME --record NAME:0:0 --execute").exits(0);
+        awaitOffset(2);
+
+        run("reapply NAME --record NAME:0:0 --out-of-order --execute --value-file " + stack.file("{\"amount\":1}"))
+                .exits(0);
+
+        assertThat(amounts()).containsExactly("1", "2");
+    }
+
+    @Test
     void sendsNoRequestThatWasRejectedBefore() throws Exception {
         try (Service service = new Service(422)) {
             httpSink(service);
