@@ -49,7 +49,6 @@ class StartPageIT {
     private static Path folder;
 
     private static LocalStack stack;
-    private static String elasticsearch;
     private static String kafka;
     private static ConnectWorker worker;
 
@@ -57,7 +56,6 @@ class StartPageIT {
 
     @BeforeAll
     static void startStockWorker(Pipeline shared, StockWorker stock) throws IOException, InterruptedException {
-        elasticsearch = shared.stack().elasticsearch().url();
         kafka = shared.stack().kafka().bootstrapServers();
         CommandLineTools.require("psql", "curl");
         stack = LocalStack.in(folder.resolve("stack")).postgres().start();
@@ -75,27 +73,13 @@ class StartPageIT {
         }
     }
 
-    /**
-     * The last commands print the same before the replay as after it, so they run only when both sinks have read every
-     * record.
-     */
     @Test
-    void runsQuickstartAndItsReplay() throws Exception {
-        List<Block> blocks = blocks("docs/getting-started/quickstart.md", "Write a payment once", "Next steps");
-        int last = blocks.size() - 2;
+    void runsQuickstart() throws Exception {
         // The README's rejected record may have left a warning.
         int earlierLines = Files.readAllLines(worker.log()).size();
-        follow(blocks.subList(0, last));
 
-        RawTopic orders = new RawTopic(kafka, "quickstart-orders");
-        assertThat(orders.records()).hasSize(4);
-        // The page has deleted the offsets of this sink, so it can reach the end again only by reading everything.
-        assertThat(blocks.get(last - 1).text()).contains("-X DELETE $CONNECT/connectors/invoices/offsets");
-        orders.awaitReadBy("invoices");
-        orders.awaitReadBy("order-search");
+        follow(blocks("docs/getting-started/quickstart.md", "Write a payment once", "Next steps"));
 
-        assertThat(typed(blocks.get(last).text()))
-                .isEqualToIgnoringWhitespace(blocks.get(last + 1).text());
         assertThat(Files.readAllLines(worker.log()).stream().skip(earlierLines))
                 .filteredOn(line -> line.contains("io.effectivelyonce."))
                 .isNotEmpty()
@@ -207,8 +191,6 @@ class StartPageIT {
                 .putAll(Map.of(
                         "CONNECT",
                         worker.url(),
-                        "ELASTICSEARCH_URL",
-                        elasticsearch,
                         "KAFKA",
                         kafka,
                         "POSTGRES",

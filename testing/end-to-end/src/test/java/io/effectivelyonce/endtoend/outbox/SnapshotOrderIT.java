@@ -27,8 +27,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Debezium's connectors for PostgreSQL, as users copy them, on an outbox that has rows before they exist. */
 @ExtendWith(SharedPipeline.class)
@@ -72,9 +70,9 @@ class SnapshotOrderIT {
         assertThat(EarlierEvents.outOfOrder(topic.records(COUNT))).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"guides/outbox-debezium.md", "getting-started/quickstart.md#Publish events from an outbox"})
-    void keepsOrderWithPage(String page) throws Exception {
+    @Test
+    void keepsOrderWithPage() throws Exception {
+        String page = "guides/outbox-debezium.md";
         database.run(OUTBOX.matcher(PageConfig.text(page))
                 .results()
                 .findFirst()

@@ -18,10 +18,6 @@ public record StockWorker(ConnectWorker worker) {
             "offset.flush.interval.ms", "10000");
 
     static void configure(WorkerSettings worker, Checkout checkout) {
-        worker.properties(PROPERTIES)
-                .cluster("stock")
-                .debeziumPostgres()
-                .plugin(checkout.bundle())
-                .later();
+        worker.properties(PROPERTIES).cluster("stock").plugin(checkout.bundle()).later();
     }
 }
