@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 class GuaranteesPageTest {
     private static final Pattern PROOF = Pattern.compile("`([A-Z][A-Za-z0-9]*(?:Test|IT))(?:\\.([a-z][A-Za-z0-9]*))?`");
-    private static final Pattern GUARANTEE = Pattern.compile("(?m)^(\\d+)\\. ");
+    private static final Pattern GUARANTEE = Pattern.compile("(?m)^### (\\d+)\\. ");
 
     @Test
     void eachGuaranteeHasATestThatExists() throws IOException {
