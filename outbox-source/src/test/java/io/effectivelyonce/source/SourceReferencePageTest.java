@@ -17,6 +17,7 @@ class SourceReferencePageTest {
             Set `connector.class` to `CLASS`. The connector runs one task, whatever `tasks.max` says.
             [The guide](../guides/outbox-polling.md) has a complete configuration, and [the rules](outbox-rules.md#outbox-source) cover rare cases.
             You can create [the source's own tables](tables.md) in a migration.
+            The option `connection.NAME` sets the JDBC driver's property NAME.
 
             The connector needs the transform [outbox-smt](outbox-smt.md), whose options choose the topics, keys and headers of the records.
             """.replace("CLASS", PollingOutboxSourceConnector.class.getName());

@@ -43,8 +43,7 @@ public record RetryConfig(Duration first, Duration longest, Optional<Duration> t
                 -1L,
                 ConfigDef.Range.atLeast(-1),
                 Importance.MEDIUM,
-                "How long the task retries without any success before it fails, in"
-                        + " milliseconds; -1 retries forever. The task skips no record in either case.");
+                "How long the task retries without any success before it fails, in milliseconds; -1 retries forever.");
     }
 
     public static RetryConfig of(OptionValues values) {

@@ -39,9 +39,8 @@ public final class DatabaseOptions {
                 ConfigDef.NO_DEFAULT_VALUE,
                 DriverSettingsValidator.URL_SPELLINGS,
                 Importance.HIGH,
-                "JDBC URL of the database, as in jdbc:postgresql://host:5432/database,"
-                        + " postgres://host/database, jdbc:mysql://host:3306/database or"
-                        + " jdbc:mariadb://host:3306/database. It must not contain credentials.");
+                "The JDBC URL without credentials, as in jdbc:postgresql://host:5432/database, postgres://host/database"
+                        + " or jdbc:mysql://host:3306/database.");
         group.add(
                 USER,
                 ConfigDef.Type.STRING,
@@ -49,20 +48,11 @@ public final class DatabaseOptions {
                 null,
                 Importance.HIGH,
                 "Role to connect as. It needs " + privileges + ".");
-        group.add(
-                PASSWORD,
-                ConfigDef.Type.PASSWORD,
-                null,
-                null,
-                Importance.HIGH,
-                "Password of the role. Preferably a reference to a config provider.");
+        group.add(PASSWORD, ConfigDef.Type.PASSWORD, null, null, Importance.HIGH, "The password of the role.");
         group.enabledFlag(
                 ServerCheck.ENABLED,
                 Importance.LOW,
-                "Whether validation connects to the database and checks " + checked
-                        + " there, within 30 seconds. Set it to"
-                        + " false to apply a configuration before the database exists. Other connection.NAME options are"
-                        + " passed to the driver as its property NAME.");
+                "Whether validation connects to the database and checks " + checked + " there, within 30 seconds.");
     }
 
     /**

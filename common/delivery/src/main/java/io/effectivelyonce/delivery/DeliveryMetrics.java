@@ -18,14 +18,10 @@ import java.util.concurrent.atomic.LongAdder;
 /** The metrics of the requests that a task sends. */
 public final class DeliveryMetrics {
     private static final Metric REQUESTS = Metric.of("requests-total", "Requests sent, including retries.");
-    private static final Metric REQUEST_MS_AVG = Metric.of(
-            "request-ms-avg",
-            "Average milliseconds from sending a request to the end of"
-                    + " its response, of the last half minute to minute.");
-    private static final Metric REQUEST_MS_MAX = Metric.of(
-            "request-ms-max",
-            "Longest milliseconds from sending a request to the end of"
-                    + " its response, of the last half minute to minute.");
+    private static final Metric REQUEST_MS_AVG =
+            Metric.of("request-ms-avg", "Average milliseconds from sending a request to its complete response.");
+    private static final Metric REQUEST_MS_MAX =
+            Metric.of("request-ms-max", "Longest milliseconds from sending a request to its complete response.");
     private static final Metric IN_FLIGHT =
             Metric.of("requests-in-flight", "Requests in flight, at most max.in.flight.requests.");
     private static final Metric BYTES =
@@ -33,14 +29,9 @@ public final class DeliveryMetrics {
     private static final Metric RETRIES = Metric.by(
             "cause",
             "retries-total",
-            "Requests that had to be sent again, by the status of the response. The tag is"
-                    + " none if there was no response, credentials if the sink had no credentials,"
-                    + " and reconcile while the sink asks the receiver for the outcome.");
-    private static final Metric UNKNOWN = Metric.by(
-            "choice",
-            "unknown-total",
-            "Requests with an unknown outcome and without a valid idempotency key, by what behavior.on.unknown did with them:"
-                    + " resend, skip, fail or reconcile.");
+            "Repeated requests, by their status, or by none (no response), credentials or reconcile.");
+    private static final Metric UNKNOWN =
+            Metric.by("choice", "unknown-total", "Unknown requests, by what behavior.on.unknown did with them.");
 
     /** The metrics that only the HTTP sink and the SMTP sink have. */
     static final List<Metric> METRICS =

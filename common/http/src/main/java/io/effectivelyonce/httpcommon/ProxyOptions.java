@@ -15,8 +15,7 @@ public final class ProxyOptions {
         group.text(
                         names.get(HttpSetting.PROXY_HOST),
                         Importance.LOW,
-                        "The host of an HTTP proxy for the requests to the server. Empty: the proxy of the JVM (https.proxyHost and similar), if"
-                                + " it has one.")
+                        "The host of an HTTP proxy. Empty: the JVM's proxy, if it has one.")
                 .add(
                         names.get(HttpSetting.PROXY_PORT),
                         ConfigDef.Type.INT,

@@ -62,18 +62,18 @@ public final class TlsOptions {
                         ParsingValidator.of(
                                 "a SHA-256 fingerprint in hexadecimal digits", FingerprintTrustManager::parse),
                         Importance.MEDIUM,
-                        "The SHA-256 fingerprint of the certificate authority, in hexadecimal digits with or without colons. Only"
-                                + " chains that end in a certificate with this fingerprint are trusted; the server must send that"
-                                + " certificate. Use it instead of a trust store.")
+                        "The SHA-256 fingerprint of the certificate authority, in hexadecimal digits with or without"
+                                + " colons. It replaces a trust store. The server must send that authority's"
+                                + " certificate.")
                 .password(
                         names.get(HttpSetting.TRUSTED_CERTIFICATES),
                         Importance.MEDIUM,
-                        "The trusted certificates in PEM format, one after the other. Use it instead of a file.")
+                        "The trusted certificates in PEM format, instead of a file.")
                 .text(
                         names.get(HttpSetting.TRUST_STORE),
                         Importance.MEDIUM,
-                        "The file of trusted certificates, on every worker; it is read again when it changes. Without a fingerprint,"
-                                + " certificates or a file, the certificate authorities of the JVM are trusted.")
+                        "The file of trusted certificates, on every worker; it is read again when it changes. By"
+                                + " default the JVM's authorities are trusted.")
                 .password(
                         names.get(HttpSetting.TRUST_STORE_PASSWORD),
                         Importance.LOW,
@@ -84,7 +84,7 @@ public final class TlsOptions {
                         HttpSetting.TRUST_STORE_TYPE.defaultValue(),
                         STORE_TYPES,
                         Importance.LOW,
-                        "JKS (reads PKCS12 as well), PKCS12 or PEM.");
+                        "The format of the trust store. JKS reads PKCS12 as well.");
     }
 
     private static void addKey(OptionGroup group, Map<HttpSetting, String> names) {
@@ -102,20 +102,16 @@ public final class TlsOptions {
                         HttpSetting.KEY_STORE_TYPE.defaultValue(),
                         STORE_TYPES,
                         Importance.LOW,
-                        "JKS (reads PKCS12 as well), PKCS12, or PEM: one file with the key and its certificates.")
+                        "The format of the key store. A PEM file has the key and its certificates.")
                 .password(
                         names.get(HttpSetting.KEY_PASSWORD),
                         Importance.LOW,
-                        "The password of the client's key. In a store: the password of the store unless set. In PEM: that of an"
-                                + " ENCRYPTED PRIVATE KEY.")
+                        "The password of the client's key; by default that of the key store.")
                 .password(
                         names.get(HttpSetting.CERTIFICATE_CHAIN),
                         Importance.LOW,
                         "The client's certificate and the certificates that signed it, in PEM format. Use it with "
                                 + names.get(HttpSetting.PRIVATE_KEY) + " instead of a file.")
-                .password(
-                        names.get(HttpSetting.PRIVATE_KEY),
-                        Importance.LOW,
-                        "The client's key in PEM (PKCS #8). Use a config provider for it.");
+                .password(names.get(HttpSetting.PRIVATE_KEY), Importance.LOW, "The client's key in PEM (PKCS #8).");
     }
 }

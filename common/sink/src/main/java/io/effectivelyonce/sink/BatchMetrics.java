@@ -10,16 +10,12 @@ import java.util.stream.Stream;
 
 /** The metrics of a sink that writes in batches: transactions or bulk requests. This class is thread-safe. */
 public final class BatchMetrics {
-    /** The end of the description of a {@link WindowedStat}. */
-    public static final String RECENTLY = " of the last half minute to minute.";
-
     private static final Metric TOTAL = Metric.of("batches-total", "Batches of records that the server has confirmed.");
     private static final Metric MS_AVG =
-            Metric.of("batch-ms-avg", "Average milliseconds from sending a batch to its confirmation," + RECENTLY);
+            Metric.of("batch-ms-avg", "Average milliseconds from sending a batch to its confirmation.");
     private static final Metric MS_MAX =
-            Metric.of("batch-ms-max", "Longest milliseconds from sending a batch to its confirmation," + RECENTLY);
-    private static final Metric RECORDS_AVG =
-            Metric.of("batch-records-avg", "Average records of a confirmed batch," + RECENTLY);
+            Metric.of("batch-ms-max", "Longest milliseconds from sending a batch to its confirmation.");
+    private static final Metric RECORDS_AVG = Metric.of("batch-records-avg", "Average records of a confirmed batch.");
 
     private final LongAdder total = new LongAdder();
     private final WindowedStat millis = new WindowedStat();

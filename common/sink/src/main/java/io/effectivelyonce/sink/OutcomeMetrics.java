@@ -20,25 +20,18 @@ public final class OutcomeMetrics {
     private static final Metric DEAD_LETTERS = Metric.by(
             "reason",
             "dead-letters-total",
-            "Records that were rejected for this reason: a SQLSTATE or another code of the server, or"
-                    + " record if the record could not be read.");
-    private static final Metric OLDEST_PENDING = Metric.of(
-            "oldest-pending-ms",
-            "Milliseconds since the oldest record without an outcome was delivered; 0 if there is none.");
+            "Rejected records, by the server's code, or record if they could not be read.");
+    private static final Metric OLDEST_PENDING =
+            Metric.of("oldest-pending-ms", "How long the task has had its oldest pending record.");
     private static final Metric RECORD_AGE = Metric.of(
             "pending-record-age-ms",
-            "Age, by its timestamp, of the oldest record that a partition waits at, in milliseconds; 0 if there is none."
-                    + " Kafka may remove the record when this reaches the topic's retention.ms.");
+            "Age of the oldest pending record by its timestamp. Kafka may remove it at the topic's retention.ms.");
     private static final Metric WATERMARK_LAG = Metric.of(
-            "watermark-lag",
-            "Largest distance, over the task's partitions, from the watermark to the last delivered offset, in offsets.");
+            "watermark-lag", "Most offsets of a partition from its first pending record to its last delivered one.");
 
-    private static final Metric PENDING_BYTES = Metric.of(
-            "pending-bytes", "Memory that the records without an outcome take, in bytes, as the task counts it.");
-    private static final Metric PENDING_BYTES_LIMIT = Metric.of(
-            "pending-bytes-limit",
-            "The value of pending-bytes at which the task pauses its partitions. It falls when more tasks of the"
-                    + " plugin run on the worker.");
+    private static final Metric PENDING_BYTES = Metric.of("pending-bytes", "Memory that the pending records take.");
+    private static final Metric PENDING_BYTES_LIMIT =
+            Metric.of("pending-bytes-limit", "The value of pending-bytes at which the task pauses its partitions.");
 
     /** The metrics of every sink. */
     public static final List<Metric> METRICS = List.of(

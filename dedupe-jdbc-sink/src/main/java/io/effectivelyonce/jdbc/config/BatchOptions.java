@@ -38,45 +38,36 @@ public final class BatchOptions {
                 BATCH_ORDER,
                 BatchOrder.EVENT,
                 Importance.MEDIUM,
-                "The order in which the statements of a transaction run. event: all statements of an event"
-                        + " run before those of the next event, unless the database's catalog proves that another"
-                        + " order has the same result. statement: the first statement runs for all events, then the"
-                        + " second statement, and so on, each in the order of the events or sorted by its order.by."
-                        + " Use statement only if no statement uses rows that another one writes for a different"
-                        + " event. It prevents deadlocks between tasks if every statement that changes shared rows"
-                        + " has an order.by. It is ignored if events don't share a transaction, or if statements pass"
-                        + " on session state, as with currval().");
+                "The order in which the statements of a transaction run. event: the result is as if all statements of"
+                        + " an event ran before those of the next event. statement: the first statement runs for all"
+                        + " events, then the second, and so on. Use statement only if no statement uses rows that"
+                        + " another one writes for a different event. With order.by, it prevents deadlocks between"
+                        + " tasks.");
         group.choice(
                 TransactionPerEvent.OPTION,
                 TransactionPerEvent.AUTO,
                 Importance.LOW,
-                "Whether each event gets a transaction of its own. auto: on PostgreSQL, events share a"
-                        + " transaction only if the statements and tables are simple enough to prove that sharing"
-                        + " changes no result. Otherwise a loop on the server commits each event separately and"
-                        + " flushes many commits to disk at once, so other connections can see an event a moment"
-                        + " before it is durable. The log names the choice. always: each event gets a transaction and"
-                        + " waits for its flush, which is many times slower. never: events share a transaction even"
-                        + " if a trigger or function could notice that. Such a batch waits for locks instead of"
-                        + " giving way, so it can deadlock with your application.");
+                "Whether each event gets a transaction of its own. auto: on PostgreSQL, events share a transaction only"
+                        + " if that changes no result. Otherwise other connections can see an event a moment before it"
+                        + " is durable. always: each event gets a transaction and waits for the disk, which is many"
+                        + " times slower. never: events share a transaction, so a trigger that keeps a history can lose"
+                        + " rows, and a batch can deadlock with your application.");
         group.choice(
                 ON_LOCK,
                 List.of(GIVE_WAY, "wait"),
                 Importance.LOW,
                 "What a batch on PostgreSQL does when another session has locked one of its rows. give-way: it rolls"
                         + " back after 100 ms and is written again, so your application may lock rows in any order."
-                        + " wait: it keeps its locks and waits, which is much faster if your application often holds a"
-                        + " row for longer. But the batch can then deadlock with a transaction that locks several rows,"
-                        + " which your application must retry. On MySQL and MariaDB, a batch always waits.");
+                        + " wait: it keeps its locks, which is much faster if your application often holds a row for"
+                        + " longer, but can deadlock with it.");
         group.add(
                 WRITERS,
                 ConfigDef.Type.INT,
                 1,
                 between(1, 16),
                 Importance.LOW,
-                "The number of connections on which a task writes at the same time. With more than one, the"
-                        + " key of a record determines its connection: events with the same key keep their order, but"
-                        + " events with different keys don't. So if events with different keys change the same rows,"
-                        + " the order of their statements must not matter, just as with several tasks.");
+                "The number of connections on which a task writes at the same time. Only events with the same key keep"
+                        + " their order, so the order of different keys must not matter.");
         group.add(
                 LINGER,
                 ConfigDef.Type.LONG,
@@ -90,19 +81,14 @@ public final class BatchOptions {
                 10_000L,
                 between(0, HOUR),
                 Importance.LOW,
-                "How long a record may wait for the change of another row, in milliseconds. A record waits"
-                        + " if it violates a foreign key or, when table mode updates a row, a second unique key;"
-                        + " other partitions continue meanwhile. The record is rejected when the sink has made no"
-                        + " progress for this time, and at the latest after 60 times this time. With 0 it is rejected"
-                        + " immediately. Use tasks.max=1 if the other row may be in another partition's backlog,"
-                        + " unless the sink copies Debezium's rows with versions.");
+                "How long a record waits for a parent row or a unique value, in milliseconds. It is rejected when the"
+                        + " sink has made no progress for this time, and at the latest after 60 times as long.");
         group.add(
                 MAX_RETRIES,
                 ConfigDef.Type.INT,
                 null,
                 null,
                 Importance.LOW,
-                "This option of other JDBC sinks is accepted, and ignored with a"
-                        + " warning. This sink limits retries by time, with retry.timeout.ms.");
+                "An option of other JDBC sinks, which is ignored. See retry.timeout.ms.");
     }
 }

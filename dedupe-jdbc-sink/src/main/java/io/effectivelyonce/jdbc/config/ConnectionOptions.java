@@ -27,10 +27,9 @@ public final class ConnectionOptions {
                 "UTC",
                 (ConfigDef.Validator) ConnectionOptions::validateZone,
                 Importance.LOW,
-                "Time zone of the database session, which applies to functions such as current_date. It is also the zone"
-                        + " of a time without an offset that is written to a timestamptz, or to MySQL's timestamp; unless you"
-                        + " set the option, the task stops at such a time. It doesn't affect times of Connect's own"
-                        + " types. With MySQL and MariaDB it must be UTC.");
+                "The time zone of the database session, and of a time without an offset that is written to a"
+                        + " timestamptz or to MySQL's timestamp. Unless you set the option, the task stops at such a"
+                        + " time. MySQL and MariaDB need UTC.");
     }
 
     /**

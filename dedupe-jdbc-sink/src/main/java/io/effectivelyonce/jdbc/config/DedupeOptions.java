@@ -48,18 +48,17 @@ public final class DedupeOptions {
                 MODE,
                 List.of("table", "none"),
                 Importance.MEDIUM,
-                "How events are deduplicated. table: the id of each event is inserted into the claims table"
-                        + " in the same transaction as the event's changes, so that the event is applied at most"
-                        + " once. A duplicate key error for that table in the database's log is harmless. none:"
-                        + " events are not claimed. Use none only for upserts with version.from, or for statements"
-                        + " that can run twice without harm.");
+                "How events are deduplicated. table: each event's id is stored in the transaction of its changes, so"
+                        + " the event is applied at most once. A duplicate key error for the claims table in the"
+                        + " database's log is harmless. none: events are not claimed, which suits only upserts with"
+                        + " version.from, and statements that can run twice without harm.");
         group.text(
                 CONSUMER,
                 Importance.HIGH,
-                "The consumer name, under which events are claimed. An event is applied once for each consumer"
-                        + " name, so never change it. It is required, except with dedupe.mode=none, where it only names"
-                        + " the stored offsets, and defaults to the connector's name.");
-        EventIdOptions.define(group, SelectorValidator.IN_RECORD, "The sink claims each event under this id.");
+                "The consumer name, under which events are claimed. An event is applied once for each consumer name, so"
+                        + " never change it. With dedupe.mode=none, it only names the stored offsets, and defaults to"
+                        + " the connector's name.");
+        EventIdOptions.define(group, SelectorValidator.IN_RECORD);
         group.add(
                 TABLE,
                 ConfigDef.Type.STRING,

@@ -27,11 +27,9 @@ public final class HoldOptions {
                 null,
                 Importance.HIGH,
                 "Whether a rejected record holds its key. true: the later records of the key become dead letters"
-                        + " untried, until the rejected record is repaired or dismissed. All other keys continue, so"
-                        + " true declares that the order of different keys doesn't matter. It needs claims, and can't be"
-                        + " combined with version.from or batch.order=statement. false: later records overtake a"
-                        + " rejected record. The option is required if the sink has statements, claims and a dead"
-                        + " letter queue; otherwise it is false unless you set it.");
+                        + " untried, until the rejected record is repaired or dismissed. Other keys continue, so their"
+                        + " order must not matter. false: later records overtake a rejected record. A sink with"
+                        + " statements, claims and a dead letter queue must set this option.");
         group.add(
                 TABLE,
                 ConfigDef.Type.STRING,
@@ -39,8 +37,7 @@ public final class HoldOptions {
                 TableName.VALIDATOR,
                 Importance.LOW,
                 "The name of the table of held records, with or without a schema. With PostgreSQL, unquoted names are"
-                        + " converted to lower case. With " + PRESERVE_KEY_ORDER + "=true, the sink creates a missing"
-                        + " table unless " + DedupeOptions.CREATE + " is false.");
+                        + " converted to lower case. It is created unless " + DedupeOptions.CREATE + " is false.");
         group.add(
                 LIMIT,
                 ConfigDef.Type.INT,

@@ -19,19 +19,18 @@ public final class OffsetOptions {
                 MODE,
                 List.of("table", "none"),
                 Importance.MEDIUM,
-                "Whether offsets are stored in the database. table: each transaction also stores its"
-                        + " offsets, so the task writes events again that a failover has lost. none: such a failover"
-                        + " loses the events whose offsets were already committed, and the sink notices neither a"
-                        + " recreated topic, nor a copied connector, nor an edit of its ids or versions.");
+                "Whether offsets are stored in the database. table: each transaction also stores its offsets, so the"
+                        + " task writes events again that a failover has lost. none: such a failover loses events, and"
+                        + " the sink notices neither a recreated topic, nor a copied connector, nor an edit of its ids"
+                        + " or versions.");
         group.add(
                 TABLE,
                 ConfigDef.Type.STRING,
                 "processed_offsets",
                 TableName.VALIDATOR,
                 Importance.MEDIUM,
-                "The name of the offsets table, with or without a schema. With PostgreSQL, unquoted names"
-                        + " are converted to lower case. The role needs INSERT, SELECT, UPDATE and, for resetting"
-                        + " offsets, DELETE.");
+                "The name of the offsets table, with or without a schema. With PostgreSQL, unquoted names are converted"
+                        + " to lower case.");
         group.enabledFlag(CREATE, Importance.LOW, "Whether the offsets table is created if it is missing.");
     }
 }

@@ -24,38 +24,33 @@ public final class RetentionOptions {
                 LAYOUT,
                 List.of("plain", "daily"),
                 Importance.MEDIUM,
-                "Layout of the claims table. plain: one table, from which old claims are deleted in batches; this suits"
-                        + " up to some ten million claims. daily: a partition for each UTC day of event.time.from,"
-                        + " created in advance and dropped as a whole. The daily layout needs PostgreSQL, and the role"
-                        + " must own the table and have CREATE on its schema.");
+                "Layout of the claims table. plain: one table, which suits up to some ten million claims. daily: on"
+                        + " PostgreSQL, a partition for each UTC day of event.time.from, which is dropped as a whole."
+                        + " The role must own a daily table, and have CREATE on its schema.");
         group.add(
                 TIME_FROM,
                 ConfigDef.Type.STRING,
                 "",
                 EventTimeExtractor.VALIDATOR,
                 Importance.MEDIUM,
-                "The selector of the event's time, such as value.occurredAt, or uuidv7 for the time in the"
-                        + " event id. A string needs a UTC offset, as in 2026-11-30T10:00:00Z. An integer counts"
-                        + " milliseconds since 1970, unless its schema is one of Debezium's. A number from 10^9 to"
-                        + " 10^11 with decimal places counts seconds, as Jackson writes them. The time must be the"
-                        + " same on every redelivery, so the selector timestamp is accepted only if event.id.from"
-                        + " includes offset. Only the daily layout, the retention and metrics use it.");
+                "The selector of the event's time for the retention and the metrics, such as value.occurredAt, or"
+                        + " uuidv7 for the time in the event id. A text needs an offset. Without a schema, an integer"
+                        + " counts milliseconds since 1970, and a number with decimal places counts seconds. The time"
+                        + " must be the same on every redelivery.");
         group.add(
                 KEEP,
                 ConfigDef.Type.LONG,
                 -1L,
                 (ConfigDef.Validator) RetentionOptions::validateDays,
                 Importance.MEDIUM,
-                "How long claims are kept, in milliseconds from the time of the event: at least a day (86400000) and at"
-                        + " most a hundred years, or -1 to keep claims forever. The time must be longer than the retention of the"
-                        + " topics, the longest outage and the oldest replay. Claims are deleted by whole UTC days. With"
-                        + " dedupe.table.layout=daily, the shortest retention applies to all consumer names that share the table.");
+                "How long claims are kept, in milliseconds from the event's time: at least a day (86400000), or -1 for"
+                        + " ever. It must exceed the topics' retention, the longest outage and the oldest replay. In a"
+                        + " daily table, the shortest retention of all its consumer names applies.");
         TooOldBehavior.define(
                 group,
-                "What happens to an event without a claim that is too old. An event is too old if its time is before the"
-                        + " retention cutoff, or if its offset is below the offset at which this consumer name began to claim"
-                        + " events, as after a switch from another sink. An event that has a claim is always a duplicate."
-                        + " With version.from=offset, skip also drops a change whose key has moved to another partition.");
+                "What happens to an event without a claim if it is older than the retention, or lies before the offset"
+                        + " at which this consumer name began to claim events. With version.from=offset, skip also"
+                        + " drops a change whose key has moved to another partition.");
     }
 
     private static void validateDays(String key, Object value) {

@@ -45,11 +45,9 @@ public final class StatementOptions {
                 List.of("ignore", "reject", "fail"),
                 Importance.MEDIUM,
                 "What happens to a record that no statement matches or, in table mode, to a tombstone that deletes"
-                        + " nothing. ignore: the record is counted as filtered, and is not claimed."
-                        + " reject: errors.tolerance and the dead letter queue apply. fail: the task stops at the record."
-                        + " A record that the connector's when.in leaves out is always counted as filtered."
-                        + " In table mode, a tombstone that leaves its row is invalid unless you set this option or"
-                        + " delete.enabled=false, and with pk.mode=record_value you must set one of them.");
+                        + " nothing. ignore: the record is counted as filtered. reject: the record is invalid. fail:"
+                        + " the task stops. Unless you set this option or delete.enabled=false, a tombstone that leaves"
+                        + " its row is invalid.");
     }
 
     /** Adds the options of the statement with this name. */
@@ -88,19 +86,17 @@ public final class StatementOptions {
         group.list(
                 mayBeMissingOf(name),
                 Importance.MEDIUM,
-                "The parameters, with or without the colon, that are bound as NULL if the record lacks their"
-                        + " field or header; * stands for all parameters. If the field or header of any other parameter is"
-                        + " missing, the record is invalid. A field that exists and is null is always bound as NULL.");
+                "The parameters that are NULL if the record lacks their field or header; * stands for all. Any other"
+                        + " missing field makes the record invalid.");
         group.add(
                 rowsOf(name),
                 ConfigDef.Type.STRING,
                 "any",
                 ChoiceValidator.of(StatementConfig.ExpectedRows.words()),
                 Importance.MEDIUM,
-                "How many rows each execution must affect, or return if the statement returns rows. any: any number. one:"
-                        + " exactly one. at-least-one: one or more. With another number the record is invalid. An UPDATE, a"
-                        + " MERGE and an INSERT with SELECT and FROM can miss their row, so they have no default, and"
-                        + " must set this option.");
+                "How many rows each execution must affect, or return if the statement returns rows. any: any number."
+                        + " one: exactly one. at-least-one: one or more. With another number the record is invalid. A"
+                        + " statement that can miss its row, such as an UPDATE, must set this option.");
         group.add(
                 orderByOf(name),
                 ConfigDef.Type.LIST,
@@ -115,14 +111,9 @@ public final class StatementOptions {
                         SelectorRoot.OFFSET,
                         SelectorRoot.TIMESTAMP),
                 Importance.MEDIUM,
-                "One or more selectors, such as item.sku, that identify the rows that an execution of the"
-                        + " statement changes. Adjacent executions of this statement in a transaction are sorted by"
-                        + " them, so that all tasks lock rows in the same order and don't deadlock. Executions with"
-                        + " equal values stay in event order. Use this option only if executions with different"
-                        + " values don't depend on each other. Executions of other statements in between keep their"
-                        + " position, unless "
-                        + BatchOptions.BATCH_ORDER
-                        + " is statement.");
+                "Selectors, such as item.sku, that identify the rows which the statement changes. Its adjacent"
+                        + " executions in a transaction are sorted by them, so that tasks don't deadlock. Equal values keep"
+                        + " their order. Executions with different values must not depend on each other.");
     }
 
     /** Returns the names that {@code statements} lists, without those that cannot be part of the name of an option. */

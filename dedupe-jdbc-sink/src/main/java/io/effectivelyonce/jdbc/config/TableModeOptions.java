@@ -88,10 +88,9 @@ public final class TableModeOptions {
                 TableConfig.InsertMode.INSERT,
                 Importance.HIGH,
                 "How a record changes its row. insert: the row must be new. upsert: the row is inserted or updated."
-                        + " update: the row must exist, and is updated. A column whose field is null becomes null, and"
-                        + " behavior.on.missing.field applies to one whose field is missing."
-                        + " A record with a schema has all fields of that schema, so a field that the producer has left"
-                        + " unset clears its column, unless the converter fills in a default.");
+                        + " update: the row must exist, and is updated. A null field clears its column. So does a field"
+                        + " of the record's schema that the producer has left unset, unless the converter fills in a"
+                        + " default.");
         group.choice(
                 PK_MODE,
                 TableConfig.KeyMode.NONE,
@@ -102,26 +101,24 @@ public final class TableModeOptions {
         group.list(
                 PK_FIELDS,
                 Importance.HIGH,
-                "The fields of the key, which are also the names of its columns; empty for all fields. With"
-                        + " pk.mode=kafka, this names three columns, by default __connect_topic, __connect_partition and"
-                        + " __connect_offset. For a record key without fields it names the column of the key, and with"
-                        + " pk.mode=record_header it names the headers. The table must have a unique index on exactly these columns.");
+                "The fields or headers of the key, which are also the names of its columns; empty for all fields. A"
+                        + " record key without fields needs its column's name here. With pk.mode=kafka, the default is"
+                        + " __connect_topic,__connect_partition,__connect_offset. The table needs a unique index on"
+                        + " exactly these columns.");
         group.add(
                 TABLE_NAME_FORMAT,
                 ConfigDef.Type.STRING,
                 "${topic}",
                 null,
                 Importance.MEDIUM,
-                "Name of the table, in which ${topic} is replaced with the topic. Dots separate schema and"
-                        + " table, including dots in the topic; quote the topic if it is a single name, as in"
-                        + " app.\"${topic}\". Of a longer topic, such as Debezium's prefix.schema.table, the last"
-                        + " parts that fit are used, and on MySQL and MariaDB only the last one. ${topic.table} is"
-                        + " always the topic's last part, so name a schema as in archive.${topic.table}.");
+                "Name of the table, in which ${topic} is replaced with the topic. Dots separate schema and table, even"
+                        + " in the topic, unless you quote it, as in app.\"${topic}\". Of Debezium's"
+                        + " prefix.schema.table, the last parts that fit are used. ${topic.table} is the topic's last"
+                        + " part, as in archive.${topic.table}.");
         group.list(
                 FIELDS_WHITELIST,
                 Importance.MEDIUM,
-                "The fields of the value that are written in addition to the key, without a topic before their names. If this"
-                        + " is empty, all fields are written, and each field needs a column.");
+                "The fields of the value that are written in addition to the key; empty for all.");
         group.choice(
                 QUOTE,
                 List.of("always", "never", "ALWAYS", "NEVER"),
@@ -143,26 +140,25 @@ public final class TableModeOptions {
                 REPLICATION_ROLE,
                 List.of("origin", "replica"),
                 Importance.MEDIUM,
-                "Whether the tables' foreign keys and triggers act on the sink's writes. origin: they act"
-                        + " as for any client. replica: the tables are a copy, so their foreign keys, cascades and"
-                        + " triggers don't act again. If the role may not set PostgreSQL's session_replication_role,"
-                        + " a change that violates a foreign key waits for the row that it refers to instead, and"
-                        + " tables with cascades are refused. An outdated row that blocks a unique value for long is"
+                "Whether the tables' foreign keys and triggers act on the sink's writes. origin: they act as for any"
+                        + " client. replica: the tables are a copy, so their foreign keys, cascades and triggers don't"
+                        + " act again. If the role may not set PostgreSQL's session_replication_role, a change waits"
+                        + " for its parent row instead, and an outdated row that blocks a unique value for long is"
                         + " deleted until its own change arrives. MySQL and MariaDB only switch off foreign keys.");
         group.choice(
                 ON_MISSING_ROW,
                 List.of("reject", "fail", "ignore"),
                 Importance.MEDIUM,
-                "What happens to an update that finds no row. reject: the record is invalid. fail: the task stops at it."
-                        + " ignore: it is skipped and counted as applied, as other sinks do.");
+                "What happens to an update that finds no row. reject: the record is invalid. fail: the task stops at"
+                        + " it. ignore: it is skipped and counted as applied.");
         group.choice(
                 ON_MISSING_FIELD,
                 List.of("keep", "default"),
                 Importance.MEDIUM,
-                "What an update does to a column whose field the record lacks. keep: the column keeps its value. default: each"
-                        + " record is the whole row, so the column gets its default, as in a new row. Choose default if the producer leaves"
-                        + " out zeros and nulls, as Go and protobuf's JSON do. The primary key, numbered columns, columns that"
-                        + " fields.whitelist leaves out, and those with Debezium's placeholder keep their values in any case.");
+                "What an update does to a column whose field the record lacks. keep: the column keeps its value."
+                        + " default: each record is the whole row, so the column gets its default, as in a new row."
+                        + " Choose default if the producer leaves out zeros and nulls, as Go and protobuf's JSON do."
+                        + " Numbered columns, and those that fields.whitelist leaves out, always keep their values.");
         group.choice(
                 NulBehavior.OPTION,
                 NulBehavior.KEEP,
@@ -173,10 +169,8 @@ public final class TableModeOptions {
         group.flag(
                 DELETE_ENABLED,
                 Importance.MEDIUM,
-                "Whether tombstones and the events in delete.when.in delete their rows. A tombstone"
-                        + " must contain the key of the row, so pk.mode must be record_key or record_header."
-                        + " With delete.when.in, record_value works too. If you set false, tombstones are ignored. If you"
-                        + " leave this option out, a tombstone whose row exists is invalid.");
+                "Whether tombstones and the events in delete.when.in delete their rows. Tombstones need pk.mode"
+                        + " record_key or record_header. If you set false, they are ignored.");
         group.add(
                 DELETE_WHEN_FROM,
                 ConfigDef.Type.STRING,
@@ -189,17 +183,15 @@ public final class TableModeOptions {
         group.list(
                 DELETE_WHEN_IN,
                 Importance.LOW,
-                "The types of event that delete their row, in addition to tombstones, such as"
-                        + " OrderDeleted. For a field such as __deleted, list the value true. If the key or the version comes"
-                        + " from the value, only these events delete, and behavior.on.unmatched applies to a tombstone without one. Debezium's transform that adds"
-                        + " __deleted needs replace.null.with.default=false, or it replaces nulls with their columns' defaults.");
+                "The types of event that delete their row, in addition to tombstones, such as OrderDeleted. For a field"
+                        + " such as __deleted, list the value true. Debezium's transform that adds that field needs"
+                        + " replace.null.with.default=false, or it replaces nulls with defaults.");
         group.choice(
                 DELETE_MODE,
                 List.of("hard", "soft"),
                 Importance.MEDIUM,
-                "How rows are deleted. hard: the row is removed; with version.from, its version"
-                        + " is kept in the table that guard.table.name names, so that no older event"
-                        + " restores the row. soft: the row is kept, and a column marks it as deleted.");
+                "How rows are deleted. hard: the row is removed, and its version is kept in the table guard.table.name."
+                        + " soft: the row is kept, and a column marks it as deleted.");
         group.name(
                 DELETE_COLUMN,
                 "deleted",
@@ -211,13 +203,10 @@ public final class TableModeOptions {
                 "",
                 SelectorValidator.IN_RECORD,
                 Importance.HIGH,
-                "The selector of the version, such as header.version. A version is a whole number. If set, an event"
-                        + " changes or deletes a row only if its version is higher than the row's, regardless of the order in"
-                        + " which events arrive. An event with a lower version is counted as stale, and one with the same"
-                        + " version as a duplicate. This option requires version.column, and insert.mode upsert or update."
-                        + " Before you change it, stop the connector, and clear the version column and the table's entries"
-                        + " in deleted_rows, as docs/guides/changes.md#clear-the-versions-of-a-table says."
-                        + " Otherwise a row ignores all changes whose new version is not above its old one.");
+                "The selector of the version, such as header.version. An event changes or deletes a row only if its"
+                        + " version is higher than the row's. Otherwise it is counted as stale, or with the same"
+                        + " version as a duplicate. Before you change this option, follow"
+                        + " docs/guides/changes.md#clear-the-versions-of-a-table, or rows can ignore their changes.");
         group.text(
                 VERSION_COLUMN,
                 Importance.HIGH,
@@ -231,10 +220,7 @@ public final class TableModeOptions {
                 Importance.LOW,
                 "Table that stores the versions of rows deleted with delete.mode=hard, if version.from is set.");
         group.enabledFlag(
-                GUARD_CREATE,
-                Importance.LOW,
-                "Whether the sink creates the table that guard.table.name names, if that table is needed"
-                        + " and missing.");
+                GUARD_CREATE, Importance.LOW, "Whether the sink creates the table guard.table.name if it is missing.");
         Truncates.define(group);
     }
 

@@ -26,19 +26,17 @@ public final class ValueOptions {
         group.enabledFlag(
                 DECODE,
                 Importance.LOW,
-                "Whether Debezium's types inside a struct, map or array are decoded when that is written"
-                        + " as JSON. true: they are decoded as in the other sinks, so that a date is \"2024-10-04\"."
-                        + " false: they stay as they are in the record, so that the same date is 20000. Unless you"
-                        + " set the option, only a value that contains a date, time or duration is decoded.");
+                "Whether Debezium's types are decoded in a struct, map or array that is written as JSON, so that a date"
+                        + " is \"2024-10-04\" and not 20000. Unless you set the option, only a value that contains a"
+                        + " date, time or duration is decoded.");
         group.add(
                 ERROR_LENGTH,
                 ConfigDef.Type.INT,
                 0,
                 ConfigDef.Range.between(0, 16_384),
                 Importance.MEDIUM,
-                "How many characters of the database's own message are added to the reason in a dead"
-                        + " letter, such as the text of a RAISE or a SIGNAL. That message may quote values, so it is"
-                        + " never logged, and it is left out of the dead letter if errors.log.enable is true.");
+                "How many characters of the database's message, such as the text of a RAISE, are added to a dead"
+                        + " letter. They may quote values, so they are left out if errors.log.enable is true.");
     }
 
     static NamedValueEncoder encoder(OptionValues options) {

@@ -1,7 +1,5 @@
 package io.effectivelyonce.jdbc.writer;
 
-import static io.effectivelyonce.sink.BatchMetrics.RECENTLY;
-
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -26,44 +24,30 @@ import java.util.function.Supplier;
 
 /** Records the metrics of a task's writers. */
 public final class WriterMetrics {
-    private static final Metric RETRIES = Metric.by(
-            "cause",
-            "retries-total",
-            "Transactions that were rolled back and retried, by SQLSTATE; none if the server sent no" + " SQLSTATE.");
-    private static final Metric DEADLOCKS = Metric.of(
-            "deadlocks-total",
-            "Transactions of this task that the database ended to resolve a deadlock (40P01, or 1213 on"
-                    + " MySQL). A deadlock that another session loses isn't counted.");
+    private static final Metric RETRIES =
+            Metric.by("cause", "retries-total", "Retried transactions, by SQLSTATE or none.");
+    private static final Metric DEADLOCKS =
+            Metric.of("deadlocks-total", "Transactions of this task that lost a deadlock.");
     private static final Metric GIVEN_WAY = Metric.of(
             "batches-given-way-total",
             "Batches that were rolled back on PostgreSQL because another session had locked their rows.");
     private static final Metric TIES = Metric.of(
             "version-ties-total",
-            "Records with a new event id and the same version as their row. They count as duplicate, but may"
-                    + " be different changes that were given one version.");
-    private static final Metric EVENT_TO_COMMIT_AVG = Metric.of(
-            "event-to-commit-ms-avg",
-            "Average milliseconds from the event (event.time.from, else the record's timestamp) to its commit,"
-                    + RECENTLY);
-    private static final Metric EVENT_TO_COMMIT_MAX = Metric.of(
-            "event-to-commit-ms-max",
-            "Longest milliseconds from the event (event.time.from, else the record's timestamp) to its commit,"
-                    + RECENTLY);
-    private static final Metric HORIZON = Metric.of(
-            "claims-horizon-ms",
-            "The beginning of the oldest UTC day whose claims are all kept, in milliseconds since 1970; 0 if claims are"
-                    + " kept forever.");
-    private static final Metric OLDEST_DAY = Metric.of(
-            "claims-oldest-ms",
-            "The beginning of the UTC day of the oldest partition of the claims, in milliseconds since 1970; 0 without"
-                    + " partitions.");
+            "Records with a new event id and the same version as their row. They count as duplicates, but may be"
+                    + " different changes.");
+    private static final Metric EVENT_TO_COMMIT_AVG =
+            Metric.of("event-to-commit-ms-avg", "Average milliseconds from the event's time to its commit.");
+    private static final Metric EVENT_TO_COMMIT_MAX =
+            Metric.of("event-to-commit-ms-max", "Longest milliseconds from the event's time to its commit.");
+    private static final Metric HORIZON =
+            Metric.of("claims-horizon-ms", "The time since which all claims are kept, in milliseconds since 1970.");
+    private static final Metric OLDEST_DAY =
+            Metric.of("claims-oldest-ms", "The day of the claims' oldest partition, in milliseconds since 1970.");
 
-    private static final Metric HELD = Metric.of(
-            "held-records",
-            "Dead letters of the whole consumer name that hold their key with preserve.key.order=true. A repair shows"
-                    + " within 30 seconds.");
-    private static final Metric OLDEST_HOLD = Metric.of(
-            "oldest-hold-age-ms", "Milliseconds since the oldest of the held records was held; 0 if there is none.");
+    private static final Metric HELD =
+            Metric.of("held-records", "Held records of the whole consumer name. A repair shows within 30 seconds.");
+    private static final Metric OLDEST_HOLD =
+            Metric.of("oldest-hold-age-ms", "How long the oldest of them has been held.");
 
     /** Lists the metrics that this sink has in addition to the metrics of all sinks. */
     static final List<Metric> METRICS = BatchMetrics.and(

@@ -21,7 +21,7 @@ class JdbcReferencePageTest {
             The guides to [statements](../guides/jdbc-statements.md) and [table mode](../guides/jdbc-tables.md) have complete configurations, and [the rules](jdbc-rules.md) cover rare cases.
             You can create [the sink's own tables](tables.md) in a migration.
 
-            To set a property NAME of the JDBC driver, use the option `connection.NAME`.
+            The option `connection.NAME` sets the JDBC driver's property NAME.
             """.replace("CLASS", DedupeJdbcSinkConnector.class.getName());
 
     private final ConfigDef options = JdbcSinkOptions.INSTANCE.definitions(Map.of("statements", "NAME"));

@@ -1,7 +1,5 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
-import static io.effectivelyonce.sink.BatchMetrics.RECENTLY;
-
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -17,21 +15,18 @@ import java.util.function.IntSupplier;
 
 /** The metrics of bulk requests. */
 public final class BulkMetrics {
-    private static final Metric BATCH_BYTES_AVG = Metric.of(
-            "batch-bytes-avg", "Average bytes of a bulk request that the server accepted, as sent," + RECENTLY);
-    private static final Metric BYTES = Metric.of(
-            "bytes-total", "Bytes of all bulk requests, as sent: compressed if compression is on, and with retries.");
+    private static final Metric BATCH_BYTES_AVG =
+            Metric.of("batch-bytes-avg", "Average bytes of a bulk request that the server accepted, as sent.");
+    private static final Metric BYTES =
+            Metric.of("bytes-total", "Bytes of all bulk requests as sent, including retries.");
     private static final Metric IN_FLIGHT =
             Metric.of("batches-in-flight", "Bulk requests in flight, at most max.in.flight.requests.");
     private static final Metric SUPERSEDED = Metric.of(
             "superseded-total",
-            "Records that were not sent because a newer one for the same document was waiting as well. In records-total they"
-                    + " count as applied or stale, as if they had been sent one by one.");
-    private static final Metric RETRIES = Metric.by(
-            "cause",
-            "retries-total",
-            "Operations that had to be retried, by the status of the"
-                    + " operation or its request; none if there was no response.");
+            "Records that were not sent because a newer one for the same document was waiting as well. They count as"
+                    + " applied or stale.");
+    private static final Metric RETRIES =
+            Metric.by("cause", "retries-total", "Retried operations, by their status, or none without a response.");
 
     /** The metrics that only this sink has. */
     static final List<Metric> METRICS =

@@ -40,43 +40,34 @@ public final class AwsOptions {
                         REGION,
                         Importance.LOW,
                         "The region of an Amazon OpenSearch Service domain that requires signed requests (IAM), such as"
-                                + " eu-central-1. If it is set, requests are signed (Signature Version 4), and the credentials of other"
-                                + " options can't be used.")
+                                + " eu-central-1.")
                 .name(SERVICE, "es", Importance.LOW, "The name of the service in the signature.")
                 .choice(
                         PROVIDER,
                         List.of(KEYS, WEB_IDENTITY, CONTAINER),
                         Importance.LOW,
                         "Where the credentials come from; no other place is tried. keys: see aws.access_key_id."
-                                + " web_identity: the role of a Kubernetes service account (AWS_ROLE_ARN and"
-                                + " AWS_WEB_IDENTITY_TOKEN_FILE in the worker's environment). container: the role of an"
-                                + " ECS task or of EKS Pod Identity (AWS_CONTAINER_CREDENTIALS_RELATIVE_URI or"
-                                + " _FULL_URI).")
+                                + " web_identity: the role of a Kubernetes service account. container: the role of an"
+                                + " ECS task or of EKS Pod Identity.")
                 .text(
                         ACCESS_KEY_ID,
                         Importance.LOW,
-                        "The id of the access key. If it isn't set, the key comes from aws.credentials.file; or from"
-                                + " AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN in the worker's environment; or from the"
-                                + " file that AWS_SHARED_CREDENTIALS_FILE names, or ~/.aws/credentials.")
-                .password(
-                        SECRET_ACCESS_KEY,
-                        Importance.LOW,
-                        "The secret of aws.access_key_id. Use a config provider for it.")
+                        "The id of the access key. By default the key comes from aws.credentials.file, from AWS's"
+                                + " environment variables, or from its shared credentials file.")
+                .password(SECRET_ACCESS_KEY, Importance.LOW, "The secret of aws.access_key_id.")
                 .text(
                         CREDENTIALS_FILE,
                         Importance.LOW,
                         "A credentials file in the format of the AWS command line, on every worker. The profile is the"
-                                + " one in AWS_PROFILE, or default. The file is read for each request, so the key can"
-                                + " be replaced at any time, even a temporary one with an aws_session_token.");
+                                + " one in AWS_PROFILE, or default. The file is read for each request.");
     }
 
     private static void roles(OptionGroup group) {
         group.text(
                         ROLE,
                         Importance.LOW,
-                        "The role to assume with the credentials from aws.credentials.provider."
-                                + " If this is empty, those credentials sign the requests directly."
-                                + " Requests for this role or a web identity use only the proxy of the JVM, and not proxy.host.")
+                        "A role to assume with the provider's credentials. Requests for it or for a web identity use"
+                                + " the JVM's proxy, and not proxy.host.")
                 .name(
                         SESSION_NAME,
                         "effectively-once",

@@ -89,8 +89,7 @@ public final class SecurityOptions {
                 PROTOCOL,
                 List.of("PLAINTEXT", "SSL"),
                 Importance.LOW,
-                "Confluent's option for TLS. This connector uses TLS for addresses in connection.url that begin with"
-                        + " https; SSL is refused if an address begins with http:.");
+                "Confluent's option for TLS. Here, https in connection.url turns TLS on.");
         TlsOptions.addTo(tls, NAMES);
         ProxyOptions.addTo(new OptionGroup(definitions, "Proxy"), NAMES);
     }
@@ -99,16 +98,11 @@ public final class SecurityOptions {
         group.text(
                         USERNAME,
                         Importance.MEDIUM,
-                        "The user for basic authentication. The user needs the privileges write and"
-                                + " view_index_metadata on the indices, and create_index if the sink has to create them."
-                                + " For hard deletes, it also needs read, write and create_index on "
-                                + DeleteEntries.INDEX + "."
-                                + " To add fields and its notes to a mapping, the sink needs"
-                                + " the privilege manage on servers where write doesn't allow changes of the mapping.")
-                .password(
-                        PASSWORD,
-                        Importance.MEDIUM,
-                        "The password of connection.username. Use a config provider for it.")
+                        "The user for basic authentication. It needs the privileges write and view_index_metadata on"
+                                + " the indices, create_index to create them, and manage if write doesn't allow"
+                                + " changes of the mapping. Hard deletes need read, write and create_index on "
+                                + DeleteEntries.INDEX + ".")
+                .password(PASSWORD, Importance.MEDIUM, "The password of connection.username.")
                 .add(
                         API_KEY,
                         ConfigDef.Type.PASSWORD,
@@ -122,7 +116,7 @@ public final class SecurityOptions {
                         "",
                         new HeaderValueValidator(),
                         Importance.LOW,
-                        "A bearer token (of a service account, or of OpenSearch with JWT), instead of a user and password. If"
-                                + " the server refuses it, the sink reads the token from the config provider again.");
+                        "A bearer token (of a service account, or of OpenSearch with JWT), instead of a user and"
+                                + " password.");
     }
 }

@@ -44,8 +44,7 @@ public final class BatchOptions {
                         1L,
                         Range.between(0, 60_000),
                         Importance.LOW,
-                        "How long a bulk request that is not full waits for more records, in milliseconds."
-                                + " While other requests are in flight, it waits up to 25 ms longer.")
+                        "How long a bulk request that is not full waits for more records, in milliseconds.")
                 .add(
                         IN_FLIGHT,
                         ConfigDef.Type.INT,
@@ -60,11 +59,8 @@ public final class BatchOptions {
                         12_000,
                         Range.atLeast(1),
                         Importance.LOW,
-                        "How many records without an outcome a task holds before it pauses its partitions."
-                                + " A value above the default isn't faster. The task also pauses when the estimated"
-                                + " memory of these records exceeds (2 * max.in.flight.requests + 1) *"
-                                + " bulk.size.bytes. The value must be at least batch.size * max.in.flight.requests,"
-                                + " and the default is raised to that product if necessary.");
+                        "How many records without an outcome a task holds before it pauses its partitions. It must be"
+                                + " at least batch.size * max.in.flight.requests, to which the default is raised.");
     }
 
     private static void retries(OptionGroup group) {
@@ -74,8 +70,7 @@ public final class BatchOptions {
                 -1L,
                 Range.atLeast(-1),
                 Importance.LOW,
-                "How long records wait for an index that accepts no writes, in milliseconds; -1 waits"
-                        + " forever. Such an index is blocked or closed, lacks a shard, or can't be created. After"
+                "How long records wait for an index that accepts no writes, in milliseconds; -1 waits forever. After"
                         + " this time the records are rejected, even if the whole cluster is blocked by full disks.");
     }
 }

@@ -27,10 +27,8 @@ public final class ConnectionOptions {
                         ConfigDef.NO_DEFAULT_VALUE,
                         new NodeUrlsValidator(),
                         Importance.HIGH,
-                        "One or more nodes, such as http://search-1:9200,http://search-2:9200. Requests go"
-                                + " to them in turn, and skip a node that fails. A path is kept as a prefix. https"
-                                + " means TLS; the certificate is checked with elastic.https.*, or with the JVM's"
-                                + " trust store.")
+                        "One or more nodes, such as http://search-1:9200,http://search-2:9200. Requests go to them in"
+                                + " turn, and skip a node that fails. A path is kept as a prefix.")
                 .add(
                         CONNECT_TIMEOUT,
                         ConfigDef.Type.INT,
@@ -44,13 +42,12 @@ public final class ConnectionOptions {
                         60_000,
                         Range.between(1, 3_600_000),
                         Importance.LOW,
-                        "How long to wait for the response to a request, in milliseconds. A request without"
-                                + " a response is sent again, so a short limit makes a slow cluster slower.")
+                        "How long to wait for the response to a request, in milliseconds. After that, the request is"
+                                + " sent again.")
                 .flag(COMPRESSION, Importance.LOW, "Whether to compress requests with gzip.")
                 .enabledFlag(
                         ServerCheck.ENABLED,
                         Importance.LOW,
-                        "Whether to contact the server when the configuration is validated, for at most 30"
-                                + " seconds. Set it to false to create the connector before the server exists.");
+                        "Whether to contact the server when the configuration is validated, for at most 30 seconds.");
     }
 }

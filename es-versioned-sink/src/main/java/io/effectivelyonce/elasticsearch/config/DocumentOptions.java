@@ -53,14 +53,10 @@ public final class DocumentOptions {
                         "${topic}",
                         IndexNameFormat.VALIDATOR,
                         Importance.HIGH,
-                        "The index (or alias of one index) for a record: text with placeholders, such as ${topic} (in"
-                                + " lower case), ${topic.table} (the part after its last dot, as in Debezium's"
-                                + " prefix.schema.table), other selectors such as ${header.tenant} or ${value.region},"
-                                + " or the record's time in UTC, as in ${timestamp.yyyy-MM-dd}. A document must stay in"
-                                + " one index: if a part of the name changes, a copy stays in the old index, so use"
-                                + " times only for documents that are written once. Data streams, aliases of several"
-                                + " indices and aliases that a policy rolls over need write.method=create, because a"
-                                + " version doesn't protect documents there.")
+                        "The index or alias for a record, with placeholders such as ${topic} (in lower case),"
+                                + " ${topic.table} (its part after the last dot), ${header.tenant} or"
+                                + " ${timestamp.yyyy-MM-dd} (in UTC). If a document's index changes, a copy stays in"
+                                + " the old one, so use times only for documents that are written once.")
                 .add(
                         TOPIC_MAP,
                         ConfigDef.Type.STRING,
@@ -82,15 +78,10 @@ public final class DocumentOptions {
                                 SelectorRoot.PARTITION,
                                 SelectorRoot.OFFSET),
                         Importance.HIGH,
-                        "The selector of the document id, such as key, key.id, header.aggregateId or"
-                                + " value.sku. The values of several selectors, as in key.tenant,key.id, are joined"
-                                + " by '|', and '\\' escapes both characters inside a part. If the key is an object,"
-                                + " as Debezium's is, its fields are joined in the same way, sorted by name. Each"
-                                + " part must be text, bytes, a number that isn't floating point, a boolean or a time"
-                                + " (as the number that the source sends, but Connect's Date in milliseconds), and"
-                                + " the id must have 1 to 512 bytes in UTF-8; otherwise the record is invalid."
-                                + " Decimals are written without trailing zeros, 16 bytes as a UUID, and other bytes"
-                                + " as hexadecimal digits. With write.method=create, this option has no default.")
+                        "The selector of the document id, such as key.id or value.sku. The values of several selectors"
+                                + " are joined by '|', and so are the fields of an object, sorted by name; '\\' escapes"
+                                + " both characters. Decimals are written without trailing zeros, times as numbers, 16"
+                                + " bytes as a UUID, and other bytes as hexadecimal digits.")
                 .flag(
                         KEY_IGNORE,
                         Importance.LOW,
@@ -105,15 +96,12 @@ public final class DocumentOptions {
                         DATE_FORMAT,
                         List.of("iso", "numeric"),
                         Importance.LOW,
-                        "How dates and times with a schema (Connect's and Debezium's) are written. iso: as text, such as"
-                                + " 2026-11-30 and 2026-11-30T10:00:00.000Z. numeric: as numbers, as Confluent's connector does: a"
-                                + " Date counts days, Time and Timestamp milliseconds, and Debezium's types the unit in their"
-                                + " names. A field that the index already maps as a number gets numbers in either case. With"
-                                + " numeric, new fields other than numbers are left to dynamic mapping.");
+                        "How dates and times with a schema (Connect's and Debezium's) are written. iso: as text, such"
+                                + " as 2026-11-30 and 2026-11-30T10:00:00.000Z. numeric: as numbers of days or"
+                                + " milliseconds, or in the unit of Debezium's type, and left to dynamic mapping. A"
+                                + " field that the index maps as a number always gets numbers.");
         UnavailableValue.define(
-                group,
-                "A record that contains the placeholder, also as bytes or in an array, is rejected, because the"
-                        + " document would lose the value. " + UnavailableValue.REMEDY + ".");
+                group, "A record that contains the placeholder is rejected. " + UnavailableValue.REMEDY + ".");
         Truncates.define(group);
         group.add(
                         ROUTING_FROM,
@@ -121,16 +109,13 @@ public final class DocumentOptions {
                         "",
                         SelectorValidator.CONTENT,
                         Importance.LOW,
-                        "The selector of the routing value, such as key.tenant, which determines the shard. If"
-                                + " this is empty, the document id determines the shard. A document's routing value must"
-                                + " never change, or a copy stays in the old shard. Deletes need the routing value too,"
-                                + " so it can't be in the record's value if the topic has tombstones.")
+                        "The selector of the routing value, such as key.tenant, which determines the shard. It must"
+                                + " never change for a document, or a copy stays in the old shard. Deletes need it too.")
                 .text(
                         PIPELINE,
                         Importance.LOW,
-                        "The ingest pipeline for documents. Empty: the index's own pipeline, if it has one. It must not change _index,"
-                                + " _id, _version and _routing. Deletes go through no pipeline. Soft deletes skip"
-                                + " the pipeline that this option names, but go through the index's own one.");
+                        "The ingest pipeline for documents, instead of the index's own. It must not change _index, _id,"
+                                + " _version or _routing. Soft deletes skip it.");
     }
 
     private static void deletes(OptionGroup group) {
@@ -158,9 +143,8 @@ public final class DocumentOptions {
                         Importance.MEDIUM,
                         "hard: a delete removes the document, and the sink stores its version in the hidden index "
                                 + DeleteEntries.INDEX
-                                + ". soft: a delete replaces the document with one that has only soft.delete.field, with"
-                                + " the version of the delete, and searches have to exclude such documents. In both modes, an older event"
-                                + " doesn't restore the document.")
+                                + ". soft: a delete replaces the document with one that has only soft.delete.field,"
+                                + " which searches must exclude.")
                 .name(
                         SOFT_DELETE_FIELD,
                         "deleted",
@@ -181,13 +165,11 @@ public final class DocumentOptions {
                                 SelectorRoot.TIMESTAMP,
                                 SelectorRoot.OFFSET),
                         Importance.HIGH,
-                        "The selector of the document's version: header.version, value.NAME, key.NAME,"
-                                + " timestamp or offset. A wrong version silently freezes documents or restores old"
-                                + " states. A version is a whole number from 0 to 9223372036854775806 that increases"
-                                + " with every change of the document; numeric text is accepted; a Connect timestamp"
-                                + " counts in milliseconds. Use offset only for a topic whose number of partitions"
-                                + " never changes and whose key is the document id, and timestamp only if no two"
-                                + " changes happen in the same millisecond.")
+                        "The selector of the document's version: header.version, value.NAME, key.NAME, timestamp or"
+                                + " offset. A wrong version silently freezes documents or restores old states. Use"
+                                + " offset only for a topic whose number of partitions never changes and whose key is"
+                                + " the document id, and timestamp only if no two changes happen in the same"
+                                + " millisecond.")
                 .text(
                         VERSION_HEADER,
                         Importance.LOW,
@@ -196,23 +178,20 @@ public final class DocumentOptions {
                         VERSION_TYPE,
                         List.of("external", "external_gte"),
                         Importance.MEDIUM,
-                        "external: only a higher version is written. external_gte: an equal version is written again, so that two"
-                                + " different contents with the same version overwrite each other in the order in which they arrive.")
+                        "external: only a higher version is written. external_gte: an equal version is written again,"
+                                + " so the last one to arrive wins.")
                 .choice(
                         ON_MISSING_VERSION,
                         Reaction.REJECT,
                         Importance.MEDIUM,
-                        "What to do with a record whose version is missing or invalid. reject: apply errors.tolerance, with the"
-                                + " dead letter queue. fail: stop the task at this record. The version is never taken from another field"
-                                + " instead.")
+                        "What to do with a record whose version is missing or invalid. reject: the record is invalid."
+                                + " fail: the task stops.")
                 .choice(
                         TooOldBehavior.OPTION,
                         List.of("fail", "skip", "reject"),
                         Importance.LOW,
-                        "What happens to a record of a recreated topic that the index refuses as a duplicate or as"
-                                + " stale. This applies only if ids or versions consist of offsets, which a recreated topic"
-                                + " uses again. With skip, a key that has moved to another partition is dropped too."
-                                + " fail: the task stops at the record. skip: the record is logged and counted in"
-                                + " reused-offsets-total. reject: errors.tolerance and the dead letter queue apply.");
+                        "What happens to a record of a recreated topic that the index refuses because its id or version"
+                                + " is a reused offset. fail: the task stops. skip: the record is dropped, and so is a"
+                                + " key that has moved to another partition. reject: the record is invalid.");
     }
 }

@@ -37,19 +37,18 @@ final class WriteOnceOptions {
                         METHOD,
                         List.of("insert", "create", "upsert"),
                         Importance.MEDIUM,
-                        "How documents are written. insert: a record replaces its document if its version is higher. create: the"
-                                + " first record with an id is written, and later records with that id are duplicates; there are no"
-                                + " versions and no deletes. Only create can write to data streams and to aliases that roll over, where a"
-                                + " record that is redelivered after a rollover is written a second time, which you must accept in accept.risks. upsert: this is accepted only"
-                                + " with key.ignore=true, where each record has its own document, and then works like insert.")
+                        "How documents are written. insert: a record replaces its document if its version is higher."
+                                + " create: only the first record with an id is written, without versions or deletes."
+                                + " Data streams and aliases that roll over need create. upsert: the same as insert,"
+                                + " and only with key.ignore=true.")
                 .add(
                         TYPE,
                         ConfigDef.Type.STRING,
                         "none",
                         null,
                         Importance.LOW,
-                        "The type of a data stream, such as logs. As in Confluent's connector, the data"
-                                + " stream is then named TYPE-DATASET-NAMESPACE, and index.name.format is not used.")
+                        "The type of a data stream, such as logs. The name TYPE-DATASET-NAMESPACE then replaces"
+                                + " index.name.format.")
                 .text(DATASET, Importance.LOW, "The second part of the data stream's name, if data.stream.type is set.")
                 .add(
                         NAMESPACE,

@@ -49,9 +49,7 @@ public final class IndexOptions {
                 .enabledFlag(
                         CREATE,
                         Importance.MEDIUM,
-                        "Whether the sink creates a missing index before its first write. Index templates apply, and the"
-                                + " sink records version.from in the _meta of the mapping, so that it notices a later change of that"
-                                + " option. With false, you or the server's automatic index creation must create the index.")
+                        "Whether the sink creates a missing index before its first write. Index templates apply.")
                 .add(
                         SETTINGS,
                         ConfigDef.Type.STRING,
@@ -74,27 +72,23 @@ public final class IndexOptions {
                         Duration.ofHours(1).toMillis(),
                         Range.atLeast(-1),
                         Importance.LOW,
-                        "How long the server keeps the versions of deleted documents in created indices"
-                                + " (index.gc_deletes), in milliseconds. That stops a write which the server"
-                                + " processes after the sink has given it up. Each such version takes some of the"
-                                + " server's memory. -1 leaves the server's default (60 s). A value in index.settings"
-                                + " overrides this option.")
+                        "The setting index.gc_deletes of created indices, in milliseconds; -1 leaves the server's"
+                                + " default. For so long, the server stops a delayed write from restoring a deleted"
+                                + " document.")
                 .flag(
                         SCHEMA_IGNORE,
                         Importance.LOW,
-                        "Whether to ignore the schema of the records for the mapping. false: fields that an"
-                                + " index lacks are added with the types of the record's schema, unless the mapping has"
-                                + " rules for new fields. If index.mapping is set, only fields for numbers are added. true, and for"
-                                + " records without a schema: the sink adds fields for numbers by their first value, and leaves"
-                                + " other fields to dynamic mapping.")
+                        "Whether to ignore the records' schema for the mapping. By default the sink adds missing fields"
+                                + " with the schema's types, unless the mapping has rules for new fields. Without a"
+                                + " schema, or with index.mapping, it adds only fields for numbers, and leaves the"
+                                + " others to dynamic mapping.")
                 .choice(
                         ON_OTHER_SOURCE,
                         List.of("fail", "accept"),
                         Importance.LOW,
-                        "What happens if the mapping of an index states (in _meta, under effectively-once) that its versions"
-                                + " come from another selector than version.from. fail: the task stops, because with lower versions no"
-                                + " document would ever change again. accept: the sink records the new selector in the index. Use"
-                                + " accept only once, and only if every new version is higher than all versions in the index.");
+                        "What happens if an index got its versions from another selector than version.from. fail: the"
+                                + " task stops. accept: the sink records the new selector in the index. Use accept only"
+                                + " once, and only if every new version is higher than all versions in the index.");
     }
 
     /**

@@ -50,14 +50,9 @@ public final class CredentialOptions {
                         Importance.HIGH,
                         "The kind of credentials. BASIC: connection.user and connection.password. BEARER: bearer.token."
                                 + " API_KEY: api.key.value in the header api.key.name. OAUTH2: a token that is fetched"
-                                + " with client credentials or a refresh token, and replaced before it expires. If the"
-                                + " receiver refuses the credentials, the sink reads them from the config provider"
-                                + " again.")
+                                + " with client credentials or a refresh token, and replaced before it expires.")
                 .text(USER, Importance.MEDIUM, "The user for auth.type=BASIC.")
-                .password(
-                        PASSWORD,
-                        Importance.MEDIUM,
-                        "The password of connection.user. Use a config provider or credentials.file for it.")
+                .password(PASSWORD, Importance.MEDIUM, "The password of connection.user.")
                 .password(BEARER_TOKEN, Importance.MEDIUM, "The token for auth.type=BEARER.")
                 .add(
                         API_KEY_NAME,
@@ -73,8 +68,7 @@ public final class CredentialOptions {
                         "A properties file on every worker whose entries override the options with the same names:"
                                 + " connection.user, connection.password, bearer.token, api.key.value,"
                                 + " oauth2.client.id, oauth2.client.secret, oauth2.client.fields, webhook.secrets and"
-                                + " hmac.secret. It is read again when it changes, so credentials can be replaced"
-                                + " without a restart.");
+                                + " hmac.secret. It is read again when it changes.");
     }
 
     private static void oauth(OptionGroup group) {
@@ -93,9 +87,9 @@ public final class CredentialOptions {
         group.password(
                         WEBHOOK_SECRETS,
                         Importance.MEDIUM,
-                        "Secrets for signatures by Standard Webhooks (v1), separated by commas. Each secret is"
-                                + " whsec_ followed by base64. While you replace a secret, list the new one and the old one."
-                                + " The event id is the webhook-id, by which receivers recognise a repeated request.")
+                        "Secrets for signatures by Standard Webhooks (v1), separated by commas. Each secret is whsec_"
+                                + " followed by base64. While you replace a secret, list the new one and the old one."
+                                + " The event id is the webhook-id.")
                 .choice(
                         WEBHOOK_PREFIX,
                         List.of("webhook-", "svix-"),

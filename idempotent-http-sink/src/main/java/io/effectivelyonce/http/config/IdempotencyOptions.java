@@ -24,9 +24,9 @@ public final class IdempotencyOptions {
         group.text(
                         HEADER,
                         Importance.HIGH,
-                        "The header for the idempotency key, by which the receiver recognises a repeated request, such as"
-                                + " Idempotency-Key. Set it only if the receiver documents it: a repeated request that the receiver doesn't"
-                                + " recognise takes effect again.")
+                        "The header for the idempotency key, by which the receiver recognises a repeated request, such"
+                                + " as Idempotency-Key. Set it only if the receiver documents it, or a repeat takes"
+                                + " effect again.")
                 .text(
                         BODY_FIELD,
                         Importance.MEDIUM,
@@ -58,32 +58,24 @@ public final class IdempotencyOptions {
                         DAY,
                         Range.between(1_000, 36_500 * DAY),
                         Importance.HIGH,
-                        "How long the receiver remembers a key, in milliseconds. It is required with a key, and"
-                                + " the id of a signed webhook counts as a key only if it is set. Without a key, its default"
-                                + " only serves behavior.on.too.old and status 409. A request that may have"
-                                + " arrived is sent again only within this time; after that, behavior.on.unknown"
-                                + " decides. Many receivers promise a day, some only minutes. Without a delivery"
-                                + " table, this time begins again when the task restarts, and it doesn't limit PUT and"
-                                + " DELETE requests.")
+                        "How long the receiver remembers a key, in milliseconds. A key requires this option, and the id"
+                                + " of a signed webhook counts as a key only with it. A request that may have arrived"
+                                + " is sent again only within this time; after that, behavior.on.unknown decides."
+                                + " Without a delivery table, the time begins again when the task restarts, and doesn't"
+                                + " limit PUT and DELETE.")
                 .add(
                         DeliveryOptions.MAX_AGE,
                         ConfigDef.Type.LONG,
                         -1L,
                         Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "The age beyond which a record is too old, in milliseconds by its timestamp;"
-                                + " -1 sets no limit. With behavior.on.too.old=skip no older record is sent,"
-                                + " except requests that the delivery table has already recorded.");
-        DeliveryOptions.defineEventId(
-                group,
-                "The id is read only if an idempotency key, a signature, the delivery table or a"
-                        + " template needs it.");
+                        "The age beyond which a record is too old, in milliseconds by its timestamp; -1 sets no limit.");
+        DeliveryOptions.defineEventId(group);
         TooOldBehavior.defineWithoutDefault(
                 group,
-                "What to do with a record that has no row in the delivery table and is too old by its"
-                        + " timestamp. That is one older than delivery.retention.ms or max.record.age.ms, or older than"
-                        + " both key.window.ms and all rows of the table. The default is fail. POST and PATCH requests"
-                        + " without a delivery table have no default: fail stops the task after a long outage, and apply"
-                        + " can repeat an effect.");
+                "What to do with a record that has no row in the delivery table and is too old by its timestamp. That"
+                        + " is one older than delivery.retention.ms or max.record.age.ms, or older than both"
+                        + " key.window.ms and all rows of the table. The default is fail. POST and PATCH without a"
+                        + " delivery table have no default.");
     }
 }

@@ -21,8 +21,8 @@ public final class ReceiverOptions {
                         16,
                         Range.between(1, 1_000),
                         Importance.MEDIUM,
-                        "The maximum number of requests that a task has in flight. Records with the same key are always sent one after"
-                                + " the other, each after the outcome of the previous one.")
+                        "The maximum number of requests that a task has in flight. Records with the same key are always"
+                                + " sent one after the other.")
                 .add(
                         DeliveryOptions.RATE,
                         ConfigDef.Type.DOUBLE,
@@ -56,9 +56,7 @@ public final class ReceiverOptions {
                 .enabledFlag(
                         ServerCheck.ENABLED,
                         Importance.LOW,
-                        "Whether to connect to the receiver and the delivery table when the configuration"
-                                + " is validated, and to fetch a token if one is needed, for at most 30 seconds. No"
-                                + " request is sent to the receiver. Set it to false to create the connector before"
-                                + " the receiver can be reached.");
+                        "Whether validation connects to the receiver and the delivery table, and fetches a token. It"
+                                + " sends the receiver no request.");
     }
 }

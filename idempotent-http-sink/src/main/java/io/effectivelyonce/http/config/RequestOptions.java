@@ -44,10 +44,8 @@ public final class RequestOptions {
                         Importance.MEDIUM,
                         "Headers of the requests, as in"
                                 + " Accept:application/json|X-Tenant:${value.tenant}|traceparent:${header.traceparent?}."
-                                + " A record's own headers are sent only if they are listed like this; one with a"
-                                + " question mark may be missing. Values must be printable ASCII; otherwise the record"
-                                + " is rejected. The sink sends User-Agent: effectively-once unless you set that"
-                                + " header here.")
+                                + " A record's own headers are sent only if they are listed; one with a question mark"
+                                + " may be missing. User-Agent is effectively-once by default.")
                 .name(HEADER_SEPARATOR, DEFAULT_SEPARATOR, Importance.LOW, "The separator between the headers.")
                 .choice(
                         BODY_FORMAT,
@@ -60,17 +58,12 @@ public final class RequestOptions {
                 .text(
                         BODY,
                         Importance.HIGH,
-                        "A template for the body. For JSON, such as {\"to\": \"${value.to}\", \"text\": \"Order"
-                                + " ${value.id}\"}: a string that is only a selector becomes the value with its type, a"
-                                + " selector within other text becomes text, and the result is always valid JSON."
-                                + " ${name} is short for ${value.name}, and a field that is only ${value.cc?} is left"
-                                + " out if there is no value. ${value.name ?? customer} has a default, and ${event.id}"
-                                + " is the event id. For a form: to=${value.to}&amount=${value.amount}, sent in this"
-                                + " order. Empty: the record's value is the body.")
-                .flag(
-                        AS_ARRAY,
-                        Importance.LOW,
-                        "Whether a JSON body is wrapped in an array. Confluent's connector does that by default.")
+                        "A template for the body, such as {\"to\": \"${value.to}\", \"text\": \"Order ${value.id}\"},"
+                                + " or to=${value.to}&amount=${value.amount} for a form. In JSON, a string that is only"
+                                + " a selector becomes the value with its type. ${name} is short for ${value.name},"
+                                + " ${cc?} may be missing, ${name ?? customer} has a default, and ${event.id} is the"
+                                + " event id. Empty: the record's value is the body.")
+                .flag(AS_ARRAY, Importance.LOW, "Whether a JSON body is wrapped in an array.")
                 .text(PREFIX, Importance.LOW, "Text before the record's value in the body.")
                 .text(SUFFIX, Importance.LOW, "Text after the record's value in the body.")
                 .choice(
@@ -91,9 +84,7 @@ public final class RequestOptions {
                 List.of("", "ignore", "log", "delete", "reject", "fail"),
                 Importance.MEDIUM,
                 "What to do with a record whose value is null. ignore: skip it (counted as filtered). log: the same,"
-                        + " and the first is logged."
-                        + " delete: send a DELETE request without a body. reject: apply errors.tolerance, with the dead"
-                        + " letter queue. fail: stop the task at this record. Default: log with POST, and fail with the"
-                        + " other methods, whose resource would stay.");
+                        + " and the first is logged. delete: send a DELETE request without a body. reject: the record"
+                        + " is invalid. fail: stop the task. The default is log with POST, and otherwise fail.");
     }
 }

@@ -34,10 +34,8 @@ public final class RetryOptions {
                         "408,409,421,423,425,429,500,502-504,506-",
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
-                        "The statuses after which the same request is sent again, as codes and ranges such"
-                                + " as 404,408,500-. While no other request succeeds, a status that indicates an"
-                                + " outage or a wrong configuration, such as 401, is retried too. Other statuses"
-                                + " reject the record after a few attempts; see"
+                        "The statuses after which the same request is sent again, as codes and ranges such as"
+                                + " 404,408,500-. For the others, see"
                                 + " docs/reference/http-rules.md#what-the-sink-does-at-each-http-status.")
                 .add(
                         DeliveryOptions.RULES,
@@ -46,24 +44,22 @@ public final class RetryOptions {
                         ResponseRules.VALIDATOR,
                         Importance.MEDIUM,
                         "Rules for responses that the receiver uses in its own way, such as"
-                                + " reject:409:invalid_idempotent_request|success:404,410|retry:200:\"ok\":false."
-                                + " Each rule has a meaning, statuses, and optionally text that the response"
-                                + " contains; the first match counts. success: the request was accepted, now or"
-                                + " earlier. retry: the request was not processed, and is sent again. reject: the"
-                                + " record is invalid. wait: the receiver accepts no request at the moment, so all"
-                                + " records wait. delay: only the records with this key wait, as for a rate limit of"
-                                + " one channel. unknown: it is unknown whether the request was processed. Only the"
-                                + " first 64 KiB of a response are searched. If its body breaks off, and may have had"
-                                + " the text of a rule, the request can be unknown.")
+                                + " reject:409:invalid_idempotent_request|success:404,410|retry:200:\"ok\":false. Each"
+                                + " rule has a meaning, statuses, and optionally text that the response contains; the"
+                                + " first match counts. success: the request was accepted, now or earlier. retry: the"
+                                + " request was not processed, and is sent again. reject: the record is invalid. wait:"
+                                + " the receiver accepts no request at the moment, so all records wait. delay: only the"
+                                + " records with this key wait, as for a rate limit of one channel. unknown: it is"
+                                + " unknown whether the request was processed. Only the first 64 KiB of a response are"
+                                + " searched.")
                 .add(
                         DeliveryOptions.ERROR_LENGTH,
                         ConfigDef.Type.INT,
                         0,
                         Range.between(0, 16_384),
                         Importance.MEDIUM,
-                        "How many characters of the response to a rejected request are added to the"
-                                + " reason in its dead letter. The response may quote the record, so it is never"
-                                + " logged, and it is left out of the dead letter if errors.log.enable is true.")
+                        "How many characters of the response are added to a dead letter. They may quote the record, so"
+                                + " they are left out if errors.log.enable is true.")
                 .add(
                         RETRY_AFTER_MAX,
                         ConfigDef.Type.LONG,
@@ -77,14 +73,10 @@ public final class RetryOptions {
                         -1L,
                         Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "How long the receiver may respond to one record with errors before the record is"
-                                + " rejected, in milliseconds; -1 sets no limit. Time during an outage doesn't count,"
-                                + " unless other requests succeed meanwhile. An outage means that the receiver is"
-                                + " unreachable, asks for a pause or refuses the credentials, or that a gateway"
-                                + " responds in its place. Time also doesn't count while the last five different"
-                                + " records have all failed. Even without a limit, a record is rejected if it gets"
-                                + " status 409 for longer than key.window.ms, or if the receiver marks its failure as"
-                                + " permanent, as Stripe does.");
+                        "How long the receiver may respond to one record with errors before the record is rejected, in"
+                                + " milliseconds; -1 sets no limit. An outage doesn't count, unless other requests"
+                                + " succeed meanwhile. Even without a limit, a record is rejected if it gets status 409"
+                                + " for longer than key.window.ms, or if the receiver marks its failure as permanent.");
         DeliveryOptions.defineMaxAttempts(group);
     }
 }

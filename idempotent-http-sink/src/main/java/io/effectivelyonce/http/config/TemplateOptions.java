@@ -26,11 +26,7 @@ final class TemplateOptions {
     private TemplateOptions() {}
 
     static void define(OptionGroup group) {
-        add(
-                group,
-                Markup.HTML,
-                "A Mustache template for HTML or XML, in which values are escaped. It can repeat text for the elements"
-                        + " of a list, as in {{#lines}}{{quantity}} x {{sku}}{{/lines}}.");
+        add(group, Markup.HTML, "A Mustache template for HTML or XML, in which values are escaped.");
         add(group, Markup.TEXT, "A Mustache template for plain text, in which values stay as they are.");
         add(
                 group,

@@ -76,12 +76,11 @@ public final class BehaviorOptions {
                         new CrossOptionValidator(
                                 ParsingValidator.of("a valid topic name", BehaviorOptions::requireTopic)),
                         Importance.MEDIUM,
-                        "Topic for invalid rows. A record has the key and the payload that the event would have had,"
-                                + " as far as they can be read, and the reason in headers named outbox.fault.*."
-                                + " The headers outbox.row.COLUMN have the event's other columns as text. They can make a"
-                                + " record grow to half of " + OutboxOptions.MAX_BYTES
-                                + ", or to 4 KiB if that is unset. Beyond that they shorten the reason, and a column that"
-                                + " still doesn't fit is left out and logged.")
+                        "Topic for invalid rows. A record has the event's key and payload, the reason in the headers"
+                                + " outbox.fault.*, and the event's other columns in outbox.row.COLUMN. A column is left"
+                                + " out and logged if the record would exceed half of "
+                                + OutboxOptions.MAX_BYTES
+                                + ", or 4 KiB if that is unset, so set it if your events use further columns.")
                 .choice(
                         UPDATE,
                         OnUpdate.WARN,

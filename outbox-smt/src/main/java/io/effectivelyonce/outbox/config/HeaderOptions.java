@@ -23,8 +23,7 @@ final class HeaderOptions {
                         null,
                         HeaderNameValidator.ofName(),
                         Importance.MEDIUM,
-                        "Header for the event id as canonical text (a STRING), in addition to the header 'id'. If"
-                                + " unset, there is no such header.")
+                        "Header for the event id as canonical text (a STRING), in addition to the header 'id'.")
                 .choice(
                         OutboxOptions.ID_FORMAT,
                         EventIdReader.Format.ANY,
@@ -40,7 +39,7 @@ final class HeaderOptions {
                         Importance.MEDIUM,
                         "What the header 'id' and the record key are if their column is binary, such as binary(16) or"
                                 + " bytea. bytes: they stay bytes, which StringConverter can't write. text: a UUID for"
-                                + " 16 bytes, otherwise hexadecimal digits. If this is unset, the task stops at such a row.")
+                                + " 16 bytes, otherwise hexadecimal digits.")
                 .add(
                         OutboxOptions.TYPE_HEADER,
                         ConfigDef.Type.STRING,
@@ -48,7 +47,7 @@ final class HeaderOptions {
                         HeaderNameValidator.ofName(),
                         Importance.HIGH,
                         "Header for the event type (a STRING), from the column " + OutboxOptions.EVENT_TYPE
-                                + ". A row without a type is then invalid. If unset, there is no such header.")
+                                + ". A row without a type is then invalid.")
                 .add(
                         OutboxOptions.VERSION_HEADER,
                         ConfigDef.Type.STRING,
@@ -72,16 +71,14 @@ final class HeaderOptions {
                         HeaderNameValidator.of(
                                 (key, value) -> SourceHeaders.parse(key, (List<?>) value, MissingColumnBehavior.ERROR)),
                         Importance.LOW,
-                        "Headers from the change's source block, as a list of field[:header]: lsn, txId, ts_ms,"
-                                + " schema, table, snapshot and any other field that the connector adds. They are only"
-                                + " for information: none of them is suitable as a version. "
-                                + OutboxOptions.MISSING + " determines what happens if a field is missing.")
+                        "Headers from the change's source block, as a list of field[:header], such as lsn or ts_ms."
+                                + " None of them is suitable as a version. "
+                                + OutboxOptions.MISSING + " applies to a missing field.")
                 .name(
                         OutboxOptions.SPREAD_HEADERS,
                         null,
                         Importance.LOW,
-                        "Column with a JSON object. Each of its members becomes a header with the member's text. If"
-                                + " unset, there are no such headers.")
+                        "Column with a JSON object. Each of its members becomes a header with the member's text.")
                 .add(
                         OutboxOptions.CLOUDEVENTS_SOURCE,
                         ConfigDef.Type.STRING,
@@ -91,8 +88,7 @@ final class HeaderOptions {
                         "The source attribute, a URI reference such as /shop/orders. If it is set, every event has the"
                                 + " headers of a CloudEvent in binary mode: ce_specversion, ce_id (the event id),"
                                 + " ce_source, ce_type (the event type), ce_subject (the key), ce_time (the timestamp)"
-                                + " and content-type. They require a header converter that writes plain text. If"
-                                + " unset, there are no such headers.")
+                                + " and content-type. They require a header converter that writes plain text.")
                 .name(
                         OutboxOptions.CLOUDEVENTS_CONTENT_TYPE,
                         "application/json",
@@ -104,9 +100,8 @@ final class HeaderOptions {
                         null,
                         HeaderNameValidator.of(new ConfigDef.NonEmptyString()),
                         Importance.LOW,
-                        "Column with the trace that the row belongs to: a W3C traceparent, or a JSON object or"
-                                + " Java properties with traceparent, tracestate and baggage. They"
-                                + " become headers with the same names; malformed values are left out. If unset, there"
-                                + " are no such headers.");
+                        "Column with the trace that the row belongs to: a W3C traceparent, or a JSON object or Java"
+                                + " properties with traceparent, tracestate and baggage. They become headers with the"
+                                + " same names; malformed values are left out.");
     }
 }

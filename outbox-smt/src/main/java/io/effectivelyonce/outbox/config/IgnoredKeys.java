@@ -30,9 +30,7 @@ public final class IgnoredKeys {
                 key,
                 null,
                 Importance.LOW,
-                "EventRouter uses it for its OpenTelemetry spans. Accepted and ignored, because this transform writes"
-                        + " no spans; "
-                        + OutboxOptions.TRACE_CONTEXT + " hands the trace on."));
+                "An option of EventRouter, which is ignored because this transform writes no spans."));
     }
 
     /** Refuses a misspelt option, and logs the other keys without effect. */

@@ -18,9 +18,8 @@ final class MessageOptions {
                         Importance.MEDIUM,
                         "Prefixes of logical messages (pg_logical_emit_message) that contain outbox rows, as regular"
                                 + " expressions that match the whole prefix. The content is a JSON object with the"
-                                + " columns of the outbox table; the payload in it is a string or a nested document,"
-                                + " and its text is kept. Other logical messages are handed on unchanged, and so are all of them"
-                                + " if this is unset.")
+                                + " outbox's columns, whose payload may be a nested document. Other messages are handed"
+                                + " on unchanged.")
                 .choice(
                         OutboxOptions.BEHAVIOR_ON_NONTRANSACTIONAL,
                         LogicalMessageOutbox.OnNonTransactional.REFUSE,

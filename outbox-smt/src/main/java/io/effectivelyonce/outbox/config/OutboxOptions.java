@@ -119,9 +119,9 @@ public final class OutboxOptions {
                         UNLIMITED,
                         ConfigDef.Range.atLeast(-1),
                         Importance.LOW,
-                        "How far a timestamp may be ahead of the worker's clock, in milliseconds; -1 for no limit. Brokers refuse"
-                                + " events that exceed message.timestamp.after.max.ms (one hour from Kafka 4.0 on), which stops the task;"
-                                + " if you set the same limit here, such a row is invalid instead and doesn't reach the broker.")
+                        "How far a timestamp may be ahead of the worker's clock, in milliseconds; -1 for no limit. A"
+                                + " later row is invalid. Set it to the brokers' message.timestamp.after.max.ms, beyond"
+                                + " which an event would stop the task.")
                 .name(
                         EVENT_SCHEMA_VERSION,
                         null,
@@ -132,9 +132,8 @@ public final class OutboxOptions {
                         null,
                         Importance.HIGH,
                         "Column with the aggregate's version, which increases with every change: a whole number, 0 or"
-                                + " more. It becomes the INT64 header named by " + VERSION_HEADER
-                                + ". Null, a fraction or a negative number makes the row invalid. If unset, there is"
-                                + " no such header.")
+                                + " more. Any other value makes the row invalid. It becomes the header "
+                                + VERSION_HEADER + ".")
                 .add(
                         PLACEMENT,
                         ConfigDef.Type.LIST,
@@ -157,28 +156,25 @@ public final class OutboxOptions {
                                 "regular expressions for schema.table, separated by commas", Pattern.CASE_INSENSITIVE),
                         Importance.MEDIUM,
                         "The outbox tables, as case-insensitive regular expressions that match the whole name"
-                                + " schema.table (database.table if the database has no schemas). If unset, every"
-                                + " table of the connector is an outbox. An expression can't contain a comma.");
+                                + " schema.table (database.table if the database has no schemas). If unset, every table"
+                                + " of the connector is an outbox.");
     }
 
     private static void json(OptionGroup group) {
         group.flag(
                         EXPAND,
                         Importance.MEDIUM,
-                        "Whether a payload that is a JSON object or array as text is expanded to a value"
-                                + " with an inferred schema. It stays text if it is invalid JSON or fits no schema,"
-                                + " as when an array mixes types or a name occurs twice. Each object in an array gets"
-                                + " the fields of all the others; the row is invalid if that adds more than two"
-                                + " million fields. A number with a fraction becomes a FLOAT64, and the row is"
-                                + " invalid if that would round it, beyond about 16 digits.")
+                        "Whether a JSON object or array in the payload is expanded to a value with an inferred schema."
+                                + " It stays text if it is invalid or fits no schema, as when an array mixes types. The"
+                                + " row is invalid if a FLOAT64 would round one of its numbers.")
                 .choice(
                         EXPANSION_FORM,
                         JsonExpansion.Form.SCHEMA,
                         Importance.MEDIUM,
                         "The form of an expanded payload. schema: a struct or an array with an inferred schema."
-                                + " schemaless: maps and lists, for JsonConverter with schemas.enable=false."
-                                + " schemaless keeps nulls, empty arrays and mixed arrays; a document with a number"
-                                + " that neither INT64 nor FLOAT64 can represent exactly stays text.")
+                                + " schemaless: maps and lists, for JsonConverter with schemas.enable=false. That form"
+                                + " keeps nulls and empty or mixed arrays, and leaves a payload as text if a number"
+                                + " would be rounded.")
                 .choice(
                         JSON_NULL,
                         JsonSchemaBuilder.NullField.IGNORE,
@@ -240,7 +236,7 @@ public final class OutboxOptions {
                         "Column whose hash determines the partition, as in Kafka's default partitioner if it were the"
                                 + " key. Events with the same value keep their order, whatever their keys are."
                                 + " Requires " + PARTITION_COUNT
-                                + ". If unset, the key determines the partition.")
+                                + ".")
                 .add(
                         PARTITION_COUNT,
                         ConfigDef.Type.INT,
@@ -248,20 +244,17 @@ public final class OutboxOptions {
                         new CrossOptionValidator(ConfigDef.Range.atLeast(1)),
                         Importance.LOW,
                         "The number of partitions of the events' topics, which must be the same for all of them."
-                                + " Changing it moves aggregates to other partitions. If a column contains the"
-                                + " partition, a row with a partition beyond this number is invalid. Otherwise the producer would wait"
-                                + " for a partition that the topic doesn't have, and block all later events.")
+                                + " Changing it moves aggregates to other partitions. A row that names a partition"
+                                + " beyond it is invalid, instead of blocking all later events.")
                 .add(
                         MAX_BYTES,
                         ConfigDef.Type.LONG,
                         UNLIMITED,
                         ConfigDef.Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "The maximum size of an event in bytes, before the converter adds quotation marks or schemas; a"
-                                + " larger event makes the row invalid. A row whose key or payload is itself larger"
-                                + " can't be quarantined, and is handled as with behavior.on.invalid.row=fail. Set the"
-                                + " limit slightly below max.request.size of the producer and max.message.bytes of the"
-                                + " topics: an event that exceeds those stops the connector, and the error doesn't name"
-                                + " the row. -1 for no limit: the log then names rows with a payload above 768 KiB.");
+                        "The maximum size of an event in bytes, before the converter adds quotation marks or schemas;"
+                                + " -1 for no limit. A larger event makes the row invalid. Set it slightly below the"
+                                + " producer's max.request.size and the topics' max.message.bytes, whose errors don't"
+                                + " name the row.");
     }
 }

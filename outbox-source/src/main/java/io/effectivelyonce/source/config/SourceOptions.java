@@ -98,8 +98,7 @@ public final class SourceOptions extends ConnectorOptions {
                 null,
                 Importance.HIGH,
                 "The column that marks a row as published: a timestamp that is null until the row is published, or a"
-                        + " boolean. A row in which it is set is not published again. The table needs no such column if pending.condition is"
-                        + " set. Without pending.condition, this option may be empty only if published.retention.ms is 0.");
+                        + " boolean. It may be absent with pending.condition, or empty with published.retention.ms=0.");
         group.add(
                 CONDITION,
                 ConfigDef.Type.STRING,
@@ -133,10 +132,9 @@ public final class SourceOptions extends ConnectorOptions {
                 -1L,
                 ConfigDef.Range.between(-1, HUNDRED_YEARS),
                 Importance.MEDIUM,
-                "How long a row stays in the table after the time at which it was published, in milliseconds;"
-                        + " -1 keeps rows forever, and 0 deletes a row instead of updating it. The source deletes a row"
-                        + " only if it is certain that the row was published, for example because published.assignments"
-                        + " sets a constant status. Validation reports the rows that will not be deleted.");
+                "How long a row stays in the table after the time at which it was published, in milliseconds; -1 keeps"
+                        + " rows forever, and 0 deletes a row instead of updating it. Validation reports the rows that"
+                        + " will stay because they may be unpublished.");
     }
 
     private static void definePolling(OptionGroup group) {
@@ -146,9 +144,8 @@ public final class SourceOptions extends ConnectorOptions {
                 25L,
                 ConfigDef.Range.between(1, 60_000),
                 Importance.MEDIUM,
-                "The time from one poll to the next, in milliseconds. A backlog is read without pauses. While the"
-                        + " database is slow to find that no row waits, the task pauses four times as long as that"
-                        + " search takes, up to two seconds, and at most 80 times this interval.");
+                "The time from one poll to the next, in milliseconds. A backlog is read without pauses. While polls are"
+                        + " slow, the task pauses for up to two seconds.");
         group.add(
                 BATCH_SIZE,
                 ConfigDef.Type.INT,
@@ -163,9 +160,8 @@ public final class SourceOptions extends ConnectorOptions {
                 1_000_000,
                 ConfigDef.Range.atLeast(1),
                 Importance.LOW,
-                "The maximum size of the rows of a batch, in bytes. A single larger row"
-                        + " stops the task, which names the row and leaves it pending. The default"
-                        + " is just below the largest record that Kafka accepts by default.");
+                "The maximum size of the rows of a batch, in bytes. A single larger row stops the task, which names the"
+                        + " row and leaves it pending.");
     }
 
     Map<String, String> driverProperties(Map<String, String> props) {

@@ -65,8 +65,8 @@ public final class MailOptions {
         required(
                 group,
                 SUBJECT,
-                "The subject, such as Your order ${orderId}. A line break becomes a space. Like a template, it can have"
-                        + " variants for locales, such as mail.subject.de.");
+                "The subject, such as Your order ${orderId}. Like a template, it can have variants for locales, such as"
+                        + " mail.subject.de.");
         group.text(
                         Markup.TEXT.option(),
                         Importance.HIGH,
@@ -116,8 +116,8 @@ public final class MailOptions {
                         ON_NULL,
                         List.of("ignore", "reject", "fail"),
                         Importance.LOW,
-                        "What to do with a record whose value is null. ignore: skip it (counted as filtered). reject: apply"
-                                + " errors.tolerance, with the dead letter queue. fail: stop the task at this record.");
+                        "What to do with a record whose value is null. ignore: skip it (counted as filtered). reject:"
+                                + " the record is invalid. fail: stop the task.");
         UnavailableValue.define(group, "A record is rejected if its mail would contain the placeholder.");
     }
 

@@ -20,8 +20,8 @@ final class OutcomeOptions {
                 ConfigDef.NO_DEFAULT_VALUE,
                 new ConfigDef.NonEmptyString(),
                 Importance.HIGH,
-                "The name of the delivery table in PostgreSQL, MySQL or MariaDB, with or without a schema. A mail that it"
-                        + " records as sent is never sent again. Several connectors can share the table.");
+                "The name of the delivery table in PostgreSQL, MySQL or MariaDB, with or without a schema. A mail that"
+                        + " it records as sent is never sent again.");
         DeliveryOptions.defineDatabase(group);
         group.choice(
                         DeliveryOptions.ON_UNKNOWN,
@@ -34,12 +34,11 @@ final class OutcomeOptions {
                 .flag(
                         DeliveryOptions.RESEND_REJECTED,
                         Importance.LOW,
-                        "Whether a replay tries mails again that the delivery table records as rejected. With false their records"
-                                + " become dead letters again, and only a re-drive sends them.");
+                        "Whether a replay tries mails again that the delivery table records as rejected.");
     }
 
     static void defineIds(OptionGroup group) {
-        DeliveryOptions.defineEventId(group, "Every mail needs an id.");
+        DeliveryOptions.defineEventId(group);
         group.add(
                 DeliveryOptions.MAX_AGE,
                 ConfigDef.Type.LONG,
@@ -62,9 +61,8 @@ final class OutcomeOptions {
                         -1L,
                         Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "How long the server may defer or refuse one mail before its record is rejected, in milliseconds; -1 sets no"
-                                + " limit. Time doesn't count during an outage, while a quota is used up, while the server refuses"
-                                + " to relay, or while the last five different mails have all failed.")
+                        "How long the server may defer or refuse one mail before its record is rejected, in"
+                                + " milliseconds; -1 sets no limit. Outages and throttling don't count.")
                 .add(
                         DeliveryOptions.RULES,
                         ConfigDef.Type.STRING,

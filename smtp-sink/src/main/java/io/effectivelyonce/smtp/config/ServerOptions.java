@@ -41,7 +41,7 @@ public final class ServerOptions {
                         587,
                         Range.between(1, 65_535),
                         Importance.HIGH,
-                        "The server's port. It is usually 587 with starttls, 465 with tls, and 25 with none.")
+                        "The server's port. It is usually 465 with tls, and 25 with none.")
                 .choice(
                         SECURITY,
                         Security.STARTTLS,
@@ -52,10 +52,7 @@ public final class ServerOptions {
                         USER,
                         Importance.HIGH,
                         "The user for the login, with smtp.password or with OAuth 2. Empty: the sink doesn't log in.")
-                .password(
-                        PASSWORD,
-                        Importance.HIGH,
-                        "The user's password. Use a config provider for it, which the sink asks again if the login is refused.")
+                .password(PASSWORD, Importance.HIGH, "The user's password.")
                 .text(
                         EHLO_NAME,
                         Importance.LOW,

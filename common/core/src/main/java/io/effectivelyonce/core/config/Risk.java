@@ -54,7 +54,7 @@ public enum Risk {
                 Importance.LOW,
                 "The risks that you accept, as a refusal names them."
                         + risks.stream()
-                                .map(risk -> " With " + risk.word() + ", " + risk.meaning + ".")
+                                .map(risk -> " " + risk.word() + ": " + risk.meaning + ".")
                                 .collect(Collectors.joining()));
     }
 

@@ -67,8 +67,8 @@ public final class DeliveryOptions {
                 .text(
                         CONSUMER,
                         Importance.HIGH,
-                        "The consumer name, under which events are recorded in the delivery table. It is required with"
-                                + " that table. An event is sent once for each consumer name, so never change it.")
+                        "The consumer name, under which events are recorded in the delivery table. An event is sent"
+                                + " once for each consumer name, so never change it.")
                 .add(
                         URL,
                         ConfigDef.Type.STRING,
@@ -79,7 +79,7 @@ public final class DeliveryOptions {
                                 + " jdbc:postgresql://host:5432/database or jdbc:mysql://host:3306/database. It must"
                                 + " not contain credentials.")
                 .text(USER, Importance.HIGH, "The role for the connection to the delivery table's database.")
-                .password(PASSWORD, Importance.HIGH, "The password of the role. Use a config provider for it.")
+                .password(PASSWORD, Importance.HIGH, "The password of the role.")
                 .add(
                         RETENTION,
                         ConfigDef.Type.LONG,
@@ -87,8 +87,8 @@ public final class DeliveryOptions {
                         (ConfigDef.Validator) DeliveryOptions::requireDay,
                         Importance.MEDIUM,
                         "How long the results of requests are kept in the delivery table, in milliseconds: at least a"
-                                + " day (86400000), or -1 to keep them forever. It should be longer than the topics keep their"
-                                + " records, because behavior.on.too.old applies to records that are older than this.");
+                                + " day (86400000), or -1 to keep them forever. Keep them longer than the topics keep"
+                                + " their records, because behavior.on.too.old applies to older records.");
         StoredOptions.define(group, STORED);
     }
 
@@ -105,8 +105,8 @@ public final class DeliveryOptions {
         }
     }
 
-    /** Adds the options for the event id, with a sentence that says when the sink reads it. */
-    public static void defineEventId(OptionGroup group, String whenRead) {
+    /** Adds the options for the event id. */
+    public static void defineEventId(OptionGroup group) {
         EventIdOptions.define(
                 group,
                 SelectorValidator.startingAt(
@@ -115,8 +115,7 @@ public final class DeliveryOptions {
                         SelectorRoot.HEADER,
                         SelectorRoot.TOPIC,
                         SelectorRoot.PARTITION,
-                        SelectorRoot.OFFSET),
-                whenRead);
+                        SelectorRoot.OFFSET));
     }
 
     /** Adds {@link #MAX_ATTEMPTS}. */
@@ -127,12 +126,9 @@ public final class DeliveryOptions {
                 -1,
                 (ConfigDef.Validator) DeliveryOptions::requireAttempt,
                 Importance.MEDIUM,
-                "How often a record is tried before it is rejected; -1 sets no limit. Attempts during an"
-                        + " outage count too, so a long outage rejects every record that arrives meanwhile."
-                        + " Throttling doesn't count: a rate limit, a quota, a requested pause, or a rule with wait"
-                        + " or delay. With a limit, only throttling makes all records wait. The count begins again"
-                        + " when the task restarts. An attempt with an unknown result is repeated only if"
-                        + " behavior.on.unknown allows that.");
+                "How often a record is tried before it is rejected; -1 sets no limit. Attempts during an outage count"
+                        + " too, so a long outage rejects every record that arrives meanwhile. Throttling doesn't"
+                        + " count, and a restart of the task begins the count again.");
     }
 
     private static void requireAttempt(String key, Object value) {

@@ -32,7 +32,7 @@ public final class OAuthOptions {
                 .text(
                         SCOPE,
                         Importance.LOW,
-                        "The scope to request. Empty: none is sent. Confluent's connector sends the scope 'any' by default.")
+                        "The scope to request. Empty: none is sent. Confluent's connector sends 'any'.")
                 .choice(
                         AUTH_MODE,
                         List.of("header", "url"),

@@ -14,9 +14,8 @@ public final class RedriveOptions {
         group.flag(
                 REDRIVE,
                 Importance.LOW,
-                "Whether the connector's topics are dead letter queues that it re-drives. Each dead letter"
-                        + " is then written with its original topic, partition and offset, from the headers of"
-                        + " errors.deadletterqueue.context.headers.enable.");
+                "Whether the connector's topics are dead letter queues that it re-drives. Each dead letter is then"
+                        + " written with its original topic, partition and offset.");
     }
 
     /** Returns whether a task's configuration enables the option. */

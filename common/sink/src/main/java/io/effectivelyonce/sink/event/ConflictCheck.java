@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
 public final class ConflictCheck<E> implements OutcomeCheck<E> {
     public static final Metric CONFLICTS = Metric.of(
             "conflicting-versions-total",
-            "Records with the key and the version of a recent record, but with other contents. Their changes are"
-                    + " rejected or dropped. A busy task finds only some of them.");
+            "Records with the key and the version of a recent record, but with other contents. A busy task finds"
+                    + " only some.");
 
     private static final Logger LOG = LoggerFactory.getLogger(ConflictCheck.class);
     private static final int SLOTS = 8_192;

@@ -26,20 +26,18 @@ public final class EventIdOptions {
      * Adds the options.
      *
      * @param selectors accepts the selectors that the sink allows for ids
-     * @param use a sentence that says when the sink needs the id
      */
-    public static void define(OptionGroup group, ConfigDef.Validator selectors, String use) {
+    public static void define(OptionGroup group, ConfigDef.Validator selectors) {
         group.add(
                 FROM,
                 ConfigDef.Type.LIST,
                 DEFAULT_FROM,
                 selectors,
                 Importance.HIGH,
-                "The selector of the event id, such as header.id or value.eventId, or several selectors whose"
-                        + " values together form the id. If ids are unique only within a topic, add topic. For topics"
-                        + " without ids, use topic,partition,offset, provided that the topic is never recreated"
-                        + " or moved to another cluster. "
-                        + use);
+                "The selector of the event id, such as value.eventId, or several selectors whose values together form"
+                        + " the id. If ids are unique only within a topic, add topic. For topics without ids, use"
+                        + " topic,partition,offset, provided that the topic is never recreated or moved to another"
+                        + " cluster.");
         group.choice(
                 TYPE,
                 EventIdType.UUID,
@@ -51,8 +49,8 @@ public final class EventIdOptions {
                 ON_MISSING,
                 Reaction.REJECT,
                 Importance.MEDIUM,
-                "What happens to a record that lacks an event id although the sink needs one. reject:"
-                        + " errors.tolerance and the dead letter queue apply. fail: the task stops at the record.");
+                "What happens to a record that lacks an event id although the sink needs one. reject: the record is"
+                        + " invalid. fail: the task stops.");
     }
 
     /** An empty list of selectors counts as not set, because without a selector all events would have the same id. */

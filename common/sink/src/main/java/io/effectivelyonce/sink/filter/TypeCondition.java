@@ -21,8 +21,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public record TypeCondition(Selector from, Optional<Selector> fallback, Set<String> in, boolean acceptsUntyped) {
     /** Ends the documentation of a selector that {@link #of} reads. */
     public static final String INHERITED_SELECTOR =
-            " If this is not set, the type is the header eventType or, in a record"
-                    + " without that header, what the connector's when.from selects.";
+            " By default it is the header eventType or, without that header, what the connector's when.from selects.";
 
     public TypeCondition(Selector from, Set<String> in) {
         this(from, Optional.empty(), in, /* acceptsUntyped= */ false);

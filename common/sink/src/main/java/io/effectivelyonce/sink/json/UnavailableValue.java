@@ -72,8 +72,8 @@ public final class UnavailableValue {
                 "__debezium_unavailable_value",
                 ParsingValidator.of("text, or hex: and hexadecimal bytes", UnavailableValue::bytesOf),
                 ConfigDef.Importance.LOW,
-                "The placeholder that Debezium sends instead of a large value that an update didn't change."
-                        + " Use the source connector's value; empty turns the check off. "
+                "What the Debezium source sends for a large value that an update didn't change; empty turns the check"
+                        + " off. "
                         + effect);
     }
 

@@ -20,9 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class InFlightLimit {
     public static final Metric METRIC = Metric.of(
-            "in-flight-limit",
-            "Records that the task may have at its server at once. Lower than the options allow if most recent requests have timed out"
-                    + " or were refused; successes raise it again.");
+            "in-flight-limit", "Records that the task may have at its server at once. Timeouts and refusals lower it.");
 
     private static final Logger LOG = LoggerFactory.getLogger(InFlightLimit.class);
 

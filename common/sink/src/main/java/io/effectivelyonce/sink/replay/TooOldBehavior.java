@@ -21,9 +21,8 @@ public enum TooOldBehavior {
     public static final String OPTION = "behavior.on.too.old";
 
     private static final String CHOICES =
-            " fail: the task stops at the record. skip: the record is counted as filtered. reject:"
-                    + " errors.tolerance and the dead letter queue apply. apply: the record is applied,"
-                    + " perhaps for the second time. Such records are logged and counted in too-old-total.";
+            " fail: the task stops. skip: the record is counted as filtered. reject: the record is invalid. apply: the"
+                    + " record is applied, perhaps for the second time.";
 
     /**
      * Adds the option with the default {@code fail}.

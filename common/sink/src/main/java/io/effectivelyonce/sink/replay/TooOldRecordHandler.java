@@ -19,10 +19,7 @@ import org.slf4j.LoggerFactory;
  * handler, which is thread-safe.
  */
 public final class TooOldRecordHandler {
-    public static final Metric METRIC = Metric.of(
-            "too-old-total",
-            "Records that lay before what the sink remembers, and were skipped, rejected or applied by"
-                    + " behavior.on.too.old.");
+    public static final Metric METRIC = Metric.of("too-old-total", "Records to which behavior.on.too.old applied.");
 
     private static final Logger LOG = LoggerFactory.getLogger(TooOldRecordHandler.class);
     private static final String UNKNOWN = ", so it is unknown whether the event was applied. ";

@@ -92,9 +92,8 @@ public record CommitMetadata(State state, WaitCause cause, Instant since, Instan
         group.enabledFlag(
                 OPTION,
                 ConfigDef.Importance.LOW,
-                "Whether a task writes a status note of at most 256 bytes into the metadata of its"
-                        + " committed offsets. From that note, effectively-once status learns why the task waits, how"
-                        + " fast it commits, and which records Kafka removed unread.");
+                "Whether a task writes a note into the metadata of its committed offsets, from which effectively-once"
+                        + " status learns why the task waits, and which records Kafka removed unread.");
     }
 
     /** Parses the metadata of a committed offset. Returns empty if the metadata has another format. */

@@ -47,8 +47,8 @@ import org.slf4j.LoggerFactory;
 public final class LostRecordDetector {
     public static final Metric METRIC = Metric.of(
             "lost-records-total",
-            "Offsets since the task started that Kafka had removed before the task read them. A gap of one offset isn't"
-                    + " counted, because the marker that ends a transaction leaves one.");
+            "Offsets that Kafka removed before the task read them. Gaps of one offset don't count, but aborted"
+                    + " transactions can.");
 
     private static final Logger LOG = LoggerFactory.getLogger(LostRecordDetector.class);
     private static final long UNKNOWN = -1;

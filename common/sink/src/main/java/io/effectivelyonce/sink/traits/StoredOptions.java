@@ -74,8 +74,8 @@ public final class StoredOptions {
             group.text(
                     PREVIOUS + option,
                     Importance.LOW,
-                    "The earlier value of " + option + ", by which you accept its change under the same consumer name."
-                            + " A task that needs this option stops, and prints the value.");
+                    "The earlier value of " + option + ", by which you accept its change. A task that needs it stops,"
+                            + " and prints the value.");
         }
     }
 

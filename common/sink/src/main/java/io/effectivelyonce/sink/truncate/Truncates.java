@@ -77,16 +77,15 @@ public final class Truncates {
                 "",
                 positions,
                 ConfigDef.Importance.LOW,
-                "The truncates of a copied table whose rows you remove from the copy too. The task stops at Debezium's event"
-                        + " for any other truncate, and prints its entry. The sink skips a listed truncate and the earlier records"
-                        + " of its partition, so that no replay brings their rows back.");
+                "The truncates of a copied table whose rows you remove from the copy too, as the stopped task prints"
+                        + " them. The sink skips them and the earlier records of their partitions.");
         group.add(
                 IGNORED,
                 ConfigDef.Type.LIST,
                 "",
                 positions,
                 ConfigDef.Importance.LOW,
-                "The truncates of a copied table whose rows the copy keeps. The sink skips only these events themselves.");
+                "The truncates of a copied table whose rows the copy keeps.");
     }
 
     public static Truncates of(OptionValues values) {

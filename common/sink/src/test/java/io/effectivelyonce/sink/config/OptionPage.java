@@ -14,6 +14,9 @@ import org.apache.kafka.common.config.types.Password;
 
 /** The reference page with the options of a plugin. It only links to those of {@link SharedOptionPage}. */
 public final class OptionPage extends OptionFile {
+    /** A group of so few options gets no heading of its own if all of them are shared. */
+    private static final int SMALL_GROUP = 4;
+
     /**
      * @param plugin the name of the page and of the module
      * @param introduction the text before the options
@@ -24,36 +27,46 @@ public final class OptionPage extends OptionFile {
 
     private static String text(String plugin, String introduction, ConfigDef options) {
         StringBuilder page = new StringBuilder(introduction);
-        page.append("[%1$s.json](%1$s.json) lists the options in machine-readable form.\n".formatted(plugin));
+        page.append("Options are strings unless they name a type. [%1$s.json](%1$s.json) lists them for programs.\n"
+                .formatted(plugin));
         page.append(mainOptions(options));
         Map<String, List<ConfigKey>> groups = inOrder(options).stream()
                 .collect(Collectors.groupingBy(key -> key.group, LinkedHashMap::new, Collectors.toList()));
+        List<ConfigKey> rest = new ArrayList<>();
         groups.forEach((group, keys) -> {
+            List<ConfigKey> shared = keys.stream().filter(SharedOptionPage::has).toList();
+            if (shared.size() == keys.size() && keys.size() <= SMALL_GROUP) {
+                rest.addAll(shared);
+                return;
+            }
             page.append("\n## ").append(group).append("\n");
-            List<String> shared = keys.stream()
-                    .filter(SharedOptionPage::has)
-                    .map(OptionPage::link)
-                    .toList();
             if (!shared.isEmpty()) {
-                page.append("\nShared options: ")
-                        .append(String.join(", ", shared))
-                        .append(".\n");
+                page.append("\nShared options: ").append(links(shared));
             }
             keys.stream().filter(key -> !SharedOptionPage.has(key)).forEach(key -> page.append(entry(key)));
         });
+        if (!rest.isEmpty()) {
+            page.append("\n## Other shared options\n\n").append(links(rest));
+        }
         return page.toString();
     }
 
+    private static String links(List<ConfigKey> keys) {
+        return keys.stream().map(OptionPage::link).collect(Collectors.joining(", ", "", ".\n"));
+    }
+
     static String entry(ConfigKey key) {
-        return "\n### `%s`\n\n%s\n\n%s\n".formatted(key.name, String.join(", ", facts(key)), description(key));
+        List<String> facts = facts(key);
+        String line = facts.isEmpty() ? "" : String.join(", ", facts) + "\n\n";
+        return "\n### `%s`\n\n%s%s\n".formatted(key.name, line, description(key));
     }
 
     /** Links to the options of high importance. */
     private static String mainOptions(ConfigDef options) {
-        return inOrder(options).stream()
-                .filter(key -> key.importance == ConfigDef.Importance.HIGH)
-                .map(OptionPage::link)
-                .collect(Collectors.joining(", ", "\nThe main options are ", ".\n"));
+        return "\nThe main options are "
+                + links(inOrder(options).stream()
+                        .filter(key -> key.importance == ConfigDef.Importance.HIGH)
+                        .toList());
     }
 
     /** The documentation, in which each sentence that begins with a value and a colon begins a paragraph. */
@@ -63,7 +76,7 @@ public final class OptionPage extends OptionFile {
             text = text.replaceFirst("(?:^|(?<=\\.) )(" + Pattern.quote(word) + "): ", "\n\n`$1`: ");
         }
         // booleans and some other options name values without listing them as choices
-        text = text.replaceAll("(?:^|(?<=\\.) )([a-z]+): ", "\n\n`$1`: ");
+        text = text.replaceAll("(?:^|(?<=\\.) )([a-z-]+): ", "\n\n`$1`: ");
         // what follows the last value's sentence is often about all values
         return text.replaceFirst("(\n`.*?\\.) (.*)$", "$1\n\n$2").strip();
     }
@@ -78,9 +91,12 @@ public final class OptionPage extends OptionFile {
         return "[`" + key.name + "`](" + page + "#" + anchor + ")";
     }
 
-    /** The type, the default and the range of an option, and its choices unless the description lists them all. */
+    /** The type unless it is string, the default, the range, and its choices unless the description lists them all. */
     private static List<String> facts(ConfigKey key) {
-        List<String> facts = new ArrayList<>(List.of(key.type.name().toLowerCase(Locale.ROOT)));
+        List<String> facts = new ArrayList<>();
+        if (key.type != ConfigDef.Type.STRING) {
+            facts.add(key.type.name().toLowerCase(Locale.ROOT));
+        }
         if (!key.hasDefault()) {
             facts.add("required");
         } else if (!shown(key.defaultValue).isEmpty()) {

@@ -1,5 +1,7 @@
 package io.effectivelyonce.sink.config;
 
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.Risk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -20,14 +22,14 @@ public final class SharedOptionPage extends OptionFile {
             These options mean the same in each plugin whose page links to them.
             In the options for TLS, `PREFIX` is `https` for the HTTP sink, `elastic.https` for the Elasticsearch sink, and `smtp` for the SMTP sink.
 
-            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/production-checklist.md#dead-letter-queues), work as with any sink.
+            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/production-checklist.md#dead-letter-queues), work as with any sink. An *invalid* record goes to that queue, or without one stops the task. Give passwords as [references](deployment.md#secrets).
             """;
 
     private static final Pattern TLS_PREFIX = Pattern.compile("(elastic\\.https|https|smtp)\\.(?=ssl\\.|ca\\.)");
 
     private static final List<Section> SECTIONS = List.of(
             new Section("Choosing events", "when\\..*"),
-            new Section("Event ids", "event\\.id\\.type|behavior\\.on\\.missing\\.id"),
+            new Section("Event ids", "event\\.id\\.(from|type)|behavior\\.on\\.missing\\.id"),
             new Section("Accepting a change", "previous\\.(name|event\\.id\\..*)"),
             new Section("Retries", "retry\\.(backoff\\..*|timeout\\.ms)|record\\.max\\.attempts"),
             new Section("Dead letters and monitoring", "redrive\\.dead\\.letters|offset\\.notes"),
@@ -57,13 +59,13 @@ public final class SharedOptionPage extends OptionFile {
         }
         String page = Files.readString(file(NAME + ".md"));
         return inOrder(options).stream()
-                .filter(key -> has(key) && !page.contains(entry(key)))
+                .filter(key -> has(key) && !key.name.equals(Risk.OPTION) && !page.contains(entry(key)))
                 .map(key -> key.name)
                 .toList();
     }
 
     static boolean has(ConfigKey key) {
-        return SECTIONS.stream().anyMatch(section -> section.has(key));
+        return key.name.equals(Risk.OPTION) || SECTIONS.stream().anyMatch(section -> section.has(key));
     }
 
     static String heading(ConfigKey key) {
@@ -76,7 +78,14 @@ public final class SharedOptionPage extends OptionFile {
             page.append("\n## ").append(section.title()).append("\n");
             inOrder(options).stream().filter(section::has).forEach(key -> page.append(entry(key)));
         }
-        return page.toString();
+        return page.append("\n## Risks\n").append(entry(allRisks())).toString();
+    }
+
+    /** No plugin has all risks, so their option isn't taken from the HTTP sink. */
+    private static ConfigKey allRisks() {
+        ConfigDef options = new ConfigDef();
+        Risk.define(new OptionGroup(options, "Risks"), List.of(Risk.values()));
+        return options.configKeys().get(Risk.OPTION);
     }
 
     private static String entry(ConfigKey key) {
