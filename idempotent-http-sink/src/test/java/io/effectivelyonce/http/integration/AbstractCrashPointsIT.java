@@ -126,8 +126,8 @@ abstract class AbstractCrashPointsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1", "2, 2"})
-    void theTaskStopsAtAnUnknownRequestUntilTheRunbookIsApplied(int statement, int effects) throws IOException {
+    @CsvSource({"sent, 1", "not_done, 2"})
+    void stopsAtUnknownRequestUntilItIsDecided(String status, int effects) throws IOException {
         try (Receiver receiver = Receiver.start()) {
             List<SinkRecord> records = List.of(mails.mail("a", "mail"));
             die(receiver, Death.DONE_AND_NOT_ANSWERED, records);
@@ -145,12 +145,8 @@ abstract class AbstractCrashPointsIT {
             String id = table.database()
                     .rows("SELECT event_id FROM deliveries WHERE consumer = 'mailer'")
                     .get(0);
-            assertThat(table.database().rows(table.runbook(0, id)))
-                    .singleElement()
-                    .asString()
-                    .startsWith(id)
-                    .endsWith("mail");
-            table.database().run(table.runbook(statement, id));
+            assertThat(table.unknownBodies()).singleElement().asString().endsWith("mail");
+            table.decide(id, status);
             try (SinkTaskHarness successor = successor(receiver, "fail")) {
                 successor.put(records).awaitOutcomes();
             }
@@ -168,12 +164,10 @@ abstract class AbstractCrashPointsIT {
             die(receiver, Death.DONE_AND_NOT_ANSWERED, records);
             table.endLeases();
 
-            table.database()
-                    .run(table.runbook(
-                            1,
-                            table.database()
-                                    .rows("SELECT event_id FROM deliveries WHERE consumer = 'mailer'")
-                                    .get(0)));
+            String id = table.database()
+                    .rows("SELECT event_id FROM deliveries WHERE consumer = 'mailer'")
+                    .get(0);
+            table.decide(id, "sent");
             try (SinkTaskHarness successor = successor(receiver, "fail")) {
                 successor.put(records).awaitOutcomes();
             }

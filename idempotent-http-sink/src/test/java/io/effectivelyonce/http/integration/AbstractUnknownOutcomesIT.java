@@ -211,9 +211,9 @@ abstract class AbstractUnknownOutcomesIT {
                     .extracting(CommitMetadata::cause)
                     .containsExactly(WaitCause.OTHER));
 
-            String notDone = table.runbook(2, receiver.arrivals().get(1).body());
+            String id = receiver.arrivals().get(1).body();
             await().until(() -> {
-                table.database().run(notDone);
+                table.decide(id, "not_done");
                 return receiver.done().size() == 2;
             });
         }

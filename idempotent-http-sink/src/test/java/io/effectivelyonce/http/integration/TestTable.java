@@ -2,13 +2,9 @@ package io.effectivelyonce.http.integration;
 
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.localstack.PostgresExtension;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * The delivery table of a test.
@@ -16,8 +12,6 @@ import java.util.regex.Pattern;
  * @param urlFormat with placeholders for the port and the name of the database
  */
 public record TestTable(DatabaseExtension database, String urlFormat) {
-    private static final String BODY_IN_POSTGRES = "convert_from(request, 'UTF8')";
-
     public TestTable(PostgresExtension postgres) {
         this(postgres, "jdbc:postgresql://127.0.0.1:%s/%s");
     }
@@ -66,20 +60,21 @@ public record TestTable(DatabaseExtension database, String urlFormat) {
         database.run("UPDATE deliveries SET lease_until = now() - interval '1' second WHERE status = 'sending'");
     }
 
-    /** A statement of docs/reference/rest-api.md, counted from 0, for this event. */
-    String runbook(int statement, String eventId) throws IOException {
-        Path page = Path.of(System.getProperty("project.root"), "docs", "reference", "rest-api.md");
-        List<String> statements = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(page))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
-        return statements
-                .get(statement)
-                .replace(
-                        BODY_IN_POSTGRES,
-                        database instanceof PostgresExtension ? BODY_IN_POSTGRES : "convert(request using utf8mb4)")
-                .replace("sink-emails", "mailer")
-                .replaceAll("'[0-9a-f]{8}-[0-9a-f-]{27}'", "'" + eventId + "'");
+    /** Records what an operator has found out about a request in doubt: {@code sent} or {@code not_done}. */
+    void decide(String eventId, String status) {
+        String cleared = status.equals("sent") ? "request" : "in_doubt_since";
+        database.run("""
+                UPDATE deliveries SET status = '%s', %s = NULL, updated_at = now()
+                WHERE consumer = 'mailer' AND event_id = '%s'
+                  AND (status = 'unknown' OR (status = 'sending' AND lease_until < now()))
+                """.formatted(status, cleared, eventId));
+    }
+
+    /** The bodies that the table has kept of requests whose result is unknown. */
+    List<String> unknownBodies() {
+        String body = database instanceof PostgresExtension
+                ? "convert_from(request, 'UTF8')"
+                : "convert(request using utf8mb4)";
+        return database.rows("SELECT " + body + " FROM deliveries WHERE consumer = 'mailer' AND status = 'unknown'");
     }
 }
