@@ -104,7 +104,6 @@ nav:
           - reference/rest-api.md
           - reference/deployment.md
           - reference/tables.md
-          - reference/failures.md
           - reference/size-limits.md
           - reference/metrics.md
           - reference/sqlstates.md
