@@ -3,7 +3,6 @@ package io.effectivelyonce.smtp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.sink.config.ManualPage;
 import io.effectivelyonce.sink.testing.Waiting;
 import io.effectivelyonce.smtp.client.MailServer;
 import io.effectivelyonce.smtp.config.SmtpSinkConfig;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.config.provider.EnvVarConfigProvider;
 import org.junit.jupiter.api.AutoClose;
@@ -24,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LoginTest {
-    private static final Pattern JSON_OPTION = Pattern.compile("\"(.+)\": \"(.*)\"");
 
     @AutoClose
     private final ScriptedServer server = new ScriptedServer();
@@ -97,18 +94,16 @@ class LoginTest {
         assertThatThrownBy(this::logIn).hasMessageContaining("SMTP AUTH").hasMessageNotContaining("password");
     }
 
-    /** The guide's options get their secrets as on the sample worker. Only the servers' addresses are replaced. */
+    /** The samples' options get their secrets as on the sample worker. Only the servers' addresses are replaced. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Exchange Online  | grant_type=client_credentials&scope=https%3A%2F%2Foutlook.office365.com%2F.default&client_id=CLIENT_ID&client_secret=s
-            Google Workspace | client_id=CLIENT_ID&client_secret=s&grant_type=refresh_token&refresh_token=1//r
+            exchange-online  | grant_type=client_credentials&scope=https%3A%2F%2Foutlook.office365.com%2F.default&client_id=CLIENT_ID&client_secret=s
+            google-workspace | client_id=CLIENT_ID&client_secret=s&grant_type=refresh_token&refresh_token=1//r
             """)
-    void logsInAsGuideSays(String provider, String form) throws Exception {
+    void logsInAsSampleSays(String provider, String form) throws Exception {
         config.remove("smtp.password");
-        JSON_OPTION
-                .matcher(ManualPage.blocks("guides/smtp.md", provider, "json").get(0))
-                .results()
-                .forEach(option -> config.put(option.group(1), option.group(2)));
+        Properties login = sample("smtp-logins/" + provider + ".properties");
+        login.stringPropertyNames().forEach(option -> config.put(option, login.getProperty(option)));
         config.putAll(Map.of("smtp.host", "127.0.0.1", "oauth2.token.url", tokens.url()));
         resolveAsSampleWorker(Map.of("OAUTH2_CLIENT_SECRET", "s", "OAUTH2_REFRESH_TOKEN", "1//r"));
         tokens.acceptOnly(form);
@@ -118,12 +113,18 @@ class LoginTest {
         assertThat(server.count("AUTH XOAUTH2")).isOne();
     }
 
+    private static Properties sample(String name) throws Exception {
+        Properties sample = new Properties();
+        try (Reader reader =
+                Files.newBufferedReader(Path.of(System.getProperty("project.root"), "connect-configs", name))) {
+            sample.load(reader);
+        }
+        return sample;
+    }
+
     private void resolveAsSampleWorker(Map<String, String> variables) throws Exception {
-        Properties worker = new Properties();
-        Path file = Path.of(System.getProperty("project.root"), "connect-configs", "worker.properties");
-        try (Reader reader = Files.newBufferedReader(file);
-                EnvVarConfigProvider provider = new EnvVarConfigProvider(variables)) {
-            worker.load(reader);
+        Properties worker = sample("worker.properties");
+        try (EnvVarConfigProvider provider = new EnvVarConfigProvider(variables)) {
             provider.configure(Map.of("allowlist.pattern", worker.get("config.providers.env.param.allowlist.pattern")));
             config.putAll(new ConfigTransformer(Map.of("env", provider))
                     .transform(config)
