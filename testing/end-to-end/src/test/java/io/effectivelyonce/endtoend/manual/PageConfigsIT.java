@@ -104,7 +104,7 @@ class PageConfigsIT {
                 "page_copies",
                 table,
                 "insert into customers values (1, 'Anne')",
-                sql("guides/migrating.md#Debezium's sink").get(0));
+                sql("guides/migrating.md#From another JDBC sink").get(0).replace("accounts", "customers"));
         Map<String, String> source = Checkout.find().config(Connector.SOURCE_TABLES);
         source.putAll(Map.of(
                 "database.dbname", crm.name(),
@@ -115,7 +115,7 @@ class PageConfigsIT {
                 "topic.creation.default.partitions", "1"));
         register(new PageConfig("crm-source", source));
 
-        String sink = replace("guides/migrating.md#Debezium's sink", copies.jdbcUrl());
+        String sink = replace(PageConfig.ofMigration("debezium"), copies.jdbcUrl());
         awaitRows(copies, "select id || name from customers order by id", "1Ann", "2Bob");
         crm.run("update customers set name = 'Ann B.' where id = 1", "delete from customers where id = 2");
         awaitRows(copies, "select id || name from customers order by id", "1Ann B.");
@@ -134,7 +134,7 @@ class PageConfigsIT {
         send("catalogue", "desk", null);
 
         String sink = replace(
-                "guides/migrating.md#From another Elasticsearch sink",
+                PageConfig.ofMigration("elasticsearch"),
                 pipeline.stack().elasticsearch().url());
         awaitCents("catalogue", "lamp", 1490);
         readAgain(sink);
@@ -156,7 +156,7 @@ class PageConfigsIT {
                     {"doc": {"cents": %d}, "doc_as_upsert": true}""".formatted(update));
         }
         send(topic, "lamp", "{\"cents\": 1490}");
-        PageConfig sink = PageConfig.of("guides/migrating.md#From another Elasticsearch sink")
+        PageConfig sink = PageConfig.ofMigration("elasticsearch")
                 .get(1)
                 .at(pipeline.stack().elasticsearch().url(), pipeline);
         sink.options().put("topics", topic);
@@ -181,8 +181,7 @@ class PageConfigsIT {
     void confluentsHttpSinkBecomesOneThatRepeatsARequestUnderItsKey() throws Exception {
         pipeline.stack().kafka().createTopic("crm-orders", 1);
         try (KeyedRequests service = new KeyedRequests()) {
-            PageConfig config =
-                    PageConfig.of("guides/migrating.md#From another HTTP sink").get(1);
+            PageConfig config = PageConfig.ofMigration("http").get(1);
             config.options().replace("http.api.url", service.url() + "/orders");
             config.options().replace("topics", "crm-orders"); // another test uses the topic orders
             String first = "{\"orderId\": \"o-1\"}";
@@ -216,9 +215,8 @@ class PageConfigsIT {
         return PageConfig.blocks(page, "sql");
     }
 
-    /** Registers the configuration that replaces another sink's in a section's diff. */
-    private String replace(String section, String url) throws IOException {
-        List<PageConfig> printed = PageConfig.of(section);
+    /** Registers the configuration that replaces another sink's in a diff. */
+    private String replace(List<PageConfig> printed, String url) throws IOException {
         PageConfig after = printed.get(1).at(url, pipeline);
         String type = after.options().get("connector.class");
         Map<String, String> pasted = printed.get(0).at(url, pipeline).options();

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -65,7 +66,8 @@ class SwitchedSinksIT {
     void writesEachRowOnceThroughSwitchAndKill() throws Exception {
         CommandLineTools.require("curl", "jq");
         shop = pipeline.stack().postgres().database("switched");
-        List<PageConfig> printed = PageConfig.of(EDITS).stream()
+        List<PageConfig> printed = Stream.concat(
+                        PageConfig.of(EDITS).stream(), PageConfig.ofMigration("upserts").stream())
                 .map(config -> config.at(shop.jdbcUrl(), pipeline))
                 .toList();
         pipeline.stack().kafka().createTopic("payments", 1);

@@ -31,6 +31,11 @@ public record PageConfig(String name, Map<String, String> options) {
         return in(text(page));
     }
 
+    /** Returns the old and then the new configuration of a sample in {@code connect-configs/migration}. */
+    public static List<PageConfig> ofMigration(String sample) throws IOException {
+        return in("```diff\n" + Checkout.find().text("migration/" + sample + ".diff") + "```");
+    }
+
     /** Returns the configurations in the text of a page. */
     public static List<PageConfig> in(String markdown) {
         List<PageConfig> configs = new ArrayList<>();
