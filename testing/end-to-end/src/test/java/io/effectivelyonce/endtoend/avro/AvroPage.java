@@ -16,11 +16,11 @@ final class AvroPage {
     private AvroPage() {}
 
     static Map<String, String> onTheSource(Map<String, String> config, String registry) throws IOException {
-        return withLast(5, "Configure the source", config, registry);
+        return with("Publish a JSON outbox as Avro", config, registry);
     }
 
     static Map<String, String> onASink(Map<String, String> config, String registry) throws IOException {
-        return withLast(2, "Configure the sinks", config, registry);
+        return with("Apicurio Registry", config, registry);
     }
 
     /** Adds the first JSON block below the heading to a configuration. */
@@ -28,15 +28,6 @@ final class AvroPage {
         String block = PageConfig.blocks("recipes/schema-registries.md#" + heading, "json")
                 .get(0);
         config.putAll(new ObjectMapper().readValue(block, new TypeReference<Map<String, String>>() {}));
-        return at(registry, config);
-    }
-
-    /** Adds the last options of the connector below the heading, which the page says are those for Avro. */
-    private static Map<String, String> withLast(int count, String heading, Map<String, String> config, String registry)
-            throws IOException {
-        Map<String, String> options =
-                PageConfig.of("recipes/schema-registries.md#" + heading).get(0).options();
-        options.keySet().stream().skip(options.size() - count).forEach(key -> config.put(key, options.get(key)));
         return at(registry, config);
     }
 
