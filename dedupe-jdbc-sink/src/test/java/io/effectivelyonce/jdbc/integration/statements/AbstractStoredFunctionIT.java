@@ -14,6 +14,8 @@ import io.effectivelyonce.sink.json.JsonObjects;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -54,8 +56,12 @@ abstract class AbstractStoredFunctionIT {
 
     @BeforeEach
     void followPage() throws IOException {
+        String tables = section.equals(POSTGRES)
+                ? ManualPage.blocks(PAGE, section, "sql").get(0)
+                : Files.readString(
+                        Path.of(System.getProperty("project.root"), "connect-configs/mysql/reserve-credit.sql"));
         // Only MySQL's own client knows the command delimiter.
-        for (String sql : ManualPage.blocks(PAGE, section, "sql").get(0).split("(//\n)?delimiter .*\n", 0)) {
+        for (String sql : tables.split("(//\n)?delimiter .*\n", 0)) {
             database.run(sql.strip());
         }
         database.run("insert into customers values (1, 100, 0)");
