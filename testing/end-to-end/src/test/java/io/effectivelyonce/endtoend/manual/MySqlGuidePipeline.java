@@ -91,7 +91,8 @@ final class MySqlGuidePipeline implements AutoCloseable {
 
         String connector = source == Source.POLLING
                 ? blocks.get(1)
-                : PageConfig.blocks(DEBEZIUM, "sh").get(0);
+                : PageConfig.blocks("../examples/mysql-debezium/README.md", "sh")
+                        .get(0);
         String section = PageConfig.text(OUTBOX).replace(blocks.get(0), ":\n").replace(blocks.get(1), connector);
         shell.follow(renamed(section + PageConfig.text(GUIDE + "#Write to tables")));
 
@@ -172,7 +173,7 @@ final class MySqlGuidePipeline implements AutoCloseable {
 
     void assertDeletesOnlyOldRow() throws IOException {
         if (source == Source.DEBEZIUM) {
-            shell.paste(renamed(PageConfig.blocks(DEBEZIUM, "sh").get(1)));
+            shell.paste(renamed(PageConfig.blocks(DEBEZIUM, "sh").get(0)));
         }
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(database.rows(
