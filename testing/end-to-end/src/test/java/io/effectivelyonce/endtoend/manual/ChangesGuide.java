@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Pastes the example of the guide to changes while it takes orders, and compares all effects with the outbox. It then
@@ -239,8 +240,12 @@ final class ChangesGuide {
     }
 
     private void writeTablesWithDifferentKeys() throws IOException, SQLException {
-        String options = PageConfig.blocks("guides/jdbc-tables.md#Write tables with different keys", "json")
-                .get(0)
+        String options = Checkout.find()
+                .text("different-keys.properties")
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> '"' + line.replace("=", "\": \"") + '"')
+                .collect(Collectors.joining(", "))
                 .replace("customers", "bakery.orders")
                 .replace("products", "bakery.preorders");
         bakery.run("""
