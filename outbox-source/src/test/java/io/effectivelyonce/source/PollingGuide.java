@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 
 /** Reads the manual's recipes for polling an existing outbox, so that the tests run them unchanged. */
 final class PollingGuide {
+    private static final String EXAMPLE = "../examples/existing-outbox/README.md";
+
     private PollingGuide() {}
 
     /** Returns the statements that create the guide's existing outbox. */
@@ -18,12 +20,12 @@ final class PollingGuide {
 
     /** Returns the first code block in this language of a library's recipe. */
     static String recipe(String library, String language) throws IOException {
-        return ManualPage.blocks("guides/migrating.md", library, language).get(0);
+        return ManualPage.blocks(EXAMPLE, library, language).get(0);
     }
 
     /** Returns the first here-document with this beginning in the commands for an existing outbox. */
     private static String existingOutbox(String beginning) throws IOException {
-        String section = ManualPage.section("guides/outbox-polling.md", "Take over an existing outbox");
+        String section = ManualPage.section(EXAMPLE, "Prepare the takeover");
         int start = section.indexOf("\n" + beginning);
         return section.substring(start, section.indexOf("\nEND\n", start));
     }

@@ -48,11 +48,12 @@ class ExamplesOnPagesTest {
     }
 
     @Test
-    void theStatementsOfTheJoinedDocumentAreThoseOfItsSample() throws IOException {
-        List<String> statements = blocks(Sources.page("recipes/joined-document.md"), "sql");
+    void takesOptionsOfReceiptFromExample() throws IOException {
+        String commands = Files.readString(Sources.ROOT.resolve("examples/receipt/README.md"));
 
-        assertThat(statements).hasSize(2);
-        assertTakenFrom(statements, SAMPLES.resolve("joined"));
+        assertThat(commands.replace("\\$", "$"))
+                .containsIgnoringWhitespaces(
+                        blocks(Sources.page("recipes/receipt.md"), "json").get(0));
     }
 
     @Test

@@ -43,11 +43,16 @@ class GuidesIT {
     private static final String MYSQL = "guides/mysql.md";
     private static final String EXISTING_EVENTS = "guides/existing-events.md";
     private static final String RECEIPT = "recipes/receipt.md";
+    private static final String RECEIPT_COMMANDS = "../examples/receipt/README.md";
+    private static final String POLLING = "guides/outbox-polling.md";
+    private static final String ADDED_TABLE = "../examples/added-table/README.md";
+    private static final String TOPIC_TO_TOPIC = "../examples/topic-to-topic/README.md";
 
     /**
      * {@code SpringOrdersIT} runs the first page's script, and {@link PageConfigsIT} the second page's options. The
      * tests of the JDBC sink run the third page, and {@code SpringShopIT} the fourth. The tests of the HTTP sink render
-     * the example of the fifth page. The last two pages have no commands.
+     * the example of the fifth page. The last two pages have no commands, and {@code AvroIT} runs the last one's
+     * options.
      */
     private static final List<String> NOT_PASTED = List.of(
             "guides/spring.md",
@@ -55,7 +60,8 @@ class GuidesIT {
             "recipes/stored-function.md",
             "guides/from-listeners.md",
             "guides/templates.md",
-            "guides/other-producers.md");
+            "guides/other-producers.md",
+            "recipes/schema-registries.md");
 
     private static ManualStack stack;
 
@@ -75,9 +81,10 @@ class GuidesIT {
     static List<String> pages() throws IOException {
         Path docs = CHECKOUT.root().resolve("docs");
         try (Stream<Path> files = Files.walk(docs)) {
-            return files.map(file -> docs.relativize(file).toString())
+            Stream<String> pages = files.map(file -> docs.relativize(file).toString())
                     .filter(page -> page.matches("(guides|recipes)/.*\\.md") && !NOT_PASTED.contains(page))
-                    .sorted()
+                    .sorted();
+            return Stream.concat(pages, Stream.of(TOPIC_TO_TOPIC))
                     .filter(page -> page.matches(".*(" + System.getProperty("guides", "") + ").*"))
                     .toList();
         }
@@ -100,7 +107,7 @@ class GuidesIT {
                 Prerequisites.require(stack.mailpit().isPresent(), "Mailpit needs micromamba");
                 ChangesGuide.follow(shell, CHECKOUT, stack.pipeline().stack().postgres());
             } else if (page.equals(EXISTING_EVENTS)) {
-                followWithRefusedSink(shell);
+                followWithEarlierEvent(shell);
             } else if (page.equals(INDICES)) {
                 // This procedure is for an index of the reader's own, and RunbookCommandsIT runs it on such an index.
                 shell.follow(text.replace(PageConfig.text(INDICES + "#Move to a new index"), ""));
@@ -109,8 +116,11 @@ class GuidesIT {
                 shell.follow(text.replace(PageConfig.text(MYSQL + "#Use Debezium instead"), ""));
             } else if (page.equals(COPIES)) {
                 followCopies(shell, text);
+            } else if (page.equals(POLLING)) {
+                followPolling(shell, text);
             } else {
-                shell.follow(page.equals(RECEIPT) ? ReceiptFormats.forThisJdk(text) : text);
+                shell.follow(
+                        page.equals(RECEIPT) ? ReceiptFormats.forThisJdk(PageConfig.text(RECEIPT_COMMANDS)) : text);
             }
             if (page.equals("guides/jdbc-tables.md")) {
                 assertRepairsWithTransforms(shell);
@@ -141,25 +151,56 @@ class GuidesIT {
                 .toList();
     }
 
-    /** The second attempt copies the old sink, so it works only if the refused attempt hasn't deleted that sink. */
-    private static void followWithRefusedSink(PageShell shell) throws IOException {
-        String section = EXISTING_EVENTS + "#Choose where a new sink begins";
-        shell.follow(PageConfig.text(EXISTING_EVENTS).replace(PageConfig.text(section), ""));
-        shell.pasteFailing(
-                PageConfig.blocks(section, "sh").get(0).replace("del(.name)", "del(.name, .topics)"), "error_code");
-        shell.follow(PageConfig.text(section));
+    /** The topic has one event from before the sink's beginning, and gets a second one afterwards. */
+    private static void followWithEarlierEvent(PageShell shell) throws IOException {
+        shell.paste("""
+                psql -c 'create database taxi'
+                psql taxi -c 'create table fares (cents int)'
+                kafka-topics.sh --bootstrap-server $KAFKA --create --topic rides
+                cat >fares.json <<END
+                {"name": "fares", "config": {
+                  "connector.class": "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector", "topics": "rides",
+                  "consumer.override.isolation.level": "read_committed", "key.converter": "StringConverter",
+                  "value.converter": "ExactJsonConverter", "header.converter": "StringConverter",
+                  "connection.url": "jdbc:postgresql://$POSTGRES/taxi", "connection.user": "$PGUSER",
+                  "connection.password": "$PGPASSWORD", "dedupe.consumer": "fares", "event.id.from": "value.eventId",
+                  "statements": "fare", "statements.fare.sql": "insert into fares values (:cents)"}}
+                END""");
+        sendRide(shell, 1);
+        shell.follow(PageConfig.text(EXISTING_EVENTS));
+        sendRide(shell, 2);
+        shell.awaitOutput("psql taxi -Atc 'table fares'", "2");
+    }
+
+    private static void sendRide(PageShell shell, int cents) throws IOException {
+        shell.paste("""
+                echo '{"eventId": "0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8da%1$d", "cents": %1$d}' |
+                  kafka-console-producer.sh --bootstrap-server $KAFKA --topic rides""".formatted(cents));
+    }
+
+    /** The example of an existing outbox has one row that the relay has sent, and one that it hasn't. */
+    private static void followPolling(PageShell shell, String text) throws IOException {
+        String check = "### Check what would be published";
+        shell.follow(text.replace(check, PageConfig.text("../examples/existing-outbox/README.md") + check));
+        shell.paste("""
+                psql store -c "insert into outbox (aggregatetype, aggregateid, type, version, payload)
+                  values ('parcel', 'p-1', 'ParcelSent', 1, '{}')\"""");
+        String first = "kafka-console-consumer.sh --bootstrap-server $KAFKA --from-beginning --max-messages 1 --topic ";
+        shell.awaitOutput(first + "outbox.event.parcel", "{}");
+        shell.awaitOutput(first + "order-events", "{\"orderId\": \"o-2\"}");
     }
 
     /** {@code CopiesGuideIT} pastes the repair. The failover's snapshot would hide a lost request for the new table. */
     private static void followCopies(PageShell shell, String text) throws IOException {
         shell.follow(text.substring(0, text.indexOf("## Find and repair")));
+        shell.follow(PageConfig.text(ADDED_TABLE));
         shell.awaitOutput("psql business -Atc 'select city from stores'", "Oslo");
         shell.follow(PageConfig.text(COPIES + "#After a failover of the source"));
     }
 
     private static void assertRefusedSourceLeavesSink(PageShell shell) throws IOException {
         String before = shell.paste("config_of sink-tables");
-        String block = PageConfig.blocks(COPIES + "#Add a table", "sh").get(2);
+        String block = PageConfig.blocks(ADDED_TABLE, "sh").get(2);
 
         shell.pasteFailing(block.replace("cat source.json", "jq '.\"tasks.max\" = \"x\"' source.json"), "error_code");
 
@@ -181,7 +222,7 @@ class GuidesIT {
                 folder.resolve("lookup.sql"), PageConfig.blocks(RECEIPT, "sql").get(0));
         Files.writeString(
                 folder.resolve("options.json"),
-                "{" + PageConfig.blocks(RECEIPT, "json").get(0) + "}");
+                "{" + PageConfig.blocks(RECEIPT, "json").get(1) + "}");
         shell.paste("""
                 psql receipts <<'END'
                 create table customers as select 7 as id, 'kim@example.com' as email, 'Kim' as name, 'en' as locale;

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedPipeline.class)
 class PollingOutboxIT {
     private static final String GUIDE = "guides/outbox-polling.md#Take over an existing outbox";
+    private static final String EXAMPLE = "../examples/existing-outbox/README.md";
     private static final String TO_DEBEZIUM = "guides/outbox-debezium.md#Take over an existing outbox";
     private static final String TO_POLLING = "guides/migrating.md#Between polling and Debezium";
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -397,13 +398,13 @@ class PollingOutboxIT {
 
     private void createOutbox(String name) throws SQLException, IOException {
         shop = pipeline.stack().postgres().database(name);
-        shop.run(PageConfig.hereDocuments(GUIDE).get(0));
+        shop.run(PageConfig.hereDocuments(EXAMPLE).get(0));
         pipeline.stack().kafka().createTopic(name, 1);
     }
 
     private Map<String, String> polling() throws IOException {
         Map<String, String> config =
-                PageConfig.of(GUIDE).get(0).at(shop.jdbcUrl(), pipeline).options();
+                PageConfig.of(EXAMPLE).get(0).at(shop.jdbcUrl(), pipeline).options();
         config.replace(TRANSFORM + "route.topic.replacement", shop.name());
         return config;
     }

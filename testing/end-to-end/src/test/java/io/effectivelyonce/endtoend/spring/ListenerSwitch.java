@@ -34,7 +34,7 @@ final class ListenerSwitch {
     private static final String TABLES = "1. Prepare the tables of ids";
     private static final String STOP = "4. Stop the relay, and then the listeners";
     private static final String RELAY = "6. Replace the relay";
-    private static final String BACK = "Go back";
+    private static final String BACK = EXAMPLE + "Go back";
     private static final String CORRECT = "Correct a sink";
     private static final String DEBEZIUM_PAGE = "guides/outbox-debezium.md";
     private static final String TAKE_OVER = "#Take over an existing outbox";
@@ -115,7 +115,7 @@ final class ListenerSwitch {
 
     void correctNotification() throws IOException {
         correctFile("notification");
-        shell.paste(commands(BACK).get(0));
+        shell.paste(returnCommands().get(0));
         assertThat(shell.paste(commands(CORRECT).get(0))).contains("Resumed");
     }
 
@@ -132,7 +132,7 @@ final class ListenerSwitch {
 
     private static Map<String, String> polling() throws IOException {
         Map<String, String> options =
-                PageConfig.of("guides/outbox-polling.md" + TAKE_OVER).get(0).options();
+                PageConfig.of("../examples/existing-outbox/README.md").get(0).options();
         options.put("connection.url", "jdbc:postgresql://$POSTGRES/service");
         return options;
     }
@@ -167,7 +167,7 @@ final class ListenerSwitch {
 
     void restoreListeners(Source source) throws IOException {
         prepareReturn(source);
-        assertThat(shell.paste(commands(BACK).get(3)).lines())
+        assertThat(shell.paste(returnCommands().get(3)).lines())
                 .filteredOn(line -> line.contains("stays stopped"))
                 .hasSameSizeAs(LISTENERS);
         startListeners();
@@ -176,16 +176,16 @@ final class ListenerSwitch {
     /** Goes back after the sink {@code statistics} has filtered every record. */
     void restoreListenersAfterMistake(Source source) throws IOException {
         prepareReturn(source);
-        shell.pasteFailing(commands(BACK).get(3), "filters every record");
+        shell.pasteFailing(returnCommands().get(3), "filters every record");
         assertThat(stack.connect().rest().connectors()).contains("statistics", "invoice", "notification");
-        shell.paste(commands(CORRECT).get(1));
+        shell.paste(returnCommands().get(4));
         shell.paste("go_back invoice invoice; go_back notification notification");
         correctFile("statistics");
         startListeners();
     }
 
     private void removeSource(Source source) throws IOException {
-        List<String> commands = commands(BACK);
+        List<String> commands = returnCommands();
         shell.paste(commands.get(0));
         if (source == Source.POLLING) {
             shell.paste(commands.get(1));
@@ -201,7 +201,7 @@ final class ListenerSwitch {
 
     /** The transaction that marks the outbox's rows and takes the table out of the publication. */
     private static String markingBlock() throws IOException {
-        String sql = PageConfig.blocks(PAGE + BACK, "sql").get(0);
+        String sql = PageConfig.blocks(BACK, "sql").get(0);
         return "psql service -v ON_ERROR_STOP=1 <<'END'\n" + sql.strip() + "\nEND\n";
     }
 
@@ -245,6 +245,10 @@ final class ListenerSwitch {
 
     private static List<String> commands(String heading) throws IOException {
         return PageConfig.blocks(PAGE + heading, "sh");
+    }
+
+    private static List<String> returnCommands() throws IOException {
+        return PageConfig.blocks(BACK, "sh");
     }
 
     private static void addFirstProperties(String section, Map<String, String> options) throws IOException {

@@ -50,7 +50,7 @@ class SpringShopIT {
     private static final Checkout CHECKOUT = Checkout.find();
     private static final Path FOLDER = CHECKOUT.target().resolve("tests/spring-shop");
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String RECIPE = "recipes/topic-to-topic.md";
+    private static final String RECIPE = "../examples/topic-to-topic/README.md";
 
     /** Each query lists the orders that have had one effect. The last one belongs to the listener that stays. */
     private static final List<String> EFFECTS = List.of(
