@@ -65,7 +65,6 @@ nav:
           - recipes/receipt.md
           - recipes/joined-document.md
           - recipes/stored-function.md
-          - recipes/topic-to-topic.md
           - recipes/schema-registries.md
   - Operate:
       - operating/go-live.md
@@ -95,7 +94,6 @@ nav:
           - reference/outbox-rules.md
           - reference/jdbc-rules.md
           - reference/mysql-rules.md
-          - reference/elasticsearch-rules.md
           - reference/copied-values.md
           - reference/http-rules.md
           - reference/retries.md
@@ -107,7 +105,6 @@ nav:
           - reference/size-limits.md
           - reference/metrics.md
           - reference/sqlstates.md
-      - reference/eventrouter-differences.md
   - Contribute:
       - contributing/README.md
       - contributing/design.md

@@ -18,7 +18,7 @@ class ElasticsearchReferencePageTest {
             # Options of es-versioned-sink
 
             Set `connector.class` to `CLASS`.
-            [The guide](../guides/elasticsearch.md) has a complete configuration, and [the rules](elasticsearch-rules.md) cover rare cases.
+            [The guide](../guides/elasticsearch.md) has a complete configuration.
             You can also [migrate a configuration of Confluent's or Aiven's sink](../guides/migrating.md#from-another-elasticsearch-sink).
 
             """.replace("CLASS", VersionedElasticsearchSinkConnector.class.getName());

@@ -16,7 +16,7 @@ class OutboxReferencePageTest {
             Set `transforms.NAME.type` to `%s`, and give each option the prefix `transforms.NAME.`.
             The guides to an outbox [with Debezium](../guides/outbox-debezium.md) and [by polling](../guides/outbox-polling.md) have complete configurations, and [the rules](outbox-rules.md) cover rare cases.
 
-            Most options are those of Debezium's EventRouter, with [a few differences](eventrouter-differences.md).
+            Most options are those of Debezium's EventRouter, with [a few differences](../guides/migrating.md#from-debeziums-eventrouter).
             """.formatted(OutboxEventRouter.class.getName());
 
     @Test
