@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that each block that a user pastes stops at its first error, and works in zsh. */
 @Tag("system")
 class BlocksOnPagesTest {
+    private static final Path EXAMPLES = Sources.ROOT.resolve("examples");
     private static final Path DOCS = Sources.ROOT.resolve("docs");
 
     /** The SQL of this page goes into the files of a migration tool, which has its own transactions. */
@@ -144,11 +145,11 @@ class BlocksOnPagesTest {
         return pages;
     }
 
+    /** The users' pages, and the examples that have their longer procedures. */
     static List<Path> pages() throws IOException {
-        try (Stream<Path> files = Files.walk(DOCS)) {
-            return files.filter(
-                            file -> file.toString().endsWith(".md") && !file.startsWith(DOCS.resolve("contributing")))
-                    .toList();
-        }
+        return allPages().stream()
+                .filter(page -> page.startsWith(DOCS) || page.startsWith(EXAMPLES))
+                .filter(page -> !page.startsWith(DOCS.resolve("contributing")))
+                .toList();
     }
 }

@@ -22,6 +22,7 @@ class ExamplesOnPagesTest {
     private static final Pattern EVENT_ID = Pattern.compile("event\\.id\\.from\"?\\s*[:=]\\s*(\\S+)");
     private static final Pattern HTTP_OR_SMTP_SINK = Pattern.compile("class\"?: \\S*(IdempotentHttp|Smtp)Sink");
     private static final Path EXAMPLE = Sources.ROOT.resolve("examples/spring-orders");
+    private static final Path RECEIPT = Sources.ROOT.resolve("examples/receipt/README.md");
     private static final Path SAMPLES = Sources.ROOT.resolve("connect-configs");
 
     @Test
@@ -49,7 +50,7 @@ class ExamplesOnPagesTest {
 
     @Test
     void takesOptionsOfReceiptFromExample() throws IOException {
-        String commands = Files.readString(Sources.ROOT.resolve("examples/receipt/README.md"));
+        String commands = Files.readString(RECEIPT);
 
         assertThat(commands.replace("\\$", "$"))
                 .containsIgnoringWhitespaces(
@@ -93,9 +94,10 @@ class ExamplesOnPagesTest {
     @Test
     void limitsRetriesByTime() throws IOException {
         List<Path> files = new ArrayList<>(pages());
+        files.add(RECEIPT);
         for (Path folder : List.of(SAMPLES, EXAMPLE.resolve("connectors"))) {
             try (Stream<Path> samples = Files.walk(folder)) {
-                samples.filter(file -> file.toString().matches(".*\\.(json|yaml)"))
+                samples.filter(file -> file.toString().matches(".*\\.(json|yaml|diff)"))
                         .forEach(files::add);
             }
         }

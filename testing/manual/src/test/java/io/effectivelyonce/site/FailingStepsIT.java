@@ -45,13 +45,16 @@ class FailingStepsIT {
             export -f command_not_found_handle
             """;
 
+    /** The folders of the pages and examples whose procedures change a running pipeline. */
+    private static final List<String> FOLDERS =
+            List.of("guides", "runbook", "added-table", "bakery", "existing-outbox", "listeners", "mysql-debezium");
+
     @TempDir
     private Path folder;
 
     static Stream<Path> pages() throws IOException {
         return BlocksOnPagesTest.pages().stream()
-                .filter(page ->
-                        page.getParent().endsWith("guides") || page.getParent().endsWith("runbook"));
+                .filter(page -> FOLDERS.contains(page.getParent().getFileName().toString()));
     }
 
     @ParameterizedTest
