@@ -142,8 +142,8 @@ final class BenchmarkEnvironment implements AutoCloseable {
         execute(target.flushing());
     }
 
-    long growth(String table) throws SQLException {
-        return number(target.growthQuery(table));
+    long growth() throws SQLException {
+        return number(target.growthQuery());
     }
 
     long number(String query) throws SQLException {

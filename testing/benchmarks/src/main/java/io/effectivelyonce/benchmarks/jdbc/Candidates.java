@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * All candidates. Those of one comparison are next to each other, because the speed of the machine changes over time.
@@ -38,6 +39,8 @@ final class Candidates {
     private static final String VALUES = "(:id, :customer, :status, :total, :placed_at, :lines)";
     private static final String INSERT = "insert into orders " + COLUMNS + " values " + VALUES;
     private static final String UPDATE = "update stock set reserved = reserved + :item.quantity where sku = :item.sku";
+    private static final String BALANCE = "insert into balances values (:customer, :total)"
+            + " on conflict (customer) do update set owed = balances.owed + excluded.owed";
     private static final Map<String, String> UNNEST = Map.of("dialect.postgres.unnest.insert.enabled", "true");
     private static final Map<String, String> LARGE_POLLS = Map.of(
             "consumer.override.max.poll.records", "5000",
@@ -56,6 +59,8 @@ final class Candidates {
 
     List<Candidate> all() throws IOException {
         List<Candidate> all = new ArrayList<>(alone());
+        all.addAll(ledgers());
+        all.addAll(otherShapes());
         all.addAll(reservingCredit());
         for (int tasks : List.of(1, 4)) {
             String ending = tasks == 1 ? "" : "-" + tasks + "-tasks";
@@ -74,6 +79,62 @@ final class Candidates {
             }
         }
         return all;
+    }
+
+    /** Each event changes its customer's balance and adds an entry. With a query, the entry has the running balance. */
+    private List<Candidate> ledgers() {
+        String cte = "with balance as (" + BALANCE + " returning customer, owed)"
+                + " insert into entries select customer, :id::uuid, :total::numeric, owed from balance";
+        String select = "insert into entries select customer, :id::uuid, :total::numeric, owed from balances"
+                + " where customer = :customer";
+        return List.of(
+                fewer(3, ledger("ours-insert-select", select)),
+                fewer(3, ours("ours-cte", Form.BY_CUSTOMER, 1, cte)),
+                ledgerWithQueue("ours-ledger", false),
+                ledgerWithQueue("ours-ledger-key-order", true));
+    }
+
+    private SinkConnector ledger(String name, String entry) {
+        SinkConnector sink = ours(name, Form.BY_CUSTOMER, 1, BALANCE);
+        sink.config().put("statements", "order,entry");
+        sink.config().put("statements.entry.sql", entry);
+        sink.config().put("statements.entry.rows", "one");
+        return sink;
+    }
+
+    private SinkConnector ledgerWithQueue(String name, boolean preservesKeyOrder) {
+        SinkConnector sink = ledger(name, "insert into entries values (:customer, :id, :total)");
+        sink.config().putAll(BadRecords.QUEUE);
+        sink.config().put("preserve.key.order", Boolean.toString(preservesKeyOrder));
+        return sink;
+    }
+
+    /** Upserts with deletes among them, into a table of many columns, and into many tables. */
+    private List<Candidate> otherShapes() {
+        List<Candidate> all = new ArrayList<>();
+        for (SinkConnector sink : upsertsOf("deletes", new Deletes.Events(), "orders_keyed")) {
+            if (sink.config().get("connector.class").equals(PEER)) {
+                // Without the buffer, the peer writes what it has collected before each delete.
+                sink.config().putAll(Map.of("primary.key.mode", "record_key", "use.reduction.buffer", "true"));
+            }
+            sink.config().put("key.converter", "org.apache.kafka.connect.json.JsonConverter");
+            sink.config().put("delete.enabled", "true");
+            all.add(new Deletes(sink));
+        }
+        for (SinkConnector sink : upsertsOf("80-columns", new WideRows(), WideRows.TABLE)) {
+            all.add(new WithTables(fewer(4, sink), WideRows::createTable));
+        }
+        for (SinkConnector sink : upsertsOf("30-tables", new ManyTables(), "${topic}")) {
+            all.add(new WithTables(counting(ManyTables.VIEW, sink), ManyTables::createTables));
+        }
+        return all;
+    }
+
+    /** Our sink in table mode and the peer, with the same events and the same table. */
+    private List<SinkConnector> upsertsOf(String work, EventFormat form, String table) {
+        return Stream.of(tableUpsert("ours-" + work), peerUpsert("debezium-" + work))
+                .map(sink -> into(table, new SinkConnector(sink.name(), table, topic(form, 1), 0, sink.config())))
+                .toList();
     }
 
     /** The stored function of the manual's recipe, and a listener that does the same, with the database 1 ms away. */

@@ -100,7 +100,7 @@ final class MySqlTarget implements TargetDatabase {
     }
 
     @Override
-    public String growthQuery(String table) {
+    public String growthQuery() {
         return "select variable_value from performance_schema.global_status where variable_name = 'Innodb_rows_inserted'";
     }
 

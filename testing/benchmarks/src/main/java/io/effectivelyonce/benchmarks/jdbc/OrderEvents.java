@@ -47,6 +47,13 @@ final class OrderEvents {
                 return "{\"schema\":" + OrderEvents.SCHEMA + ",\"payload\":" + order.payload() + "}";
             }
         },
+        /** With a schema, and with the customer as the key, as a ledger needs it. */
+        BY_CUSTOMER {
+            @Override
+            String text(Order order) {
+                return SCHEMA.text(order);
+            }
+        },
         SCHEMALESS {
             @Override
             String text(Order order) {
@@ -103,7 +110,7 @@ final class OrderEvents {
 
         @Override
         public boolean withSchema() {
-            return this == SCHEMA || this == TIME_ORDERED;
+            return this == SCHEMA || this == BY_CUSTOMER || this == TIME_ORDERED;
         }
 
         @Override
@@ -116,8 +123,11 @@ final class OrderEvents {
             Random random = new Random(SEED);
             return number -> {
                 Order order = order(this, random, number);
-                ProducerRecord<String, String> record = new ProducerRecord<>(
-                        topic, number % partitions, order.id().toString(), text(order));
+                String key = this == BY_CUSTOMER
+                        ? Long.toString(order.customer())
+                        : order.id().toString();
+                ProducerRecord<String, String> record =
+                        new ProducerRecord<>(topic, number % partitions, key, text(order));
                 record.headers().add("id", utf8(order.id().toString()));
                 record.headers().add("version", utf8("1"));
                 if (this == BUSINESS) {

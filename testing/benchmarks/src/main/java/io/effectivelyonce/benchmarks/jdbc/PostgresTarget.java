@@ -37,6 +37,13 @@ final class PostgresTarget implements TargetDatabase {
                 sold     bigint not null default 0
             );
             create table other_articles (like articles including all);
+            create table balances (customer bigint primary key, owed numeric(14, 2) not null);
+            create table entries (
+                customer bigint not null,
+                order_id uuid not null,
+                amount   numeric(14, 2) not null,
+                owed     numeric(14, 2)
+            );
             create table processed_events (
                 consumer     text        not null,
                 event_id     uuid        not null,
@@ -124,7 +131,7 @@ final class PostgresTarget implements TargetDatabase {
     @Override
     public List<String> clearing() {
         return List.of(
-                "truncate orders, orders_versioned, stock, processed_events",
+                "truncate orders, orders_versioned, stock, balances, entries, processed_events",
                 "truncate stock_with_trigger, stock_with_notify, stock_with_audit, stock_audit",
                 "truncate orders_stamped, orders_keyed, orders_with_domain, orders_with_function",
                 "truncate orders_audited, orders_audit, orders_with_history, orders_history",
@@ -150,8 +157,8 @@ final class PostgresTarget implements TargetDatabase {
     }
 
     @Override
-    public String growthQuery(String table) {
-        return "select pg_relation_size('" + table + "')";
+    public String growthQuery() {
+        return "select pg_snapshot_xmax(pg_current_snapshot())::text::bigint";
     }
 
     @Override

@@ -34,6 +34,9 @@ final class Ratios {
                 "audited-upsert",
                 "stamped-upsert",
                 "keyed-upsert",
+                "deletes",
+                "80-columns",
+                "30-tables",
                 "copy-with-domain")) {
             report.ratio(work.replace('-', '_') + "_vs_peer", "ours-" + work, "debezium-" + work);
         }
@@ -65,6 +68,10 @@ final class Ratios {
         report.ratio("stock_with_audit_vs_trigger", "ours-stock-with-audit", "ours-stock-with-trigger");
         report.ratio("order_and_stock_1ms_vs_near", "ours-order-and-stock-1ms", "ours-order-and-stock");
         report.ratio("order_and_upsert_1ms_vs_near", "ours-order-and-upsert-1ms", "ours-order-and-upsert");
+        report.ratio("insert_select_vs_insert", "ours-insert-select", "ours-insert");
+        report.ratio("cte_vs_insert", "ours-cte", "ours-insert");
+        report.ratio("key_order_vs_ledger", "ours-ledger-key-order", "ours-ledger");
+        report.ratio("bad_records_vs_insert", "ours-bad-records", "ours-insert");
         report.ratio("business_vs_insert", "ours-business", "ours-insert");
         report.ratio("table_insert_vs_insert", "ours-table-insert", "ours-insert");
         for (String rows : List.of("", "-existing")) {

@@ -45,11 +45,16 @@ record SinkConnector(String name, String table, Topic topic, int roundTripMillis
 
     /** Runs the connector until its table has this number of rows, and returns the rows per second. */
     double deliver(BenchmarkEnvironment environment, String connector, long rows) throws Exception {
+        return deliver(environment, connector, rows, "true");
+    }
+
+    /** Does the same, but waits for this number of rows that meet the condition. */
+    double deliver(BenchmarkEnvironment environment, String connector, long rows, String condition) throws Exception {
         ConnectRest rest = environment.workers().of(config).rest();
         rest.put(connector, whole(environment, connector));
         try {
             rest.awaitRunning(connector, START);
-            awaitRows(environment, connector, rows);
+            awaitRows(environment, connector, rows, condition);
             return environment.ratePerSecond(table);
         } finally {
             rest.delete(connector);
@@ -58,7 +63,7 @@ record SinkConnector(String name, String table, Topic topic, int roundTripMillis
 
     Map<String, String> whole(BenchmarkEnvironment environment, String connector) throws IOException {
         Map<String, String> whole = new LinkedHashMap<>(config);
-        whole.put("topics", topic.name());
+        whole.put("topics", String.join(",", topic.form().topics(topic.name())));
         whole.putIfAbsent("dedupe.consumer", connector);
         String user = config.containsKey("primary.key.mode") ? "connection.username" : "connection.user";
         whole.putIfAbsent(user, environment.server().user());
@@ -68,16 +73,17 @@ record SinkConnector(String name, String table, Topic topic, int roundTripMillis
     }
 
     /**
-     * Waits until all rows are written. The rows are only counted when the table has stopped growing, because counting
-     * would slow down the sink.
+     * Waits until all rows are written. The rows are only counted when the writes have stopped, because counting would
+     * slow down the sink.
      */
-    private void awaitRows(BenchmarkEnvironment environment, String connector, long rows) throws Exception {
+    private void awaitRows(BenchmarkEnvironment environment, String connector, long rows, String condition)
+            throws Exception {
         long end = System.nanoTime() + LIMIT.toNanos();
         long before = -1;
         while (true) {
-            long size = environment.growth(table);
+            long size = environment.growth();
             if (size == before) {
-                if (environment.number("select count(*) from " + table) >= rows) {
+                if (environment.number("select count(*) from " + table + " where " + condition) >= rows) {
                     return;
                 }
                 // This ends the run at once if a task has failed.

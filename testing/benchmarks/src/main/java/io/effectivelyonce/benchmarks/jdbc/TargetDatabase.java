@@ -34,8 +34,8 @@ interface TargetDatabase {
     /** The statement after which no earlier writes remain to be done. */
     String flushing();
 
-    /** A cheap query for a number that changes while the table is written. */
-    String growthQuery(String table);
+    /** A cheap query for a number that changes while a table is written. */
+    String growthQuery();
 
     /** The query for the rows per second with which the table was written. */
     String rateQuery(String table);

@@ -25,7 +25,7 @@ record Topic(EventFormat form, int partitions, int events) {
     }
 
     void fill(BenchmarkEnvironment environment) {
-        environment.stack().kafka().createTopic(name(), partitions);
+        form.topics(name()).forEach(topic -> environment.stack().kafka().createTopic(topic, partitions));
         IntFunction<ProducerRecord<String, String>> records = form.records(name(), partitions);
         Map<String, Object> config = Map.of(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
