@@ -2,7 +2,7 @@
 # The functions that the manual's procedures use. Load them with: source effectively-once-functions.sh
 #
 # They need curl and jq, and act on the worker at $CONNECT. begin_at also needs GNU date, Kafka's scripts and a broker
-# at $KAFKA. The file sets no shell options and never exits, because it is loaded into an operator's own shell.
+# at $KAFKA. The file is loaded into an operator's own shell, so only subshells set options or exit.
 
 # connect METHOD PATH [JSON]: repeats the request for a minute while the workers are busy
 connect() {
@@ -75,6 +75,15 @@ create_stopped() {
   connect POST /connectors "$connector" && stop_connector "$1" && connect DELETE "$(connector_path "$1")/offsets"
 }
 
+# set_offsets SINK TOPIC:PARTITION:OFFSET...: lets a stopped sink begin at the lowest given offset of each partition
+set_offsets() {
+  local offsets
+  offsets=$(printf '%s\n' "${@:2}" | jq -Rn '
+    [inputs | select(. != "") | split(":") | .[1:] |= map(tonumber)] | group_by(.[:2]) | {offsets: map(min |
+      {partition: {kafka_topic: .[0], kafka_partition: .[1]}, offset: {kafka_offset: (.[2] // error("no offset"))}})}') &&
+    connect PATCH "$(connector_path "$1")/offsets" "$offsets"
+}
+
 # begin_at SINK TIME: lets a stopped sink begin with the first record since TIME, or at the "end"
 begin_at() {
   local topics output millis= failed= offset='^[^: ]+:[0-9]+:[0-9]+$'
@@ -90,9 +99,7 @@ begin_at() {
     echo "No offset of $1 was changed, because Kafka didn't give those of every partition" >&2
     return 1
   fi
-  connect PATCH "$(connector_path "$1")/offsets" "$(grep -E "$offset" <<<"$output" | jq -Rn '
-    [inputs | split(":") | .[1:] |= map(tonumber)] | group_by(.[:2]) | {offsets: map(min |
-      {partition: {kafka_topic: .[0], kafka_partition: .[1]}, offset: {kafka_offset: .[2]}})}')"
+  set_offsets "$1" "$(grep -E "$offset" <<<"$output")"
 }
 
 # partitions_behind SINK...: lists the partitions in which the connector "mirror" is behind a sink at $OLD_CONNECT
@@ -132,3 +139,155 @@ set_generation() {
     else . end') &&
     connect PUT "$(connector_path "$1")/config" "$config"
 }
+
+# Each function below is a whole step of the runbook, and ends at its first error. None relies on set -e for that,
+# because bash ignores that option in a function that is called before && or ||.
+
+# resume_connectors NAME...
+resume_connectors() (
+  : "${1:?name a connector}"
+  for name in "$@"; do connect PUT "$(connector_path "$name")/resume" || exit; done
+)
+
+# reset_offsets NAME...: stops the connectors, and deletes their offsets
+reset_offsets() (
+  : "${1:?name a connector}"
+  for name in "$@"; do
+    stop_connector "$name" && connect DELETE "$(connector_path "$name")/offsets" || exit
+  done
+)
+
+# begin_anew TIME GENERATION SINK...: stops the sinks, and lets them begin at TIME under new names
+begin_anew() (
+  set -o pipefail
+  : "${3:?give a time, a generation and a sink}"
+  for name in "${@:3}"; do
+    stop_connector "$name" && begin_at "$name" "$1" && set_generation "$name" "$2" || exit
+  done
+)
+
+# sort_snapshot SOURCE TABLE COLUMN: stops Debezium, and sorts its snapshots of the table, unless that has a query
+sort_snapshot() (
+  set -uo pipefail
+  config=$(config_of "$1" | jq --arg table "$2" --arg column "$3" --arg list snapshot.select.statement.overrides '
+    .[$list] |= ((. // "") / "," + [$table] | unique | join(",")) |
+    .[$list + "." + $table] //= "select * from \($table) order by \($column)"') || exit
+  stop_connector "$1" && connect PUT "$(connector_path "$1")/config" "$config"
+)
+
+# start_snapshot SOURCE [SLOT psql ARGUMENT...]: lets Debezium take a snapshot, and drops the slot if it is unusable
+start_snapshot() (
+  set -u
+  stop_connector "$1" || exit
+  if [ $# -gt 1 ]; then
+    "$3" "${@:4}" -c "select pg_drop_replication_slot(slot_name) from pg_replication_slots
+      where slot_name = '$2' and (wal_status = 'lost' or confirmed_flush_lsn > pg_current_wal_lsn())" || exit
+  fi
+  connect DELETE "$(connector_path "$1")/offsets" && resume_connectors "$1"
+)
+
+# drain_slot SOURCE SLOT psql ARGUMENT...: waits for the end of the log, stops Debezium, and drops its offsets and slot
+drain_slot() (
+  set -uo pipefail
+  end=$("$3" "${@:4}" -XAtc 'select pg_current_wal_lsn()') || exit
+  published=f
+  while [ "$published" = f ]; do
+    sleep 1
+    published=$("$3" "${@:4}" -XAtc "select confirmed_flush_lsn >= '$end' from pg_replication_slots
+      where slot_name = '$2'") || exit
+  done
+  [ "$published" = t ] || { echo 'The slot was not found.' >&2; exit 1; }
+  # Without offsets, the connector would publish its tables again when it is resumed.
+  config=$(config_of "$1" | jq '."former.snapshot.mode" //= (."snapshot.mode" // "initial") |
+    ."snapshot.mode" = "no_data"') || exit
+  stop_connector "$1" &&
+    connect PUT "$(connector_path "$1")/config" "$config" &&
+    connect DELETE "$(connector_path "$1")/offsets" &&
+    "$3" "${@:4}" -c "select pg_drop_replication_slot('$2')"
+)
+
+# resume_on_new_slot SOURCE: resumes Debezium after drain_slot, and restores its snapshot mode once it streams
+resume_on_new_slot() (
+  set -uo pipefail
+  resume_connectors "$1" || exit
+  streams=false
+  while [ "$streams" = false ]; do
+    sleep 1
+    await_status "$1" '.tasks[0].state == "RUNNING"' || exit
+    streams=$(connect GET "$(connector_path "$1")/offsets" | jq 'any(.offsets[].offset; has("lsn_commit"))') || exit
+  done
+  config=$(config_of "$1" | jq '."snapshot.mode" = (."former.snapshot.mode" // ."snapshot.mode") |
+    del(."former.snapshot.mode")') || exit
+  connect PUT "$(connector_path "$1")/config" "$config"
+)
+
+# The remaining functions move the connectors $SOURCES and $SINKS from $OLD_CONNECT to $CONNECT, and the topics that
+# match $TOPICS from $OLD_KAFKA to $KAFKA. They keep their files in the current folder.
+
+# start_mirror [FILE]: starts MirrorMaker as the connector "mirror", with the further options of a JSON file
+start_mirror() (
+  set -u
+  # The defaults of the policy, the isolation level and the converters would rename the topics, copy aborted records
+  # and change event ids, so the file can't replace these options.
+  config=$(jq -n --arg old "$OLD_KAFKA" --arg new "$KAFKA" --arg topics "$TOPICS" --slurpfile further "${1-/dev/null}" '
+    $further[0] + {
+      "connector.class": "org.apache.kafka.connect.mirror.MirrorSourceConnector",
+      "source.cluster.alias": "old",
+      "source.cluster.bootstrap.servers": $old,
+      "target.cluster.alias": "new",
+      "target.cluster.bootstrap.servers": $new,
+      "topics": $topics,
+      "replication.policy.class": "org.apache.kafka.connect.mirror.IdentityReplicationPolicy",
+      "source.consumer.isolation.level": "read_committed",
+      "key.converter": "org.apache.kafka.connect.converters.ByteArrayConverter",
+      "value.converter": "org.apache.kafka.connect.converters.ByteArrayConverter",
+      "header.converter": "org.apache.kafka.connect.converters.ByteArrayConverter",
+      "replication.factor": "-1",
+      "offset-syncs.topic.replication.factor": "-1"
+    }') || exit
+  connect PUT /connectors/mirror/config "$config" && resume_connectors mirror
+)
+
+# save_configs: saves each connector's configuration as NAME.config, and the variables as move.env
+save_configs() (
+  set -uo pipefail
+  for name in $SOURCES $SINKS; do
+    config=$(CONNECT=$OLD_CONNECT config_of "$name") && printf '%s\n' "$config" >"$name.config" || exit
+  done
+  variables=$(declare -p OLD_CONNECT OLD_KAFKA CONNECT KAFKA SOURCES SINKS TOPICS "${!EFFECTIVELY_ONCE_@}") || exit
+  printf '%s\n' "$variables" >move.env
+)
+
+# stop_old_sources: stops the sources on the old cluster, and saves their offsets as NAME.offsets
+stop_old_sources() (
+  set -u
+  CONNECT=$OLD_CONNECT
+  for name in $SOURCES; do
+    stop_connector "$name" && connect GET "$(connector_path "$name")/offsets" >"$name.offsets" || exit
+  done
+)
+
+# create_connectors: stops the mirror, and creates the saved connectors, stopped and without offsets
+create_connectors() (
+  set -u
+  stop_connector mirror || exit
+  for name in $SOURCES $SINKS; do create_stopped "$name" || exit; done
+)
+
+# move_connectors: stops the old sinks, creates the saved connectors, and gives the sources their saved offsets
+move_connectors() (
+  set -u
+  for name in $SINKS; do CONNECT=$OLD_CONNECT stop_connector "$name" || exit; done
+  create_connectors || exit
+  for name in $SOURCES; do
+    offsets=$(jq 'select(.offsets != [])' "$name.offsets") || exit
+    if [ -n "$offsets" ]; then connect PATCH "$(connector_path "$name")/offsets" "$offsets" || exit; fi
+  done
+)
+
+# recover_schema_history SOURCE: lets the saved Debezium for MySQL rebuild its schema history in a new topic
+recover_schema_history() (
+  set -u
+  config=$(jq '."snapshot.mode" = "recovery" | ."schema.history.internal.kafka.topic" += "-moved"' "$1.config") || exit
+  connect PUT "$(connector_path "$1")/config" "$config"
+)

@@ -7,6 +7,7 @@ import io.effectivelyonce.localstack.Prerequisites;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +35,22 @@ class ShellFunctionsIT {
 
     /** Prints the configuration that the function would give the worker. */
     private static final String RENAME = "connect() { echo \"${3-$CONFIG}\"; }; set_generation sink v2";
+
+    /** Reports each request to a server on descriptor 3, and lets the one with the number FAILING fail. */
+    private static final String REQUESTS = """
+            set +eu +o pipefail
+            OLD_CONNECT=old OLD_KAFKA=old CONNECT=new SOURCES='a b' SINKS='c d' TOPICS=orders
+            answer='{"offsets": [{"offset": {"lsn_commit": 1}}]}'
+            echo "$answer" | tee a.config a.offsets >b.offsets
+            : >requests
+            request() { echo request | tee -a requests >&3; [ $(wc -l <requests) != "$FAILING" ]; }
+            for name in connect config_of stop_connector await_status begin_at set_generation create_stopped; do
+              eval "$name"'() { request && echo "$answer"; }'
+            done
+            psql() { request && echo t; }
+            connector_path() { :; }
+            sleep() { :; }
+            """;
 
     @BeforeAll
     static void requireJq() throws Exception {
@@ -117,6 +134,54 @@ class ShellFunctionsIT {
                         "worker/connectors/Orders%20EU%232/restart?includeTasks=true",
                         "worker/connectors/orders%3F2/offsets",
                         "exit 0");
+    }
+
+    @Test
+    void setsGivenOffsets() throws Exception {
+        assertThat(run("set_offsets sink orders:0:7 orders:1:9", "{}")).isEqualTo("[7,9]\nexit 0");
+        // Connect would take a null for the deletion of the offset.
+        assertThat(run("set_offsets sink orders:7", "{}")).contains("no offset").doesNotEndWith("exit 0");
+    }
+
+    @Test
+    void addsOptionsToMirror() throws Exception {
+        String mirror = """
+                connect() { echo "${3-}"; }
+                OLD_KAFKA=old TOPICS=orders
+                start_mirror <(echo "$CONFIG")""";
+
+        assertThat(run(mirror, "{'source.cluster.security.protocol': 'SSL', 'key.converter': 'StringConverter'}"))
+                .contains("\"source.cluster.security.protocol\": \"SSL\"", "ByteArrayConverter")
+                .doesNotContain("StringConverter")
+                .endsWith("exit 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "resume_connectors a b",
+                "reset_offsets a b",
+                "begin_anew end v2 a b",
+                "sort_snapshot a public.outbox version",
+                "start_snapshot a slot psql shop",
+                "drain_slot a slot psql shop",
+                "resume_on_new_slot a",
+                "start_mirror",
+                "save_configs",
+                "stop_old_sources",
+                "create_connectors",
+                "move_connectors",
+                "recover_schema_history a"
+            })
+    void endsAtFailedRequest(String step, @TempDir Path folder) throws Exception {
+        String command = "cd '" + folder + "'\n" + REQUESTS + step + " 3>&1 >/dev/null || echo failed";
+        String complete = run("FAILING=0\n" + command, "{}");
+        assertThat(complete).matches("(request\n)+exit 0");
+
+        for (int failing = 1; failing < complete.lines().count(); failing++) {
+            assertThat(run("FAILING=" + failing + "\n" + command, "{}"))
+                    .isEqualTo("request\n".repeat(failing) + "failed\nexit 0");
+        }
     }
 
     private static String run(String command, String config) throws Exception {
