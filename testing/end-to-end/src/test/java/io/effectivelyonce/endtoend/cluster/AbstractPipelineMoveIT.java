@@ -188,7 +188,7 @@ abstract class AbstractPipelineMoveIT {
         pipeline.shop().run("truncate outbox");
         pipeline.business().run("truncate email_outbox");
         for (String sink : TOPICS.keySet()) {
-            move.paste("connect DELETE /connectors/" + sink + "/offsets && begin_at " + sink + " end");
+            move.paste("reset_offsets " + sink + " && begin_at " + sink + " end");
         }
         move.startConnectors();
 
@@ -198,8 +198,12 @@ abstract class AbstractPipelineMoveIT {
 
     /** These connectors log in as a superuser, which can't be locked out. */
     private void stopConnectorsAndDeleteSourceOffsets() throws Exception {
-        move.paste(PageConfig.blocks("runbook/failover.md#Move by dump with stopped connectors", "sh")
-                .get(0));
+        assertThat(PageConfig.text("runbook/failover.md#Move by dump with stopped connectors"))
+                .containsSubsequence("`stop_connector SINK`", "`reset_offsets SOURCE`");
+        for (String sink : TOPICS.keySet()) {
+            move.paste("stop_connector " + sink);
+        }
+        move.paste("reset_offsets $SOURCES");
     }
 
     private void finishPlannedMove() throws Exception {

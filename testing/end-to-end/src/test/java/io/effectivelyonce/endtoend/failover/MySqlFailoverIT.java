@@ -9,6 +9,7 @@ import io.effectivelyonce.endtoend.RunbookPage;
 import io.effectivelyonce.endtoend.environment.MySqlSampleUser;
 import io.effectivelyonce.endtoend.environment.NightlyScript;
 import io.effectivelyonce.endtoend.support.CommandLineTools;
+import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.endtoend.support.RawTopic;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.Prerequisites;
@@ -97,9 +98,9 @@ class MySqlFailoverIT {
     /** Pastes a section's blocks, with the changes that the page names for MySQL. */
     private void follow(String heading, ConnectWorker worker) throws IOException, InterruptedException {
         RunbookPage page = RunbookPage.named(checkout, heading);
-        String block = String.join("", page.blocks("shell"))
+        String block = String.join("", PageConfig.blocks("runbook/failover.md#" + heading, "shell"))
                 .replace("public", "shop")
-                .replaceAll("psql shop -c \"[^\"]*\"", "");
+                .replace(" outbox_slot psql shop", "");
         ProgramOutput output = page.pasteWithoutFunctions(
                 block,
                 Map.of(

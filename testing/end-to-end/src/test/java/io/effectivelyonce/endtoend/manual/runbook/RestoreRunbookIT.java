@@ -57,8 +57,7 @@ class RestoreRunbookIT {
             grant all on schema public to connect;
             grant all on all tables in schema public to connect""";
 
-    private static final String RESTORE = "Restore PostgreSQL";
-    private static final String UPGRADE = "Upgrade or move PostgreSQL";
+    private static final String PROCEDURE = "A restore or a major upgrade";
 
     private final Checkout checkout = Checkout.find();
     private final Pipeline pipeline;
@@ -129,11 +128,11 @@ class RestoreRunbookIT {
         sendEvents(old);
 
         follow(waitBlock(), old);
-        List<String> steps = blocks(UPGRADE);
-        lockOut(steps.get(0));
+        List<String> steps = blocks(PROCEDURE);
+        lockOut(steps.get(1));
         restoreWhileEventsArrive(old.dump(old.database("shop")));
-        follow(steps.get(1), next);
         follow(steps.get(2), next);
+        follow(blocks("After an upgrade").get(0), next);
         // A new task must take no snapshot, although it has its former mode again.
         pipeline.rest().stop(debezium);
         pipeline.rest().resume(debezium);
@@ -152,7 +151,7 @@ class RestoreRunbookIT {
         sendEvents(old);
         assertEachEventOnce(old);
 
-        List<String> steps = blocks(RESTORE);
+        List<String> steps = blocks(PROCEDURE);
         follow(steps.get(0), old);
         lockOut(steps.get(1));
         restoreWhileEventsArrive(backup);
@@ -338,7 +337,7 @@ class RestoreRunbookIT {
     }
 
     private RunbookPage page() {
-        return RunbookPage.named(checkout, "A restore or a major upgrade");
+        return RunbookPage.named(checkout, PROCEDURE);
     }
 
     private List<String> blocks(String procedure) throws IOException {
