@@ -117,9 +117,8 @@ abstract class AbstractOffsetIdsIT {
     }
 
     private void repair(String time) throws Exception {
-        for (String sink : sinks) {
-            move.with("SINK", sink).with("TIME", time).with("GENERATION", "v2").follow("Offsets as ids", 1);
-        }
+        move.beginAnew(time, sinks);
+        move.resumeRepaired(sinks);
         payments.send(move.to(), 5);
         sinks.forEach(move.newTopic(payments.topic)::awaitReadBy);
         payments.assertBookedOnce();

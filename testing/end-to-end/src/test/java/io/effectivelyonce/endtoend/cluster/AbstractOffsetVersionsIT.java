@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** The samples that copy a table meet another topic of the same name, and the operator follows their advice. */
 abstract class AbstractOffsetVersionsIT {
-    private static final String PROCEDURE = "Offsets as versions";
-    private static final String CLEARING = "guides/changes.md#Clear the versions of a table";
+    private static final String PROCEDURE = "Fill a copy again";
+
     private static final String ROWS = "select id, total from orders order by id";
 
     private final TwoClusters clusters;
@@ -52,7 +52,9 @@ abstract class AbstractOffsetVersionsIT {
         redeployUntilStopped();
 
         repair();
-        move.follow(PROCEDURE, 3);
+        for (String sink : sinks) {
+            move.paste(ClusterMove.block(PROCEDURE, "sh", 1).replace("sink-tables", sink));
+        }
     }
 
     @Test
@@ -80,7 +82,7 @@ abstract class AbstractOffsetVersionsIT {
 
         // The page leaves out the statement that is only for hard deletes.
         takeSnapshot(clearing().replaceAll("delete from .*", ""));
-        copy.run(ClusterMove.block(PROCEDURE, "sql", 2));
+        copy.run(ClusterMove.block(PROCEDURE, "sql", 0));
 
         assertCopiesChanges();
         assertThat(copy.rows("select id, total from orders where deleted order by id"))
@@ -98,7 +100,8 @@ abstract class AbstractOffsetVersionsIT {
 
         takeSnapshot(clearing());
         assertThat(PageConfig.text(ClusterMove.PAGE + "#" + PROCEDURE))
-                .containsSubsequence("If anything else writes the table", "leave out this step", "Remove by hand");
+                .containsSubsequence(
+                        "If anything else writes the table", "leave out this step", "remove such rows by hand");
         copy.run("delete from orders where id = 2");
 
         assertCopiesChanges();
@@ -109,10 +112,7 @@ abstract class AbstractOffsetVersionsIT {
         this.name = name;
         topic = name + ".public.orders";
         sinks = List.of(name + "-table", name + "-index");
-        move = clusters.move(name, String.join(" ", sinks), topic)
-                .with("SOURCE", name)
-                .with("COPIES", String.join(" ", sinks))
-                .with("GENERATION", "v2");
+        move = clusters.move(name, String.join(" ", sinks), topic);
         source = clusters.postgres().database(name);
         copy = clusters.postgres().database(name + "_copy");
         source.run(
@@ -159,24 +159,23 @@ abstract class AbstractOffsetVersionsIT {
 
     private void repair() throws Exception {
         takeSnapshot(clearing());
-        copy.run(ClusterMove.block(PROCEDURE, "sql", 0), ClusterMove.block(PROCEDURE, "sql", 1));
+        copy.run(ClusterMove.block(PROCEDURE, "sql", 1), ClusterMove.block(PROCEDURE, "sql", 2));
         assertThat(copy.rows("select id, total from removed_orders")).containsExactly("2 10");
         assertCopiesChanges();
     }
 
     private static String clearing() throws IOException {
-        return PageConfig.blocks(CLEARING, "sql")
-                .get(0)
-                .replace("latest_orders", "orders")
-                .replace("set version", "set kafka_offset");
+        return ClusterMove.block(ClusterMove.REPAIR, "sql", 0);
     }
 
-    /** Takes the first three steps, and waits until the sinks have read the snapshot. */
+    /** Takes the steps up to the snapshot, and waits until the sinks have read the snapshot. */
     private void takeSnapshot(String clearing) throws Exception {
-        move.follow(PROCEDURE, 1);
+        move.newConnect().stop(name);
+        move.beginAnew("end", sinks);
         int beforeSnapshot = move.newTopic(topic).records().size();
         copy.run(clearing);
-        move.follow(PROCEDURE, 2);
+        move.resumeRepaired(sinks);
+        move.paste(ClusterMove.block(PROCEDURE, "sh", 0).replace("source-tables", name));
         move.newTopic(topic).records(beforeSnapshot + source.rows(ROWS).size());
         sinks.forEach(move.newTopic(topic)::awaitReadBy);
     }

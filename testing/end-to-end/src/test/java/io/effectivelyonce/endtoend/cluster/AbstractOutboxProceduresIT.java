@@ -40,9 +40,7 @@ abstract class AbstractOutboxProceduresIT {
     private static final String SNAPSHOT = "runbook/failover.md#If Debezium reads the database";
     private static final String REMOVAL = "runbook/failover.md#Remove outbox rows that a sink would repeat";
     private static final String QUARANTINE = "runbook/dead-letters.md#Quarantined outbox rows";
-    private static final String CLEARING = "guides/changes.md#Clear the versions of a table";
     private static final String FAILOVER = "An unplanned failover";
-    private static final String VERSIONS = "Offsets as versions of events";
 
     private final TwoClusters clusters;
     private final ConnectRest connect;
@@ -189,10 +187,8 @@ abstract class AbstractOutboxProceduresIT {
                 .contains("failover.md#remove-outbox-rows-that-a-sink-would-repeat");
         removeRowsBefore(behind.minus(1, HOURS));
         move.paste("begin_at " + alias + " " + behind);
-        move.with("SINK", offsets)
-                .with("TIME", behind.toString())
-                .with("GENERATION", "v2")
-                .follow("Offsets as ids", 1);
+        move.beginAnew(behind.toString(), List.of(offsets));
+        move.resumeRepaired(List.of(offsets));
         move.followFromColdStart("Start the connectors", 0);
 
         outbox.awaitRecorded(ids, "old", "mirrored", "not mirrored", "not published");
@@ -228,7 +224,7 @@ abstract class AbstractOutboxProceduresIT {
         shutDownOldConnectors();
 
         move.followFromColdStart(FAILOVER, 1);
-        assertThat(PageConfig.text(ClusterMove.PAGE + "#" + FAILOVER)).contains("With outbox-source, remove nothing");
+        assertThat(PageConfig.text(ClusterMove.PAGE + "#" + FAILOVER)).contains("| outbox-source | Remove nothing");
         for (String sql : PageConfig.blocks(ClusterMove.PAGE + "#" + FAILOVER, "sql")) {
             outbox.database.run(sql);
         }
@@ -275,12 +271,14 @@ abstract class AbstractOutboxProceduresIT {
         List<String> moved = outbox.database.rows("select id from latest_orders where label = 'before' order by id");
         assertThat(moved).hasSizeGreaterThan(1);
 
-        ClusterMove shell = shell().with("SINKS", sink).with("TIME", "end").with("GENERATION", "v2");
+        ClusterMove shell = shell();
         connect.stop(outbox.name);
-        shell.follow(VERSIONS, 1);
+        shell.beginAnew("end", List.of(sink));
         // The sink has no hard deletes, so the page leaves out that statement.
-        outbox.database.run(PageConfig.blocks(CLEARING, "sql").get(0).replaceAll("delete from .*", ""));
-        shell.follow(VERSIONS, 2);
+        outbox.database.run(ClusterMove.block(ClusterMove.REPAIR, "sql", 0)
+                .replace("orders set kafka_offset", "latest_orders set version")
+                .replaceAll("delete from .*", ""));
+        shell.resumeRepaired(List.of(sink));
         connect.resume(outbox.name);
         writeEach(moved, "published again");
         writeEach(moved.subList(0, 1), "later");

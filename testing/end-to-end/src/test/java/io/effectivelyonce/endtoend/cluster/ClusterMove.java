@@ -29,6 +29,7 @@ import org.awaitility.core.ThrowingRunnable;
 /** Pastes the commands of the page "Another Kafka cluster" for a move in one direction. */
 record ClusterMove(LocalStack from, LocalStack to, Path folder, Map<String, String> variables) {
     static final String PAGE = "runbook/another-cluster.md";
+    static final String REPAIR = "Reused offsets";
     static final Duration LIMIT = Duration.ofMinutes(3);
 
     /** Repeats the assertion until it holds. Tables and indices may not exist at first. */
@@ -106,12 +107,12 @@ record ClusterMove(LocalStack from, LocalStack to, Path folder, Map<String, Stri
     }
 
     void startMirror() throws IOException, InterruptedException {
-        follow("Prepare the new cluster", 0);
+        follow("Prepare the new cluster", 1);
         newConnect().awaitRunning("mirror", LIMIT);
     }
 
     void saveConfigs() throws IOException, InterruptedException {
-        follow("Prepare the new cluster", 1);
+        follow("Prepare the new cluster", 2);
     }
 
     String partitionsBehind() throws IOException, InterruptedException {
@@ -124,6 +125,19 @@ record ClusterMove(LocalStack from, LocalStack to, Path folder, Map<String, Stri
 
     void startConnectors() throws IOException, InterruptedException {
         follow("Start the connectors", 0);
+    }
+
+    /** Takes the step of the repair that lets these sinks begin at a time, under new names. */
+    void beginAnew(String time, List<String> sinks) throws IOException, InterruptedException {
+        paste(forSinks(block(REPAIR, "sh", 0), sinks).replace("TIME", time));
+    }
+
+    void resumeRepaired(List<String> sinks) throws IOException, InterruptedException {
+        paste(forSinks(block(REPAIR, "sh", 1), sinks));
+    }
+
+    private static String forSinks(String block, List<String> sinks) {
+        return block.replace("sink-tables sink-indices", String.join(" ", sinks));
     }
 
     /** Removes the old topic's records below an offset, as its retention would. A mirror then gets lower offsets. */

@@ -216,24 +216,22 @@ class CopiesGuideIT {
             samples.shell.pasteFailing(
                     samples.named("effectively-once verify sink-indices --rows"), "type or default of a key column");
 
-            String procedure = "runbook/another-cluster.md#Offsets as versions";
+            String procedure = "runbook/another-cluster.md#Reused offsets";
             List<String> steps = samples.blocks(procedure);
-            samples.shell.paste(steps.get(0) + steps.get(1));
-            samples.copy.run(PageConfig.blocks("guides/changes.md#Clear the versions of a table", "sql")
-                    .get(0)
-                    .replace("latest_orders", "orders")
-                    .replace("set version", "set kafka_offset"));
-            samples.shell.paste(steps.get(2));
+            List<String> statements = PageConfig.blocks(procedure, "sql");
+            samples.shell.paste(samples.named("stop_connector source-tables"));
+            samples.shell.paste(steps.get(0).replace("TIME", "end"));
+            samples.copy.run(statements.get(0));
+            samples.shell.paste(steps.get(1) + steps.get(2));
             await().atMost(LIMIT)
                     .until(() -> samples.copy
                                     .rows("select from orders where kafka_offset >= 0")
                                     .size()
                             == 192);
-            List<String> removal = PageConfig.blocks(procedure, "sql");
-            samples.copy.run(removal.get(0), removal.get(1));
+            samples.copy.run(statements.get(2), statements.get(3));
 
             samples.awaitCopied("orders", "n", "moved-orders-v2");
-            samples.shell.paste(steps.get(3));
+            samples.shell.paste(steps.get(3) + steps.get(3).replace("sink-tables", "sink-indices"));
         }
     }
 
