@@ -277,7 +277,7 @@ final class ChangesGuide {
                         .replace("sink-business", "bakery-invoices")
                         .replace("business", "invoices"))
                 .toList();
-        String mailsInsert = PageConfig.blocks(section, "sql").get(0).replace("sink-emails", "mails");
+        shell.paste("cp " + KafkaScripts.quoted(Checkout.find().configs().toString()) + "/repair/*.sql .");
         shell.paste(steps.get(0) + steps.get(0).replace("invoices", "mails"));
         bakery.run(("call place_order('{\"totalCents\": 0}');".repeat(1000) + "call place_order();").repeat(5));
 
@@ -285,7 +285,7 @@ final class ChangesGuide {
         shell.paste(steps.get(1));
         assertStopsAtSql(steps.get(2));
         shell.paste(steps.get(2));
-        shell.paste(steps.get(2).replace("invoices", "mails").replaceFirst("insert .*\n", mailsInsert));
+        shell.paste(steps.get(2).replace("invoices", "mails").replace("skip-events", "skip-deliveries"));
 
         String rightOrders = ORDER_IDS + " and payload->>'totalCents' <> '0'";
         awaitLines(psql("select order_id from invoices"), rightOrders);
