@@ -568,6 +568,10 @@
               <project.root>${project.root}</project.root>
               <results.folder>${test.results}</results.folder>
             </systemPropertyVariables>
+            <environmentVariables>
+              <!-- The CLI's script would store its classes in the home of whoever runs the tests. -->
+              <EFFECTIVELY_ONCE_CACHE>/dev/null</EFFECTIVELY_ONCE_CACHE>
+            </environmentVariables>
             <argLine>${short-lived.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- A module without a named test writes no summary, and would fail by the one of an earlier build. -->
