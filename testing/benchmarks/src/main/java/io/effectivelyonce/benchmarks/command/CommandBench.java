@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
  */
 @Command(
         name = "bench command",
-        description = "Measures status with five connectors, and trace and verify in a million records.")
+        description = "Measures four short commands with five connectors, and trace and verify in a million records.")
 public final class CommandBench implements Callable<Integer> {
     private static final Map<String, Integer> MOST_SECONDS = Map.of(
             "status", 3, "trace-key", 15, "trace-id", 15, "trace-id-in-value", 15, "verify", 60, "verify-rows", 120);
@@ -26,6 +26,18 @@ public final class CommandBench implements Callable<Integer> {
 
     private static final int SILENT_SECONDS = 20;
     private static final String TENTH = "-tenth";
+    private static final String WITHOUT_ARCHIVE = "-without-archive";
+
+    /** A command whose time is mostly Java's start. */
+    private record ShortCommand(String name, String line, String expected) {}
+
+    private static final List<ShortCommand> SHORT_COMMANDS = List.of(
+            new ShortCommand("status", "status", "idle"),
+            new ShortCommand("trace", "trace --key first", "applied"),
+            new ShortCommand("preview", "preview sink-business", "accepted"),
+            new ShortCommand("dead-letters", "dead-letters list", "open: 0"));
+    private static final List<String> LONG_COMMANDS =
+            List.of("verify", "verify-rows", "trace-key", "trace-id", "trace-id-in-value");
 
     @Mixin
     private BenchmarkOptions options;
@@ -42,30 +54,45 @@ public final class CommandBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        int size = options.quick() ? 100_000 : 1_000_000;
         try (SamplePipeline pipeline = new SamplePipeline(options.root(), options.folder())) {
             pipeline.start();
-            for (int round = 0; round < options.number(5); round++) {
-                measure("status", "idle", () -> pipeline.ask("status"));
-            }
-            verify(pipeline, size / 10, TENTH);
-            verify(pipeline, size, "");
-            String id = SamplePipeline.TRACED_ID;
-            for (int round = 0; round < options.number(1); round++) {
-                measure("trace-key", id, () -> pipeline.ask("trace", "--key", SamplePipeline.TRACED_KEY));
-                measure("trace-id", id, () -> pipeline.ask("trace", "--id", id));
-                measure(
-                        "trace-id-in-value",
-                        id,
-                        () -> pipeline.ask("trace", pipeline.sinkWithIdsInValues(), "--id", id));
+            measureShortCommands(pipeline);
+            if (LONG_COMMANDS.stream().anyMatch(options::takesPart)) {
+                measureLongCommands(pipeline);
             }
         }
         Report report = new Report("command", options.quick() ? "quick" : "full", "seconds", seconds);
         report.table("liveHeapMegabytes", liveHeap);
+        for (ShortCommand command : SHORT_COMMANDS) {
+            report.ratio(command.name() + "_vs_without_archive", command.name(), command.name() + WITHOUT_ARCHIVE);
+        }
         findMisses(report);
         int exitCode = options.tell(report);
         misses.forEach(miss -> System.err.println("Missed: " + miss));
         return misses.isEmpty() ? exitCode : 1;
+    }
+
+    private void measureShortCommands(SamplePipeline pipeline) throws Exception {
+        pipeline.ask("--version"); // makes the archive, if the pipeline's start has not
+        for (int round = 0; round < options.number(5); round++) {
+            for (ShortCommand command : SHORT_COMMANDS) {
+                String[] words = command.line().split(" ", -1);
+                measure(command.name(), command.expected(), () -> pipeline.ask(words));
+                measure(command.name() + WITHOUT_ARCHIVE, command.expected(), () -> pipeline.askWithoutArchive(words));
+            }
+        }
+    }
+
+    private void measureLongCommands(SamplePipeline pipeline) throws Exception {
+        int size = options.quick() ? 100_000 : 1_000_000;
+        verify(pipeline, size / 10, TENTH);
+        verify(pipeline, size, "");
+        String id = SamplePipeline.TRACED_ID;
+        for (int round = 0; round < options.number(1); round++) {
+            measure("trace-key", id, () -> pipeline.ask("trace", "--key", SamplePipeline.TRACED_KEY));
+            measure("trace-id", id, () -> pipeline.ask("trace", "--id", id));
+            measure("trace-id-in-value", id, () -> pipeline.ask("trace", pipeline.sinkWithIdsInValues(), "--id", id));
+        }
     }
 
     private void verify(SamplePipeline pipeline, int size, String suffix) throws Exception {

@@ -204,6 +204,11 @@ final class SamplePipeline implements AutoCloseable {
         return run("", arguments);
     }
 
+    /** Asks without the script's archive of classes. */
+    Answer askWithoutArchive(String... arguments) throws IOException, InterruptedException {
+        return run("-Xshare:auto", arguments);
+    }
+
     private Answer run(String javaOptions, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(0, root.resolve("cli/target/unpacked/bin/effectively-once").toString());
@@ -212,6 +217,7 @@ final class SamplePipeline implements AutoCloseable {
         builder.environment()
                 .putAll(Map.of(
                         "JAVA_OPTS", "-Xmx256m " + javaOptions,
+                        "EFFECTIVELY_ONCE_CACHE", folder.resolve("cache").toString(),
                         "EFFECTIVELY_ONCE_CONNECT", stack.connect().url(),
                         "EFFECTIVELY_ONCE_WORKER_CONFIG",
                                 folder.resolve("connect-1/worker.properties").toString(),

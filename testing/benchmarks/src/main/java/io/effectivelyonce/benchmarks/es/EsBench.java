@@ -22,6 +22,8 @@ public final class EsBench implements Callable<Integer> {
     private static final int IN_FLIGHT = 5;
     private static final String TOPIC = "products";
     private static final String TOPIC_WITH_DELETES = "changes";
+    private static final String WITH_DELETES = "ours, a fifth deletes";
+    private static final String WITHOUT_ENTRIES = "ours, deletes without entries";
 
     @Mixin
     private BenchmarkOptions options;
@@ -84,7 +86,10 @@ public final class EsBench implements Callable<Integer> {
             run(environment, prepared, "warming", pass);
         }
         for (int pass = 1; pass <= length.warmingWorker(); pass++) {
-            run(environment, ours("ours, to get warm", empty -> {}), "warming", pass);
+            // The entries of deletes run other code in the node and in the worker, which has to be compiled too.
+            boolean deletes = pass % 2 == 0 && options.takesPart(WITH_DELETES);
+            Candidate sink = deletes ? withDeletes(WITH_DELETES, Map.of()) : ours("ours", empty -> {});
+            run(environment, sink, "warming", pass);
         }
         Map<String, List<Throughput>> throughputs = new LinkedHashMap<>();
         for (int round = 0; round <= options.number(length.rounds()); round++) {
@@ -144,7 +149,8 @@ public final class EsBench implements Callable<Integer> {
                 ours("ours", empty -> {}),
                 ours("ours, redelivered", prepared::write),
                 ours("ours, half stale", newer::write),
-                withDeletes());
+                withDeletes(WITH_DELETES, Map.of()),
+                withDeletes(WITHOUT_ENTRIES, Map.of("accept.risks", "restored-documents")));
     }
 
     private PreparedBulks prepared(String name, long version) {
@@ -165,8 +171,9 @@ public final class EsBench implements Callable<Integer> {
         return new SinkConnector(name, length.documents(), config, before);
     }
 
-    private SinkConnector withDeletes() {
-        SinkConnector sink = ours("ours, a fifth deletes", empty -> {});
+    private SinkConnector withDeletes(String name, Map<String, String> further) {
+        SinkConnector sink = ours(name, empty -> {});
+        sink.config().putAll(further);
         sink.config().putAll(Map.of("topics", TOPIC_WITH_DELETES, "behavior.on.null.values", "delete"));
         return sink;
     }
@@ -180,7 +187,8 @@ public final class EsBench implements Callable<Integer> {
         report.ratio("vs_one_in_flight", "ours", "one request at a time");
         report.ratio("redelivery_vs_first", "ours, redelivered", "ours");
         report.ratio("half_stale_vs_first", "ours, half stale", "ours");
-        report.ratio("deletes_vs_first", "ours, a fifth deletes", "ours");
+        report.ratio("deletes_vs_first", WITH_DELETES, "ours");
+        report.ratio("deletes_vs_without_entries", WITH_DELETES, WITHOUT_ENTRIES);
         figure(report, "workerMicrosPerDocument", throughputs.get("ours"), Throughput::workerMicros);
         figure(report, "serverMicrosPerDocument", throughputs.get("ours"), Throughput::serverMicros);
         figure(report, "serverMicrosPerPreparedDocument", throughputs.get("prepared"), Throughput::serverMicros);

@@ -81,6 +81,9 @@ public final class SourceBench implements Callable<Integer> {
         Report report = new Report("source", options.quick() ? "quick" : "full", drainRates(sources));
         report.ratio("drain_vs_debezium", "polling", "debezium");
         report.ratio("drain_status_vs_debezium", "polling_status", "debezium");
+        if (!options.takesPart("delay")) {
+            return report;
+        }
 
         Map<String, List<Double>> delays = delays(sources.subList(0, 2));
         int marked = options.quick() ? 200_000 : 10_000_000;
