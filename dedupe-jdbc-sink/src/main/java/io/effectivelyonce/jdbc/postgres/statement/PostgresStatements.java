@@ -80,7 +80,9 @@ public final class PostgresStatements implements Statements {
             }
             doing = "looking at the tables of the statements";
             Optional<BatchRestriction> sharingObstacle = SharedTransactionProof.obstacle(
-                    connection, executors.stream().map(StatementExecutor::plan).toList());
+                    connection,
+                    config,
+                    executors.stream().map(StatementExecutor::plan).toList());
             this.isSharingProvedSafe = sharingObstacle.isEmpty();
             doing = "preparing the loop of statements";
             this.doBlocks = prepareDoBlocks(/* runsOtherCode= */ sharingObstacle.isPresent());
@@ -266,9 +268,10 @@ public final class PostgresStatements implements Statements {
      * shortened lock timeout.
      */
     boolean runsOnlyHarmlessCode(StatementPlan plan) {
-        // Either proof covers the statement's own SQL, and succeeds only for a statement with a known target table.
+        // Either proof covers the statement's own SQL, and without a target table the first also covers the tables.
         boolean isSqlHarmless = isSharingProvedSafe || plan.footprint().isPresent();
-        return isSqlHarmless && tablesWrittenBy(plan).runsOnlyHarmlessCode();
+        return isSqlHarmless
+                && (plan.target().isEmpty() || tablesWrittenBy(plan).runsOnlyHarmlessCode());
     }
 
     /** Returns the plan's target table, which must be known, with its partitions and the tables of its cascades. */

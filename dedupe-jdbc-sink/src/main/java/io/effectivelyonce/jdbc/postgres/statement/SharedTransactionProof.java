@@ -2,13 +2,18 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
+import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction.Need;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.sql.Expression;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -18,9 +23,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Proves that events have the same result in a shared transaction as in separate transactions. They may run only plain
- * statements on plain tables, and call only functions that {@link CalledFunctions} lists as harmless. The transaction's
- * time, such as {@code now()}, may be stored in a column, but no statement or constraint may read that column.
+ * Proves that events have the same result in a shared transaction as in separate transactions. They may read and write
+ * only plain tables, and call only functions that {@link CalledFunctions} lists as harmless. The transaction's time,
+ * such as {@code now()}, may be stored in a column, but no statement or constraint may read that column.
  *
  * <p>Deferred constraints need no proof. A batch checks them after each statement, and if a check fails, the batch is
  * split until the event is alone in its transaction.
@@ -29,6 +34,11 @@ public final class SharedTransactionProof {
     private static final Set<String> TRANSACTION_TIME = Set.of("now", "transaction_timestamp");
     private static final Set<String> TIME_KEYWORDS =
             Set.of("current_timestamp", "localtimestamp", "current_date", "current_time", "localtime");
+
+    /** These built-in functions are harmless here, although executions that call them can't be combined. */
+    private static final String ALSO_ALLOWED =
+            "now,transaction_timestamp,nextval,unnest,generate_series,json_agg,jsonb_agg,"
+                    + "jsonb_array_elements,jsonb_array_elements_text,jsonb_each,jsonb_each_text,jsonb_to_recordset";
 
     /** Holds the names of the columns, in any table, that get the time of the transaction. */
     private final Set<String> columnsWithTime = new TreeSet<>();
@@ -39,20 +49,22 @@ public final class SharedTransactionProof {
     private SharedTransactionProof() {}
 
     /** Returns why the events of these statements may not share a transaction, or empty if they may. */
-    static Optional<BatchRestriction> obstacle(Connection connection, List<StatementPlan> plans) throws SQLException {
+    static Optional<BatchRestriction> obstacle(Connection connection, JdbcSinkConfig config, List<StatementPlan> plans)
+            throws SQLException {
         SharedTransactionProof proof = new SharedTransactionProof();
         for (StatementPlan plan : plans) {
             String notPlain = "statement '" + plan.config() + "' is not plain: ";
             try {
-                TableStatement statement = TableStatement.of(plan.config().sql());
-                TargetTable table =
-                        plan.target().orElseThrow(() -> new NotCombinableException("the table is not in the catalog"));
-                Optional<BatchRestriction> inTables = table.reached().obstacle();
+                Optional<BatchRestriction> inTables = plan.target().isPresent()
+                        ? proof.add(
+                                connection,
+                                TableStatement.of(plan.config().sql()),
+                                plan.target().get())
+                        : proof.addQuery(connection, config, plan.config().sql());
                 if (inTables.isPresent()) {
                     return inTables.map(
                             found -> new BatchRestriction(found.need(), found.cause(), notPlain + found.reason()));
                 }
-                proof.add(connection, statement, table);
             } catch (NotCombinableException e) {
                 return Optional.of(new BatchRestriction(Need.SEPARATE_COMMIT, notPlain + e.getMessage()));
             }
@@ -71,21 +83,66 @@ public final class SharedTransactionProof {
         return reached.obstacle().or(proof::timeObstacle);
     }
 
-    private void add(Connection connection, TableStatement statement, TargetTable table)
+    /** Adds a simple statement on one table, unless it returns the obstacle that this table has. */
+    private Optional<BatchRestriction> add(Connection connection, TableStatement statement, TargetTable table)
             throws SQLException, NotCombinableException {
         ReachedTables reached = table.reached();
-        CalledFunctions.refuseUnknown(connection, statement, table, List.of("now", "transaction_timestamp", "nextval"));
+        if (reached.obstacle().isPresent()) {
+            return reached.obstacle();
+        }
+        CalledFunctions.refuseUnknown(connection, statement, table, List.of(ALSO_ALLOWED.split(",")));
         refuseIf(usesTime(statement.condition()), "its condition uses the time of the transaction");
         addColumnsWithTime(statement.assignments(), table);
         addColumnsWithTime(statement.inserted(table.columns().keySet()), table);
-        columnsWithTime.addAll(reached.timedByTrigger());
-        refuseIf(
-                !Collections.disjoint(
-                        CalledFunctions.collect(statement, Expression::names), StatementFootprint.SYSTEM_COLUMNS),
-                "it reads a system column");
+        refuseSystemColumns(CalledFunctions.collect(statement, Expression::names));
         boolean handlesConflicts =
                 statement.insert().filter(row -> !row.onConflict().isEmpty()).isPresent();
         table.columns().keySet().stream().filter(statement.readColumns()).forEach(columnsRead::add);
+        addColumns(reached, handlesConflicts);
+        return Optional.empty();
+    }
+
+    /** Does the same for a statement of any other form, in which each word may be a column that is read or changed. */
+    private Optional<BatchRestriction> addQuery(Connection connection, JdbcSinkConfig config, ParsedSql sql)
+            throws SQLException, NotCombinableException {
+        Expression all = sql.expression();
+        QueryTables tables = QueryTables.of(connection, sql);
+        Set<String> columns = new HashSet<>();
+        List<String> types = new ArrayList<>();
+        for (ReachedTables reached : tables.reached()) {
+            if (reached.obstacle().isPresent()) {
+                return reached.obstacle();
+            }
+            refuseIf(!reached.runsOnlyHarmlessCode(), "a cast to a column's type may call a function");
+            addColumns(reached, all.names().contains("conflict"));
+            reached.columns().forEach(column -> columns.add(column.name()));
+            types.addAll(reached.types());
+        }
+        // In t.f, the column f of one table can be a user's function of another table's row.
+        Set<String> functions = new HashSet<>(all.calls());
+        functions.addAll(all.qualifiedNames());
+        List<String> allowed = new ArrayList<>(columns);
+        allowed.removeAll(all.calls());
+        allowed.addAll(List.of(ALSO_ALLOWED.split(",")));
+        CalledFunctions.refuseUnlisted(connection, List.of(all), types, functions, allowed);
+        refuseIf(tables.reached().isEmpty(), "the server shows no table that it uses");
+        refuseIf(usesTime(all), "it uses the time of the transaction, and is no simple INSERT or UPDATE of one table");
+        refuseIf(all.names().containsAll(List.of("skip", "locked")), "it would skip the rows of another task's batch");
+        refuseSystemColumns(all.names());
+        refuseIf(
+                config.runOrder() == BatchOrder.STATEMENT
+                        || config.statements().stream().anyMatch(StatementConfig::sorts),
+                "it could read other rows if batch.order or order.by reordered the events");
+        columnsRead.addAll(new WholeRows(all).mayBeRead(tables.names(), columns) ? columns : all.names());
+        return Optional.empty();
+    }
+
+    private static void refuseSystemColumns(Set<String> names) throws NotCombinableException {
+        refuseIf(!Collections.disjoint(names, StatementFootprint.SYSTEM_COLUMNS), "it reads a system column");
+    }
+
+    private void addColumns(ReachedTables reached, boolean handlesConflicts) {
+        columnsWithTime.addAll(reached.timedByTrigger());
         for (ReachedTables.Column column : reached.columns()) {
             // A partition column has to be in every key, so it counts only if the statement handles conflicts.
             boolean readByKey = column.keyed() && (handlesConflicts || !column.partitions());

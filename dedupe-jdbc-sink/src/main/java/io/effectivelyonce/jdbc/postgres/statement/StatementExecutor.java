@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.postgres.statement;
 import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
@@ -61,7 +62,7 @@ public final class StatementExecutor {
             throw DatabaseException.configuration(problem.get());
         }
         this.sortTypes = statement.sortTypes(encoder.types());
-        this.returnsRows = returnsRows(connection, sql);
+        this.returnsRows = returnsRows(connection, sql, () -> {});
         this.branch = StatementBranch.of(statement, types, returnsRows);
         this.plan = new StatementPlan(connection, statement, types, sharesTransaction);
         this.combined = new CombinedExecution(connection, this, plan);
@@ -71,7 +72,7 @@ public final class StatementExecutor {
      * Lets the server describe the statement, which reveals missing tables and columns before any record is written.
      */
     public static void describe(Connection connection, StatementConfig statement) throws SQLException {
-        returnsRows(connection, statement.sql().driverText());
+        returnsRows(connection, statement.sql().driverText(), () -> {});
     }
 
     static List<String> types(PreparedStatement prepared) throws SQLException {
@@ -106,8 +107,10 @@ public final class StatementExecutor {
      * Returns whether the statement has a result set. To describe a statement, the driver prepares it on the server
      * under a name, and doesn't deallocate it. Behind a pooler, another client may get the same server connection and
      * use the same name. So the statement is described and deallocated in one transaction.
+     *
+     * @param whileLocked runs in that transaction, which then holds the locks of the statement's tables
      */
-    private static boolean returnsRows(Connection connection, String sql) throws SQLException {
+    static boolean returnsRows(Connection connection, String sql, Sql.Work whileLocked) throws SQLException {
         boolean autocommit = connection.getAutoCommit();
         connection.setAutoCommit(false);
         try (Statement command = connection.createStatement();
@@ -116,6 +119,7 @@ public final class StatementExecutor {
             command.execute("SELECT 1");
             boolean rows = described.getMetaData() != null;
             command.execute("DEALLOCATE ALL");
+            whileLocked.run();
             return rows;
         } finally {
             if (autocommit && !connection.isClosed()) {

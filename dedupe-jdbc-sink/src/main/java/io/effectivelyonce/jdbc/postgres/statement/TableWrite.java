@@ -32,6 +32,15 @@ public record TableWrite(
                 Optional.of(Set.of()));
     }
 
+    /** Describes all that a statement with these words could do to a table. Without any words, it only reads. */
+    static TableWrite atMost(String table, Expression statement) {
+        Set<String> words = statement.names();
+        boolean inserts = words.contains("insert");
+        Optional<Set<String>> supplied =
+                inserts || words.contains("default") ? Optional.of(Set.of()) : Optional.empty();
+        return new TableWrite(table, inserts, words.contains("update"), words.contains("delete"), words, supplied);
+    }
+
     /** @param inserted the columns to which an INSERT gives a value */
     static TableWrite of(TableStatement statement, Set<String> inserted) {
         boolean namesDefault =

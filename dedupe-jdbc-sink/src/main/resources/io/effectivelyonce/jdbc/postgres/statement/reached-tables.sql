@@ -20,10 +20,11 @@ enabled_triggers AS NOT MATERIALIZED (
         IN ('A', CASE current_setting('session_replication_role') WHEN 'replica' THEN 'R' ELSE 'O' END)),
 
 -- Each table with each operation that can happen to it. Operations are numbered like the bits of tgtype: 4 is an
--- insert, 8 a delete and 16 an update.
+-- insert, 8 a delete and 16 an update. A table that is only read has a 0, which fires nothing.
 operations (id, operation, cascaded) AS (
     SELECT named, operation, false
-    FROM given, LATERAL (VALUES (4, inserts), (8, deletes), (16, updates)) AS asked (operation, wanted) WHERE wanted
+    FROM given, LATERAL (VALUES (4, inserts), (8, deletes), (16, updates), (0, NOT (inserts OR deletes OR updates)))
+        AS asked (operation, wanted) WHERE wanted
     UNION
     SELECT further.* FROM given, operations,
         -- A cascade is assumed to change any column. The number 0 stands for an expression in a partition key.

@@ -110,7 +110,7 @@ public abstract class AbstractKeyOrderIT extends SuitePart {
         }
     }
 
-    /** A statement with a query takes the commit loop on PostgreSQL. */
+    /** A statement whose query reads the time takes the commit loop on PostgreSQL. */
     @ParameterizedTest
     @CsvSource({"plain,1", "plain,3", "query,1", "table,1"})
     void holdsOnlyTheKeyOfABadRecord(String form, String writers) {
@@ -118,7 +118,7 @@ public abstract class AbstractKeyOrderIT extends SuitePart {
             case "plain" -> server.statement("INSERT INTO entries (n, account, amount) VALUES (:n, :account, :amount)");
             case "query" ->
                 server.statement("INSERT INTO entries (n, account, amount, balance) VALUES (:n, :account,"
-                        + " :amount, (SELECT max(id) FROM accounts))");
+                        + " :amount, (SELECT max(id) FROM accounts WHERE now() IS NOT NULL))");
             default -> server.rows().set("table.name.format", "entries");
         };
         sink.set("preserve.key.order", "true").set("writers", writers);

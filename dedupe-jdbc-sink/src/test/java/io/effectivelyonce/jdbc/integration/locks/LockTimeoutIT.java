@@ -236,6 +236,7 @@ class LockTimeoutIT {
             never | UPDATE stock SET n = n + :n WHERE sku = :sku AND n >= 0
             auto  | INSERT INTO stock (sku, n) VALUES (:sku, :n) ON CONFLICT (sku) DO UPDATE SET n = excluded.n
             auto  | INSERT INTO lines VALUES (:sku)
+            auto  | WITH s AS (UPDATE stock SET n = :n WHERE sku = :sku RETURNING sku) INSERT INTO lines SELECT sku FROM s
             auto  | upsert
             never | upsert
             auto  | update

@@ -100,7 +100,7 @@ class StatementBlockIT {
                 "all: " + UPDATE,
                 "log: would be faster, but default value for column note of table orders uses current_query.");
         compare(
-                "all: update stock set n = 1 from (select :k::int as loop) s where k = s.loop returning 1",
+                "all: update stock set n = 1 from (select :k::int as loop) s where k = s.loop returning now()",
                 "log: but the DO block failed with ");
 
         assertThat(loops()).isZero();

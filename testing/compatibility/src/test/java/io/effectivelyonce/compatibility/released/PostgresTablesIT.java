@@ -27,7 +27,7 @@ class PostgresTablesIT extends AbstractTablesIT {
                 grant select, insert, update, delete on all tables in schema public to %1$s""";
     }
 
-    /** A sink without claims wrote the orders 30 to 32 in the loop on the server, which the subquery requires. */
+    /** A sink without claims wrote the orders 30 to 32 in the loop on the server, which now() in a query requires. */
     @Test
     void continuesAfterTheLoopOfTheRelease() throws Exception {
         database.run(ReleasedFile.stored("0.4.0/postgresql/loop.sql").text());
@@ -36,7 +36,8 @@ class PostgresTablesIT extends AbstractTablesIT {
                 "dedupe.mode", "none",
                 "statements", "invoice",
                 "statements.invoice.rows", "any",
-                "statements.invoice.sql", "insert into invoices select :order where exists (select from products)");
+                "statements.invoice.sql",
+                        "insert into invoices select :order where exists (select now() from products)");
         TopicPartition partition = new TopicPartition(PackagedSink.TOPIC, 0);
         FakeCluster cluster = new FakeCluster();
         IntStream.range(0, 6).forEach(offset -> cluster.append(order(offset, 30 + offset)));
