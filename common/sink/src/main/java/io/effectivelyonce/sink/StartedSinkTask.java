@@ -303,7 +303,14 @@ public final class StartedSinkTask<E> {
         }
         if (!assignment.get().ignoresRecords() && tracker.hasSeen(assignment.get(), record.originalKafkaOffset())) {
             LOG.debug("Connect has rewound {} to offset {}", partition, record.originalKafkaOffset());
-            tracker.open(partition).ifPresent(this::revokeNow);
+            if (assignment.get().needsOffsetInCommits) {
+                // Connect may have gone back only to a seek past pending records, and a rewind goes back to those too.
+                assignment
+                        .get()
+                        .requestRewind(Rewind.to(Rewind.Reason.UNWRITTEN_RECORDS, record.originalKafkaOffset()));
+            } else {
+                tracker.open(partition).ifPresent(this::revokeNow);
+            }
             return tracker.assignment(partition);
         }
         return assignment;

@@ -153,6 +153,23 @@ class SharedMemoryTest {
         assertThat(task.committed(P0)).isZero();
     }
 
+    /** A lack of memory can fail {@code preCommit}, and Connect then goes back only to the offset of the seek. */
+    @Test
+    void readsPendingRecordsAgainWhenConnectGoesBackToSeek() {
+        TaskScenario task = start(Long.MAX_VALUE);
+        IntStream.range(0, 100).forEach(offset -> task.cluster.append(P0, VALUE));
+        task.worker.poll();
+        task.applies(P0, LongStream.range(1, task.writer.accepted().size()).toArray());
+        task.worker.poll().poll();
+        assertThat(task.writer.accepted()).hasSize(100);
+
+        task.worker.goBackToLastCommitted();
+        task.worker.poll().poll().commit();
+
+        assertThat(task.committed(P0)).isZero();
+        assertThat(task.writer.accepted().get(100).offset()).isZero();
+    }
+
     @Test
     void countsUnconfirmedDeadLetters() {
         assertThat(fill(start(RECORD), TaskScenario.UNREADABLE)).isBetween(20, 35);
