@@ -15,6 +15,7 @@ import io.effectivelyonce.sink.selector.Selector;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -102,6 +103,9 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
      */
     private static final Map<Stop, String> STOPS = new ConcurrentHashMap<>();
 
+    /** The identities in those findings, which even a busy task must hash. */
+    private static final Set<Long> STOPPED_IDENTITIES = ConcurrentHashMap.newKeySet();
+
     private final String connector;
     private final boolean stopsTask;
     private final Kind kind;
@@ -185,7 +189,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
         boolean isKnown =
                 recentIdentities[slot] == identity || firstOf(identity).isPresent();
         recentIdentities[slot] = identity;
-        return isKnown || identity % ONE_IN == 0 || takeHash();
+        return isKnown || identity % ONE_IN == 0 || STOPPED_IDENTITIES.contains(identity) || takeHash();
     }
 
     private boolean takeHash() {
@@ -239,6 +243,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
         if (outcome == Outcome.DUPLICATE && first.get().wasApplied()) {
             if (stopsTask) {
                 STOPS.put(stop, finding);
+                STOPPED_IDENTITIES.add(contents.identity());
             }
             return conflict(finding);
         }

@@ -68,6 +68,21 @@ class ConflictCheckTest {
                 .anyMatch(Optional::isPresent);
     }
 
+    /** The stopped task's partition goes to another task, or to a restarted one that has a backlog. */
+    @Test
+    void stopsBusyTaskWhereAnotherHasStopped() {
+        props.putAll(Map.of("name", "stopped-at-conflict", "errors.tolerance", "none"));
+        checkIds();
+        order(0, "Changed", "paid", APPLIED);
+        SinkRecord reusing = orders.key("o-0").value(Map.of("status", "cancelled"));
+        assertThat(complete(reusing, DUPLICATE)).isPresent();
+
+        checkIds();
+        IntStream.range(1, 30_000).forEach(order -> order(order, "Changed", "paid", APPLIED));
+
+        assertThat(complete(reusing, DUPLICATE)).isPresent();
+    }
+
     @Test
     void comparesTypesOnlyIfBothRecordsHaveOne() {
         props.put("when.from", "header.type");
