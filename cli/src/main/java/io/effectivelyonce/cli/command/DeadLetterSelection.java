@@ -143,12 +143,16 @@ final class DeadLetterSelection {
                 && record.timestamp() < search.since().toEpochMilli();
     }
 
-    /** Returns the selected dead letters that meet the condition. */
+    /**
+     * Returns the selected dead letters that meet the condition. It also selects the followers that a closed one has
+     * left behind, so that a repeated command finishes the work of an interrupted one.
+     */
     List<Rejection> matching(DeadLetterEvidence deadLetters, Predicate<RecordEvidence> condition) {
         List<Rejection> found = new ArrayList<>();
-        assess(
-                deadLetters,
-                each -> each.rejection().filter(queued -> condition.test(each)).ifPresent(found::add));
+        assess(deadLetters, each -> {
+            each.rejection().filter(queued -> condition.test(each)).ifPresent(found::add);
+            each.followerLeftBehind().ifPresent(assessedRows::add);
+        });
         return found;
     }
 

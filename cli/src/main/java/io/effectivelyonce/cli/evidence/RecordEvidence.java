@@ -259,6 +259,22 @@ public record RecordEvidence(
                 : sink.source().heldKey(raw()).flatMap(key -> holds.before(key, this));
     }
 
+    /**
+     * Returns the first row of a closed record's key if that row only waits for its re-drive, as after a repair that
+     * was interrupted after the head.
+     */
+    public Optional<HeldRecord> followerLeftBehind() {
+        Holds holds = sink.holds();
+        if (holds.isEmpty() || isOpen()) {
+            return Optional.empty();
+        }
+        return sink.source()
+                .heldKey(raw())
+                .filter(holds.keys()::contains)
+                .map(holds::first)
+                .filter(HeldRecord::isFollower);
+    }
+
     // What the decisions and the dead letter show.
 
     RecordHistory history() {
