@@ -4,6 +4,7 @@ import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.redrive.RestampedRecord;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,7 +42,27 @@ public final class DefaultedRecord extends SinkRecord {
     /** Returns a converter that hands such records to the given one as instances of this class. */
     public static <E> RecordConverter<E> markingFor(Map<String, String> props, RecordConverter<E> converter) {
         Map<SelectorRoot, String> remedies = NullReplacers.remedies(props);
-        return remedies.isEmpty() ? converter : record -> converter.convert(marked(record, remedies));
+        if (remedies.isEmpty()) {
+            return converter;
+        }
+        List<String> times = remedies.containsKey(SelectorRoot.VALUE) ? NullReplacers.convertedTimes(props) : List.of();
+        return record -> {
+            times.forEach(time -> refuseIfOptional(record, time, remedies.get(SelectorRoot.VALUE)));
+            return converter.convert(marked(record, remedies));
+        };
+    }
+
+    /** Any value of a converted time may be its default, because the schema no longer shows that. */
+    private static void refuseIfOptional(SinkRecord record, String time, String remedy) {
+        if (record.value() instanceof Struct struct
+                && struct.schema().field(time) != null
+                && struct.schema().field(time).schema().isOptional()
+                && struct.getWithoutDefault(time) != null) {
+            throw new RecordException(
+                    RecordException.Reaction.FAIL,
+                    "'" + time + "' may have been null, because TimestampConverter hides its schema's default: "
+                            + remedy);
+        }
     }
 
     private static SinkRecord marked(SinkRecord record, Map<SelectorRoot, String> remedies) {

@@ -54,6 +54,15 @@ final class NullReplacers {
         return remedies;
     }
 
+    /** Returns the fields of the value to which TimestampConverter gives a new schema, which has no default. */
+    static List<String> convertedTimes(Map<String, String> props) {
+        return RawOptions.list(props, "transforms").stream()
+                .map(name -> "transforms." + name)
+                .filter(transform -> RawOptions.text(props, transform + ".type").endsWith("TimestampConverter$Value"))
+                .map(transform -> RawOptions.text(props, transform + ".field"))
+                .toList();
+    }
+
     private static Optional<String> stepForConverter(Map<String, String> props, String option) {
         String converter = RawOptions.text(props, option);
         String line = option + "." + OPTION + "=false";

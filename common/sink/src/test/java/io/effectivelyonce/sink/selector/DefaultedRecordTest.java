@@ -12,6 +12,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.transforms.TimestampConverter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +67,31 @@ class DefaultedRecordTest {
         assertThat(stop(null, "key.discount", new SinkRecord("orders", 0, LINE, line, null, null, 0)))
                 .contains("key.converter.replace.null.with.default=false");
         assertThat(stop(null, "value.discount", new RestampedRecord(line(10)))).isNotEmpty();
+    }
+
+    @Test
+    void stopsAtTimeWhoseDefaultTimestampConverterHasRemoved() {
+        String options = "value.converter=Exact transforms.t.field=paid_at transforms.t.type="
+                + TimestampConverter.Value.class.getName();
+        try (TimestampConverter<SinkRecord> transform = new TimestampConverter.Value<>()) {
+            transform.configure(Map.of("field", "paid_at", "target.type", "Timestamp"));
+            Schema order = SchemaBuilder.struct()
+                    .field(
+                            "paid_at",
+                            SchemaBuilder.int64().optional().defaultValue(0L).build())
+                    .build();
+            SinkRecord wasNull = transform.apply(new SinkRecord("orders", 0, null, null, order, new Struct(order), 0));
+
+            assertThat(((Struct) wasNull.value()).get("paid_at")).isNotNull();
+            assertThat(stop(options, "value.paid_at", wasNull))
+                    .contains("transforms.t.replace.null.with.default=false");
+            assertThat(stop(options + " transforms.t.replace.null.with.default=false", "value.paid_at", wasNull))
+                    .isEmpty();
+            assertThat(stop(options.replace("paid_at", "discount"), "value.discount", line(null)))
+                    .isEmpty();
+            assertThat(stop(options.replace("paid_at", "qty"), "value.qty", line(11)))
+                    .isEmpty();
+        }
     }
 
     private static SinkRecord line(Integer discount) {
