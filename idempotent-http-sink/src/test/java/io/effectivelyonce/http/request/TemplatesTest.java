@@ -62,6 +62,14 @@ class TemplatesTest {
                 .hasMessageContaining("'payload' in value.converter.expand.json.fields");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{{#lines}}{{extra.note?}}{{/lines}}", "{{#lines}}{{extra.note ?? none}}{{/lines}}"})
+    void rejectsOptionalPathIntoTextOfItem(String template) {
+        Map<String, Object> order = Map.of("lines", List.of(Map.of("extra", "{\"note\": \"fragile\"}")));
+
+        assertThatThrownBy(() -> body(order, text(template))).hasMessageContaining("item.extra.note can't be read");
+    }
+
     @Test
     void aCustomersTextStaysTextInHtmlWithinJson() {
         assertThat(body(

@@ -107,6 +107,9 @@ record MustacheValue(
         SelectedValue ofItem = itemField.select(formatter.record(), item);
         boolean meansItem =
                 item.present() && innerTag.isShort() && !innerTag.name().equals(ValueWriter.EVENT_ID);
+        if (meansItem && !ofItem.present() && !innerTag.isRequired()) {
+            itemField.requireFields(formatter.record(), item);
+        }
         return ofItem.present() || meansItem
                 ? ofItem
                 : formatter.values().selectForMustache(innerTag, formatter.record());
