@@ -77,10 +77,9 @@ public final class PostgresTableDescription {
      * A unique index.
      *
      * @param columns the key columns in their order; an expression has an empty name
-     * @param partial whether the index has a WHERE clause
      * @param conflictTarget whether ON CONFLICT finds the index by its columns alone
      */
-    public record UniqueIndex(List<String> columns, boolean primary, boolean partial, boolean conflictTarget) {}
+    public record UniqueIndex(List<String> columns, boolean primary, boolean conflictTarget) {}
 
     private static final String ENTRY = """
             SELECT nspname, relname, relkind = 'p' AS partitioned,
@@ -146,7 +145,7 @@ public final class PostgresTableDescription {
                          FROM unnest(indkey::int2[]) WITH ORDINALITY AS part (number, place)
                              LEFT JOIN pg_attribute ON attrelid = indrelid AND attnum = number
                          WHERE place <= indnkeyatts ORDER BY place) AS key_columns,
-                indisprimary, indpred IS NOT NULL AS is_partial,
+                indisprimary,
                 indimmediate AND indisvalid AND indpred IS NULL AND indexprs IS NULL AS conflict_target
             FROM pg_index WHERE indrelid = to_regclass(?) AND indisunique ORDER BY NOT indisprimary, indexrelid""";
 
@@ -197,7 +196,6 @@ public final class PostgresTableDescription {
         Sql.RowReader<UniqueIndex> index = row -> new UniqueIndex(
                 Catalog.texts(row, row.findColumn("key_columns")),
                 row.getBoolean("indisprimary"),
-                row.getBoolean("is_partial"),
                 row.getBoolean("conflict_target"));
         return Sql.query(connection, UNIQUE_INDEXES, index, table);
     }

@@ -32,8 +32,7 @@ import java.util.Optional;
 
 /** Tells the checks that all sinks share, and the CLI, what a configuration of the JDBC sink means. */
 final class JdbcTraits extends SinkTraits {
-    private static final IdTable CLAIMS =
-            new IdTable(DedupeOptions.TABLE, DedupeOptions.CONSUMER, RetentionOptions.KEEP);
+    private static final IdTable CLAIMS = new IdTable(DedupeOptions.CONSUMER, RetentionOptions.KEEP);
     private static final List<String> TARGET_OPTIONS = List.of(TABLE_NAME_FORMAT, QUOTE);
     private static final String SCHEMA = DatabaseOptions.PREFIX + "currentSchema";
 

@@ -37,7 +37,7 @@ public abstract class DeliveryTraits extends SinkTraits {
 
     @Override
     public Optional<IdTable> idTable() {
-        return hasTable ? Optional.of(new IdTable(TABLE, CONSUMER, RETENTION)) : Optional.empty();
+        return hasTable ? Optional.of(new IdTable(CONSUMER, RETENTION)) : Optional.empty();
     }
 
     @Override
