@@ -82,6 +82,23 @@ abstract class AbstractRecordingIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"http.api.url, URL/warehouse", "headers, X-Tenant:warehouse", "bearer.token, of-the-warehouse"})
+    void stopsCopyForAnotherReceiver(String option, String value) {
+        Map<String, String> options = table.options("fail");
+        options.putAll(Map.of("auth.type", "BEARER", "bearer.token", "of-the-shop"));
+        SinkRecord mail = mails.mail(UUID.randomUUID().toString(), "first");
+        try (Receiver receiver = Receiver.start()) {
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+                task.write(mail);
+            }
+            options.putAll(Map.of("name", "copy", option, value.replace("URL", receiver.url())));
+            try (SinkTaskHarness copy = TestConfigs.start(receiver.url(), options)) {
+                assertThat(copy.awaitFailureAt(mail)).hasMessageContaining("its own delivery.consumer");
+            }
+        }
+    }
+
     @Test
     void rejectsOtherRequestWithSentId() {
         Map<String, String> options = table.options("fail");

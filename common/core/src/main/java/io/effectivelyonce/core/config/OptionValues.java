@@ -81,10 +81,6 @@ public final class OptionValues {
         return Optional.of(text(key)).filter(text -> !text.isEmpty());
     }
 
-    public boolean isPassword(String key) {
-        return parsed.get(key) instanceof Password;
-    }
-
     /** Returns false if the value isn't a boolean. */
     public boolean getBoolean(String key) {
         return is(key, "true");

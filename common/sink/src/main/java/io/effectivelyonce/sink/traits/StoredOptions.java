@@ -36,9 +36,14 @@ public final class StoredOptions {
     private static final String PREVIOUS = "previous.";
     private static final String EFFECT = "effect";
 
-    /** Matches the options that a renamed connector may well have changed, and those with Connect's secrets. */
+    /**
+     * Matches the options that a renamed connector may well have changed, those with Connect's secrets, and passwords,
+     * which could be guessed from the hash. Other secrets count, because an address, a header or a token may be all
+     * that tells two receivers apart.
+     */
     private static final Pattern WITHOUT_EFFECT = Pattern.compile(
-            "name|topics(\\.regex)?|(previous|tasks?|errors|consumer|producer|admin|(key|value|header)\\.converter)\\..*");
+            "name|topics(\\.regex)?|(previous|tasks?|errors|consumer|producer|admin|(key|value|header)\\.converter)\\..*"
+                    + "|(?i:.*password\\d?)");
 
     /**
      * Keeps one text for each topic of a consumer name. Each call is a transaction of its own.
@@ -81,9 +86,7 @@ public final class StoredOptions {
 
     private static String effect(OptionValues values) {
         Map<String, String> options = new TreeMap<>(values.configured());
-        options.keySet()
-                .removeIf(key ->
-                        values.isPassword(key) || WITHOUT_EFFECT.matcher(key).matches());
+        options.keySet().removeIf(WITHOUT_EFFECT.asMatchPredicate());
         return Integer.toHexString(format(options).hashCode());
     }
 
