@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.database.DatabaseServer;
 import java.io.IOException;
@@ -11,9 +12,11 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,12 +28,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Gives backlogs and large rows to a real worker with a small heap. Each case fails if the worker ends. */
 final class SmallWorker {
+    private static final int HEAP_MEGABYTES = 256;
+    private static final String PAUSE_LOGGER = "Backpressure";
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String STRINGS = "org.apache.kafka.connect.storage.StringConverter";
     private static final int PARTITIONS = 100;
@@ -46,6 +53,15 @@ final class SmallWorker {
     private SmallWorker(LocalStack stack) {
         this.stack = stack;
         this.rest = stack.connect().rest();
+    }
+
+    static void configure(WorkerSettings worker) {
+        worker.jvm(
+                "-Xms" + HEAP_MEGABYTES + "m",
+                "-Xmx" + HEAP_MEGABYTES + "m",
+                "-XX:+UseG1GC",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Dorg.slf4j.simpleLogger.log.io.effectivelyonce.sink." + PAUSE_LOGGER + "=debug");
     }
 
     static Map<String, Callable<String>> all(Supplier<LocalStack> stack) {
@@ -89,7 +105,7 @@ final class SmallWorker {
             sink.put("behavior.on.too.old", "apply");
             sink.put("response.rules", "delay:409");
             sink.put("retry.backoff.max.ms", "1000");
-            String held = holdBacklog("keys", sink);
+            String held = holdBacklog("keys", sink, "failing");
             produce("good", 1, RECORDS, (partition, id) -> "good-" + id);
             await("keys", () -> accepted.size() >= RECORDS);
             fails.set(false);
@@ -121,7 +137,7 @@ final class SmallWorker {
         sink.put("version.column", "version");
         sink.put("foreign.key.wait.ms", "600000");
         try {
-            String held = holdBacklog("rows", sink);
+            String held = holdBacklog("rows", sink, "children");
             produce("parents", 1, 1, (partition, id) -> "parent");
             await("rows", () -> count(shop, "children") == PARTITIONS * RECORDS);
             return held + ", and wrote all after their parent";
@@ -166,18 +182,27 @@ final class SmallWorker {
                 .formatted(row, bytes);
     }
 
-    /** Starts a sink, and waits until it takes no further records. */
-    private String holdBacklog(String name, Map<String, String> sink) throws Exception {
+    /** Starts a sink, and waits until it holds its share of the heap and has paused all partitions of the topic. */
+    private String holdBacklog(String name, Map<String, String> sink, String topic) throws Exception {
         rest.put(name, sink);
         rest.awaitRunning(name, LIMIT);
-        await(name, () -> {
-            long before = pendingBytes(name);
-            // No metric shows that a task has paused.
-            Thread.sleep(8_000);
-            return before > 0 && before == pendingBytes(name);
-        });
+        await(name, () -> pendingBytes(name) >= (HEAP_MEGABYTES << 20) / 8 && pausedPartitions(topic) == PARTITIONS);
         return "held " + (pendingBytes(name) >> 20) + " MB in a live heap of "
                 + (stack.connect().metrics().liveHeap() >> 20) + " MB";
+    }
+
+    /** No metric counts the paused partitions, but the task logs each change. */
+    private long pausedPartitions(String topic) throws IOException {
+        Pattern partition = Pattern.compile(topic + "-\\d+");
+        Map<String, Boolean> isPaused = new HashMap<>();
+        try (Stream<String> log = Files.lines(stack.connect().log())) {
+            log.filter(line -> line.contains(PAUSE_LOGGER))
+                    .forEach(line -> partition
+                            .matcher(line)
+                            .results()
+                            .forEach(found -> isPaused.put(found.group(), line.contains("Pausing"))));
+        }
+        return Collections.frequency(isPaused.values(), true);
     }
 
     private long pendingBytes(String name) throws IOException {

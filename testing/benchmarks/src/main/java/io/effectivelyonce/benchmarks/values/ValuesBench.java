@@ -110,8 +110,7 @@ public final class ValuesBench implements Callable<Integer> {
                 .postgres()
                 .mysql(MySqlVersion.MYSQL_8_4, server -> server.set("max_allowed_packet", "1G"))
                 .kafka()
-                .connect(worker -> worker.plugin(BundleArchive.in(options.root()))
-                        .jvm("-Xms256m", "-Xmx256m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"))
+                .connect(worker -> SmallWorker.configure(worker.plugin(BundleArchive.in(options.root()))))
                 .start()) {
             measureOnce(SmallWorker.all(() -> stack));
         }
