@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.effectivelyonce.cli.advice.RefusedOptions;
 import io.effectivelyonce.cli.advice.UnsafeSettings;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
@@ -18,6 +19,8 @@ import io.effectivelyonce.cli.preview.UpgradeCheck;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.CollidingTopics;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.status.EmptyTopics;
+import io.effectivelyonce.cli.verify.CapturedTables;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -152,17 +155,35 @@ final class PreviewCommand extends AbstractCommand {
         }
         CollidingTopics colliding = CollidingTopics.of(sink);
         print(colliding, refused, report);
-        ConsumerRecord<byte[], byte[]> record = valueFile
+        Optional<ConsumerRecord<byte[], byte[]>> found = valueFile
                 .map(file -> fromFile(sink, file))
                 .or(() -> position.map(sink.reader()::at))
-                .orElseGet(() -> RecordPreview.newest(sink));
+                .or(() -> RecordPreview.newest(sink));
         // Validation logs the warnings about the configuration.
         sink.problems(/* withServers= */ false);
+        boolean isAccepted = refused.isEmpty() && !colliding.urgent();
+        if (found.isEmpty()) {
+            requireEmptyTopics(sink);
+            report.message("The topics are empty, so no record was previewed. Give one with --value-file.");
+            return isAccepted;
+        }
+        ConsumerRecord<byte[], byte[]> record = found.get();
         report.field("record", RecordPosition.of(record));
         report.field("id", sink.records().id(record));
         RecordPreview preview = RecordPreview.of(sink, record);
         print(preview, List.of(record.headers().toArray()), report);
-        return refused.isEmpty() && !colliding.urgent() && preview.outcome() != Outcome.INVALID;
+        return isAccepted && preview.outcome() != Outcome.INVALID;
+    }
+
+    private static void requireEmptyTopics(Sink sink) {
+        List<OffsetRange> ranges = sink.ranges();
+        Cluster cluster = sink.cluster();
+        Optional<String> fault =
+                new EmptyTopics(sink, ranges, () -> CapturedTables.topicsOf(cluster.deployed(), cluster)).fault();
+        if (fault.isPresent() || sink.topics().isEmpty() || ranges.stream().anyMatch(range -> range.size() > 0)) {
+            throw new CommandException(fault.orElse(sink.topics() + " has no recent record")
+                    + " (to preview a record anyway, give --record or --value-file)");
+        }
     }
 
     /** Leaves out the findings that validation has already named. */

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
@@ -19,6 +21,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  */
 public record OutboxTopics(Connector connector, Map<String, String> router, Cluster cluster) {
     public static final String QUARANTINE_PAGE = "docs/runbook/dead-letters.md#quarantined-outbox-rows";
+
+    private static final Pattern GROUP = Pattern.compile("\\$(\\d+|\\{\\w+})");
 
     public OutboxTopics(Connector connector, Cluster cluster) {
         this(connector, cluster.worker().resolve(connector.outboxRouter().orElse(Map.of())), cluster);
@@ -56,6 +60,20 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
             }
         }
         return topics;
+    }
+
+    /**
+     * Returns whether the connector has an outbox router whose names of topics have this form. A name without any fixed
+     * text would fit every topic, so it fits none here.
+     */
+    public static boolean mayRouteTo(Connector source, String topic) {
+        return source.outboxRouter()
+                .map(options -> options.getOrDefault("route.topic.replacement", "outbox.event.${routedByValue}"))
+                .map(name -> List.of(GROUP.split(name, -1)))
+                .filter(parts -> !String.join("", parts).isEmpty())
+                .map(parts -> parts.stream().map(Pattern::quote).collect(Collectors.joining(".+")))
+                .filter(topic::matches)
+                .isPresent();
     }
 
     /** Returns the topic for invalid rows, or an empty string if the router has none. */

@@ -2,7 +2,6 @@ package io.effectivelyonce.cli.preview;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Preview;
 import io.effectivelyonce.cli.sink.Sink;
@@ -67,7 +66,7 @@ public record RecordPreview(Outcome outcome, List<ReportRow> effects, String why
                 .toList();
     }
 
-    public static ConsumerRecord<byte[], byte[]> newest(Sink sink) {
+    public static Optional<ConsumerRecord<byte[], byte[]>> newest(Sink sink) {
         AtomicReference<ConsumerRecord<byte[], byte[]>> newest = new AtomicReference<>();
         sink.reader()
                 .read(
@@ -76,8 +75,6 @@ public record RecordPreview(Outcome outcome, List<ReportRow> effects, String why
                                 batch.get(batch.size() - 1),
                                 (known, last) ->
                                         known == null || last.timestamp() >= known.timestamp() ? last : known));
-        return Optional.ofNullable(newest.get())
-                .orElseThrow(() ->
-                        new CommandException(sink.topics() + " has no recent record; give --record or --value-file"));
+        return Optional.ofNullable(newest.get());
     }
 }

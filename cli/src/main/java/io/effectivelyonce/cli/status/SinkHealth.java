@@ -7,20 +7,14 @@ import io.effectivelyonce.cli.sink.OffsetMover;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.PrintedCommand;
-import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.sink.task.CommitMetadata;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -291,11 +285,7 @@ record SinkHealth(
                 Optional.empty());
     }
 
-    /**
-     * Finds a topic that doesn't exist, or that is empty and probably misspelt. The sink is stuck if no topic matches
-     * its pattern, or if a topic is missing that it doesn't leave to the source, or that is probably misspelt and
-     * belongs to no table of a source. Anything else is only a remark.
-     */
+    /** Finds a pattern that matches no topic, and a topic that is missing or seems misspelt. */
     private Optional<Health> missingTopic() {
         if (sink.topics().isEmpty()) {
             // Kafka lists only the topics that a principal may see, and a consumer renews its list every five minutes.
@@ -303,78 +293,14 @@ record SinkHealth(
                     + " principal of this command. The tasks find a new topic within five minutes";
             return Optional.of(Health.stuck("no topic matches topics.regex", remedy));
         }
-        Set<String> existing = sink.admin().topics();
-        List<String> missing = sink.topics().stream()
-                .filter(topic -> !existing.contains(topic))
-                .toList();
-        UnaryOperator<String> absence = topic -> "topic " + topic + " doesn't exist";
-        UnaryOperator<String> remark =
-                leavesTopicsToSource() ? topic -> "the source has had no row for the topic " + topic + " yet" : absence;
-        // A similar name proves nothing, because tables such as orders_2026 and orders_2027 have similar topics.
-        Optional<String> absent = firstMisspelling(missing, absence)
-                .or(() -> missing.stream().findFirst().map(remark));
-        if (absent.isPresent() && !leavesTopicsToSource()) {
-            return Optional.of(Health.stuck(absent.get(), MISSING_TOPIC_REMEDY));
-        }
-        // The name may be misspelt although the topic exists, because brokers can create topics on demand.
-        UnaryOperator<String> emptiness = topic -> "nothing was ever written to " + topic;
-        if (leavesTopicsToSource() && firstMisspelling(neverWritten(), absence).isPresent()) {
-            List<String> withoutTable = new ArrayList<>(neverWritten());
-            withoutTable.removeAll(topicsOfTables.get());
-            Optional<String> misspelt = firstMisspelling(
-                    withoutTable, topic -> (missing.contains(topic) ? absence : emptiness).apply(topic));
-            if (misspelt.isPresent()) {
-                return Optional.of(Health.stuck(
-                        misspelt.get() + " No source that can be asked from here has a table for it",
-                        MISSING_TOPIC_REMEDY));
-            }
-        }
-        Optional<String> empty = firstMisspelling(
-                neverWritten().stream().filter(existing::contains).toList(), emptiness);
-        String why = Stream.concat(absent.stream(), empty.stream()).collect(Collectors.joining(", and "));
-        return why.isEmpty() ? Optional.empty() : Optional.of(Health.alwaysShown(idleOrMoving(), why));
-    }
-
-    private List<String> neverWritten() {
-        Set<String> written = backlog.ranges.stream()
-                .filter(range -> range.until() > 0)
-                .map(range -> range.partition().topic())
-                .collect(Collectors.toSet());
-        return sink.topics().stream().filter(topic -> !written.contains(topic)).toList();
-    }
-
-    /**
-     * Returns whether the sink is configured not to create its topics. A missing topic is no fault then, because a
-     * source such as Debezium creates a table's topic only with its first row.
-     */
-    private boolean leavesTopicsToSource() {
-        return sink.connector()
-                .written("consumer.override.allow.auto.create.topics")
-                .equalsIgnoreCase("false");
+        EmptyTopics empty = new EmptyTopics(sink, backlog.ranges, topicsOfTables);
+        return empty.fault()
+                .map(why -> Health.stuck(why, MISSING_TOPIC_REMEDY))
+                .or(() -> empty.remark().map(why -> Health.alwaysShown(idleOrMoving(), why)));
     }
 
     private Health.State idleOrMoving() {
         return backlog.lag() == 0 ? Health.State.IDLE : Health.State.MOVING;
-    }
-
-    /**
-     * Returns the finding about the first of these topics whose name resembles a topic that the sink doesn't read. The
-     * topics of a pattern have no names that the operator could have misspelt.
-     */
-    private Optional<String> firstMisspelling(List<String> topics, UnaryOperator<String> finding) {
-        if (topics.isEmpty() || sink.settings().has("topics.regex")) {
-            return Optional.empty();
-        }
-        Set<String> unread = new TreeSet<>(sink.admin().topics());
-        sink.topics().forEach(unread::remove);
-        for (String topic : topics) {
-            for (String other : unread) {
-                if (Misspellings.areSimilarNames(topic, other)) {
-                    return Optional.of(finding.apply(topic) + "; did you mean " + other + "?");
-                }
-            }
-        }
-        return Optional.empty();
     }
 
     /** Diagnoses a sink that nothing holds up. It may still have no records, or filter or reject all of them. */

@@ -70,7 +70,7 @@ final class OutboxCheck {
         this.publication = new PublicationCheck(run, connector, config, topics, database, tally);
     }
 
-    /** Returns whether the outbox has any row that can be checked. */
+    /** Returns whether an outbox could be read. */
     static boolean run(Verification run, Connector connector, Instant since, Tally tally) {
         Optional<String> obstacle = connector.outboxRouter().isEmpty()
                 ? Optional.of("it has no outbox router")
@@ -88,7 +88,10 @@ final class OutboxCheck {
             OutboxCheck check = new OutboxCheck(run, connector, database, tally);
             List<OutboxReader> outboxes =
                     check.polled ? check.polledTable(login.database()) : check.capturedTables(login.database());
-            return !outboxes.isEmpty() && check.check(outboxes, since);
+            if (!outboxes.isEmpty()) {
+                check.check(outboxes, since);
+            }
+            return !outboxes.isEmpty();
         }
     }
 
@@ -154,8 +157,7 @@ final class OutboxCheck {
         return readers;
     }
 
-    /** Returns whether the outbox has a row of the period or before it. */
-    private boolean check(List<OutboxReader> outboxes, Instant since) {
+    private void check(List<OutboxReader> outboxes, Instant since) {
         // The samples are the period's first record in each partition. Their rows show where the check must start, and
         // whether rows have been deleted.
         FirstRecordSamples samples = new FirstRecordSamples(run, connector, topics, since);
@@ -182,15 +184,13 @@ final class OutboxCheck {
         boolean hasCountedRows = tally.total() > 0;
         if (hasOlderRows && hasCountedRows) {
             // Such an outbox is taken to keep its rows for the whole period, even if the row of a sample is gone.
-            return true;
+            return;
         }
-        boolean hasAnyRow = hasOlderRows || hasCountedRows;
         if (samples.isAnyRowDeleted()) {
             failForDeletedRows();
-        } else if (!hasAnyRow) {
+        } else if (!hasOlderRows && !hasCountedRows) {
             tally.leaveOut("rows that were deleted, as the outbox has none of the period or before it");
         }
-        return hasAnyRow;
     }
 
     /** If a sample's row is older than the period, the source has worked off a backlog, and the check starts there. */

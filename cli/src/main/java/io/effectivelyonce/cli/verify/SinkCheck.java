@@ -11,6 +11,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.status.EmptyTopics;
 import io.effectivelyonce.cli.status.Health;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.cli.status.SharedConsumerCheck;
@@ -21,7 +22,6 @@ import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -48,12 +48,14 @@ final class SinkCheck {
         this.copiedTables = new CopiedTables(verification, sink, tally);
     }
 
-    /** Returns whether the sink's topics have ever had a record. */
+    /** Returns whether a topic of the sink has had a record, or waits for the first one of a known source. */
     boolean run() {
         SharedConsumerCheck.conflict(sink)
                 .ifPresent(why -> tally.fail("the records that another connector takes", why));
         List<OffsetRange> all = sink.ranges();
-        checkTopics(all);
+        EmptyTopics empty =
+                new EmptyTopics(sink, all, () -> CapturedTables.topicsOf(verification.pipeline, verification.cluster));
+        checkTopics(empty);
         new RemovedRecords(sink)
                 .lost()
                 .forEach(gap -> lost(gap, "before the sink had finished it" + RemovedRecords.OTHER_CAUSE));
@@ -77,26 +79,18 @@ final class SinkCheck {
         reportOlderRequests(inDoubt);
         // For a table that is copied without event ids, the counter has only collected the keys of the records.
         copiedTables.compareChangedRows();
-        return all.stream().anyMatch(range -> range.until() > 0);
+        return all.stream().anyMatch(range -> range.until() > 0)
+                || empty.names().stream().anyMatch(empty::hasSource);
     }
 
     /** Reports missing and empty topics, and looks up the source table of each topic. */
-    private void checkTopics(List<OffsetRange> all) {
+    private void checkTopics(EmptyTopics empty) {
         if (sink.topics().isEmpty()) {
             tally.fail("all of it", "No topic matches its topics.regex");
         }
-        for (String topic : sink.topics()) {
-            OptionalLong end = all.stream()
-                    .filter(range -> range.partition().topic().equals(topic))
-                    .mapToLong(OffsetRange::until)
-                    .max();
-            if (end.isEmpty()) {
-                tally.fail("the topic " + topic, "The topic " + topic + " doesn't exist");
-            } else if (end.getAsLong() == 0) {
-                tally.leaveOut("the topic " + topic + ", which has never had a record");
-            }
-            copiedTables.lookUpSourceTable(topic);
-        }
+        empty.faultIfLeftToSource(empty::hasSource).ifPresent(tally::addProblem);
+        empty.names().forEach(topic -> tally.leaveOut("the topic " + topic + ", which has never had a record"));
+        sink.topics().forEach(copiedTables::lookUpSourceTable);
     }
 
     /**

@@ -61,8 +61,8 @@ public final class Verification {
     private final List<Tally> tables = new ArrayList<>();
     private final List<Omission> uncheckedConnectors = new ArrayList<>();
     private final List<String> unnamedConnectors = new ArrayList<>();
-    /** True if any checked outbox has a row, or any checked sink's topic has ever had a record. */
-    private boolean hasSeenEvents;
+    /** True if an outbox could be read, or a checked sink's topic has a record or a known source. */
+    private boolean hasFoundInput;
 
     /** @param mostExamples how many records or rows to list for each outcome of a connector or table */
     public Verification(
@@ -111,7 +111,7 @@ public final class Verification {
         // Each named connector must be checkable. In a whole pipeline, one that leaves no evidence is only listed.
         boolean lacksEvidence = names.isEmpty() ? RunVerdict.lacksEvidence(connectors, tables) : anyLacksEvidence;
         String period = since.equals(Instant.EPOCH) ? "" : " since " + since.truncatedTo(ChronoUnit.SECONDS);
-        return conclude(lacksEvidence || !hasSeenEvents, period, "Everything is accounted for.");
+        return conclude(lacksEvidence || !hasFoundInput, period, "Everything is accounted for.");
     }
 
     private void check(Connector connector, Optional<Sink> sink, Instant since, Tally tally) {
@@ -120,7 +120,7 @@ public final class Verification {
                     "what waits behind its failure",
                     "It has failed; see: " + PrintedCommand.of("status", connector.name()));
         }
-        hasSeenEvents |= sink.isPresent()
+        hasFoundInput |= sink.isPresent()
                 ? new SinkCheck(this, sink.get(), tally, since).run()
                 : OutboxCheck.run(this, connector, since, tally);
     }

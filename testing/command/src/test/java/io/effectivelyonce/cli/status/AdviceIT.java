@@ -261,8 +261,7 @@ class AdviceIT extends AbstractOffsetsIT {
         set("name=copy", "dedupe.consumer=own");
         preview().hides(TAKES);
         set("consumer.override.group.id=" + group());
-        // The topic is empty, so the preview itself fails.
-        assertThat(preview().exits(3).err()).startsWith("effectively-once: warning: this file " + TAKES + name);
+        assertThat(preview().exits(1).err()).startsWith("effectively-once: warning: this file " + TAKES + name);
         Run accepted = run("preview --json --value-file " + stack.file("{\"amount\":1}") + " " + configFile());
         assertThat(accepted.exits(1).json().path("shared").asText()).contains(TAKES, "consumer group");
         preview("topics=", "topics.regex=NAME").prints(TAKES);

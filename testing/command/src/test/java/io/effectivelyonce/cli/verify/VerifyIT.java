@@ -806,6 +806,55 @@ class VerifyIT extends AbstractVerifyIT {
         run("verify NAME").exits(1).prints("1 conflicting", "has another value");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"id", "table"})
+    void reportsSkippedConflict(String target) throws Exception {
+        if (target.equals("id")) {
+            jdbcSink();
+            set("event.id.from=key", "event.id.type=text", "dedupe.table.name=NAME_claims");
+        } else {
+            versionedSink(target);
+        }
+        send("a", change(1, 1));
+        deploy();
+        awaitOffset(1);
+        send("a", change(1, 2));
+        awaitFailure();
+
+        run("skip NAME --record NAME:0:1 --execute").exits(0);
+
+        run("verify NAME").exits(1).prints("1 correct, 1 wrong");
+    }
+
+    @Test
+    void acceptsEmptyOutboxAndFindsMisspeltTopic() throws Exception {
+        outbox();
+        Map<String, String> source = pollingSource();
+        source.put("transforms.outbox.route.topic.replacement", name + ".event.${routedByValue}");
+        useDatabase("connection.");
+        set("connector.class=DedupeJdbcSink", "dedupe.consumer=NAME", "event.id.from=header.id", "statements=none");
+        set("statements.none.sql=update NAME set type = 'seen' where false", "statements.none.rows=any");
+        set("topics=NAME.event.invoice");
+        checkWithAllCommands(/* isFault= */ true, "topic " + name + ".event.invoice doesn't exist");
+
+        connect().put(source(), source);
+        connect().awaitRunning(source(), LIMIT);
+        checkWithAllCommands(/* isFault= */ false, "");
+        run("verify " + source()).exits(0);
+
+        set("topics=NAME.evnt.invoice");
+        checkWithAllCommands(/* isFault= */ true, "doesn't exist");
+        set("topics=NAME.event.invoices");
+        stack.servers.kafka().createTopic(name + ".event.invoice", 1);
+        checkWithAllCommands(/* isFault= */ true, "did you mean " + name + ".event.invoice?");
+    }
+
+    private void checkWithAllCommands(boolean isFault, String... texts) {
+        run("status " + configFile()).exits(isFault ? 1 : 0).prints(texts);
+        run("verify " + configFile()).exits(isFault ? 1 : 0).prints(texts);
+        run("preview " + configFile()).exits(isFault ? 3 : 0).prints(texts);
+    }
+
     @Test
     void aWidenedFilterIsNoFaultButASharedConsumerOrGroupIs() throws Exception {
         jdbcSink();
