@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.sink.event.EventContent;
 import java.time.Duration;
@@ -33,13 +34,30 @@ final class SharedIdComparison {
      * @param written the hashes of the bytes in Kafka
      * @param converted the hashes after converters and transforms
      * @param followsClaim whether the record is newer than its claim, and so can't have made it
+     * @param timestamp orders the record against those of other partitions
      */
-    private record Content(EventContent written, EventContent converted, boolean followsClaim) {
+    private record Content(
+            EventContent written,
+            EventContent converted,
+            boolean followsClaim,
+            RecordPosition position,
+            long timestamp) {
         /**
          * Adopts a duplicate's event type if this content has none, so that a record of another type is noticed later.
          */
         Content completedBy(EventContent otherWritten, EventContent otherConverted) {
-            return new Content(written.completedBy(otherWritten), converted.completedBy(otherConverted), followsClaim);
+            return new Content(
+                    written.completedBy(otherWritten),
+                    converted.completedBy(otherConverted),
+                    followsClaim,
+                    position,
+                    timestamp);
+        }
+
+        boolean precedes(RecordEvidence other) {
+            return position.partition().equals(other.position().partition())
+                    ? position.offset() < other.position().offset()
+                    : timestamp < other.raw().timestamp();
         }
     }
 
@@ -90,7 +108,14 @@ final class SharedIdComparison {
             // A filtered record has made no claim, even if it shares the id. For example, all events of an order may
             // have the order's id, while the sink takes only the one that says that it was paid.
             if (!record.inspected().filtered()) {
-                remember(record.id().orElseThrow(), new Content(written, converted, followsItsClaim(record)));
+                remember(
+                        record.id().orElseThrow(),
+                        new Content(
+                                written,
+                                converted,
+                                followsItsClaim(record),
+                                record.position(),
+                                record.raw().timestamp()));
             }
             return;
         }
@@ -100,7 +125,7 @@ final class SharedIdComparison {
             record.context().bySharedId = Judgement.is(RecordState.DUPLICATE, "");
         } else if (record.inspected().filtered()) {
             record.context().bySharedId = Judgement.is(RecordState.FILTERED, "");
-        } else if (comesLast(record)) {
+        } else if (comesLast(record) && !(isOnlySkipped(record) && first.precedes(record))) {
             record.context().bySharedId = Judgement.is(
                     RecordState.SUPERSEDED, "it had no effect, and was sent again under its id with another value");
         } else {
@@ -108,6 +133,13 @@ final class SharedIdComparison {
                     RecordState.CONFLICTING,
                     "it was dropped as a duplicate, but an earlier record with its id has another value");
         }
+    }
+
+    /** An earlier record can't be the repair of a skipped one, whose event therefore has had no effect. */
+    private static boolean isOnlySkipped(RecordEvidence record) {
+        return record.lastDecision()
+                .filter(last -> last.kind() == Decision.Kind.SKIPPED)
+                .isPresent();
     }
 
     private void remember(String id, Content content) {

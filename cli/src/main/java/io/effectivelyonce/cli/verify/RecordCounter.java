@@ -161,11 +161,14 @@ final class RecordCounter {
         }
     }
 
-    /** A record from before the period should have a final outcome by now, so it is wrong if it has none. */
+    /**
+     * A record from before the period should have a final outcome by now, so it is wrong if it has none. A held record
+     * is wrong at once, because no later event of its key is applied.
+     */
     private Grade grade(RecordEvidence record, Judgement judgement, boolean isBeforePeriod) {
         return switch (judgement.state()) {
             case APPLIED, DUPLICATE, SUPERSEDED, FILTERED, DISMISSED -> Grade.CORRECT;
-            case REJECTED -> isBeforePeriod ? Grade.WRONG : Grade.CORRECT;
+            case REJECTED -> isBeforePeriod || record.hold().isPresent() ? Grade.WRONG : Grade.CORRECT;
             case NOT_READ_YET -> isBeforePeriod ? Grade.WRONG : Grade.PENDING;
             case FAILED, CONFLICTING -> Grade.WRONG;
             case NOT_APPLIED, UNKNOWN, CANNOT_KNOW ->

@@ -97,6 +97,7 @@ class HeldKeysIT extends AbstractWalletsIT {
         assertThat(list.at("/held/0/head").asText()).isEqualTo(name + ":0:1");
         assertThat(list.at("/held/0/followers").asInt()).isEqualTo(3);
         run("dead-letters list NAME").prints("The held keys");
+        run("verify NAME").exits(1).prints("2 correct, 4 wrong", "redrive " + name + " --record " + name + ":0:1");
         run("status NAME").exits(1).prints("held keys: 1, with 4 records", name + ":0:1, with 3 behind it");
         run("trace NAME --key ann").prints("records behind it: 3", "earlier dead letter of its key, " + name + ":0:1");
         run("dead-letters redrive NAME --all --execute")
