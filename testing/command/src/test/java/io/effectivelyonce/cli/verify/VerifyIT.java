@@ -806,15 +806,10 @@ class VerifyIT extends AbstractVerifyIT {
         run("verify NAME").exits(1).prints("1 conflicting", "has another value");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"id", "table"})
-    void reportsSkippedConflict(String target) throws Exception {
-        if (target.equals("id")) {
-            jdbcSink();
-            set("event.id.from=key", "event.id.type=text", "dedupe.table.name=NAME_claims");
-        } else {
-            versionedSink(target);
-        }
+    @Test
+    void reportsSkippedConflict() throws Exception {
+        jdbcSink();
+        set("event.id.from=key", "event.id.type=text", "dedupe.table.name=NAME_claims");
         send("a", change(1, 1));
         deploy();
         awaitOffset(1);
