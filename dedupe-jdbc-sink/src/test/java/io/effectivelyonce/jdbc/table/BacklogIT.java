@@ -122,6 +122,59 @@ class BacklogIT {
         }
     }
 
+    /** Returns the server's log of a second backlog, in which every fifth event deletes its row. */
+    private String writeBacklogWithDeletes(JdbcSinkProperties sink) throws IOException {
+        try (SinkTaskHarness task = sink.set("delete.enabled", "true").start()) {
+            task.write(batch(i -> change(i, offset, i)));
+            task.write(batch(i -> change(i, offset, i == 0 ? null : i)));
+            String log = serverLogOf(() -> task.write(batch(i -> change(i, offset, i % 5 == 4 ? null : -i))));
+            assertEqualToModel(task);
+            return log;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void deletesShareAStatementDespiteASecondUniqueKey(boolean versions) throws IOException {
+        postgres.run("ALTER TABLE orders ADD UNIQUE (amount)");
+        JdbcSinkProperties sink = versions
+                ? properties("upsert").set("version.from", "header.version").set("version.column", "version")
+                : properties("upsert");
+
+        assertThat(writeBacklogWithDeletes(sink))
+                .containsOnlyOnce("DELETE FROM public.orders ")
+                .containsOnlyOnce("INSERT INTO public.orders ");
+    }
+
+    @Test
+    void aDeleteStaysBeforeAnUpsertThatSpellsItsKeyDifferently() {
+        postgres.run("ALTER TABLE orders ADD UNIQUE (amount)");
+        try (SinkTaskHarness task =
+                properties("upsert").set("delete.enabled", "true").start()) {
+            task.write(batch(i -> change(i, offset, i == 0 ? null : i)));
+            offset++;
+            SinkRecord delete = SinkRecords.row(offset - 1, SinkRecords.id(offset), "007", null, offset);
+            task.write(batch(i -> i == 0 ? delete : change(i, offset, -i)));
+
+            assertEqualToModel(task);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CREATE TABLE lines (id int REFERENCES orders ON DELETE CASCADE)", """
+                CREATE TABLE audit (id int);
+                CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit (id) VALUES (old.id); RETURN NULL; END';
+                CREATE TRIGGER note AFTER UPDATE OR DELETE ON orders FOR EACH ROW EXECUTE FUNCTION note()"""})
+    void deletesThatReachAnotherTableKeepTheirPlacesAndNeedNoArrays(String reach) throws IOException {
+        postgres.run("ALTER TABLE orders ADD UNIQUE (amount); " + reach);
+
+        String log = writeBacklogWithDeletes(properties("upsert").set("transaction.per.event", "never"));
+
+        assertThat(log.lines().filter(line -> line.contains("DELETE FROM public.orders ")))
+                .hasSize(BATCH / 5)
+                .noneMatch(line -> line.contains("unnest"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"double precision", "int", "numeric"})
     void insertsAreCopiedWithTheTypeThatAMigrationGivesTheColumn(String type) throws IOException {

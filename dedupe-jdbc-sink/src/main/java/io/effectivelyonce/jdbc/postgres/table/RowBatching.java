@@ -27,6 +27,7 @@ import java.util.Set;
  * @param rowByRow a clause that says why each row needs a statement of its own; empty if rows may share a statement
  * @param sources the sequences and the clock from which the defaults of new rows take values
  * @param skipsOverwritten whether {@link OverwrittenUpserts} need not be written, provided that rows may be reordered
+ * @param cascadesDeletes whether a foreign key changes the rows that refer to a deleted row
  * @param appending the triggers that only insert into other tables, and so still let rows share a statement
  */
 record RowBatching(
@@ -35,13 +36,15 @@ record RowBatching(
         Optional<String> rowByRow,
         Set<String> sources,
         boolean skipsOverwritten,
+        boolean cascadesDeletes,
         AppendingTriggers appending) {
     static final RowBatching UNKNOWN = new RowBatching(
-            false, true, Optional.of("nothing is known about it"), Set.of(), false, AppendingTriggers.NONE);
+            false, true, Optional.of("nothing is known about it"), Set.of(), false, true, AppendingTriggers.NONE);
 
     /** Describes the keys of the table that the parameter names. {@code family} has the table with its partitions. */
     private static final String KEYS = "SELECT NOT " + RowOrder.ONE_KEY + " AS further_keys, "
             + RowOrder.IMMEDIATE_KEYS + " AS immediate, " + RowOrder.OTHER_COLLATION + " AS other_collation,"
+            + " EXISTS (SELECT FROM pg_constraint WHERE confrelid = ANY (family) AND confdeltype NOT IN ('a', 'r')) AS cascades_deletes,"
             + " EXISTS (SELECT FROM pg_constraint WHERE conrelid = ANY (family) AND confrelid = ANY (family)) AS refers_to_itself"
             + RowOrder.FROM_TABLE + " WHERE c.oid = to_regclass(?)";
 
@@ -105,12 +108,19 @@ record RowBatching(
                 Optional.empty(),
                 sources,
                 skipsOverwritten,
+                keys.getBoolean("cascades_deletes"),
                 reached.appending());
     }
 
     private static RowBatching rowByRow(ReachedTables reached, String reason) {
         return new RowBatching(
-                reached.runsOnlyHarmlessCode(), true, Optional.of(reason), Set.of(), false, AppendingTriggers.NONE);
+                reached.runsOnlyHarmlessCode(),
+                true,
+                Optional.of(reason),
+                Set.of(),
+                false,
+                true,
+                AppendingTriggers.NONE);
     }
 
     /** Returns whether the rows of these tables have to keep the order of their events, also from table to table. */

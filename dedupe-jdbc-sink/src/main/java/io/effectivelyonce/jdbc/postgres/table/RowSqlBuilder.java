@@ -34,7 +34,9 @@ final class RowSqlBuilder {
 
     private final Optional<String> versionColumn;
     private final IntFunction<String> source;
-    private final Map<Form, String> cached = new HashMap<>();
+    private final Map<Form, Statements> cached = new HashMap<>();
+
+    private record Statements(String ofSource, String ofOneRow) {}
 
     /**
      * @param versionColumn the name of the version column, if there is one; only a higher version then changes a row
@@ -54,15 +56,28 @@ final class RowSqlBuilder {
 
     /** Returns the statement for this write, which also serves all writes with the same kind, table and columns. */
     String of(RowWrite write) {
+        return statements(write).ofSource();
+    }
+
+    /**
+     * Returns the same statement for one row, with a text parameter for each column. The server keeps its plan, whereas
+     * it plans a DELETE with arrays again for each execution.
+     */
+    String ofOneRow(RowWrite write) {
+        return statements(write).ofOneRow();
+    }
+
+    private Statements statements(RowWrite write) {
         if (cached.size() > MAX_CACHED) {
             cached.clear();
         }
-        return cached.computeIfAbsent(write.form(), form -> statement(write));
+        return cached.computeIfAbsent(
+                write.form(), form -> new Statements(statement(write, rows(write)), statement(write, oneRow(write))));
     }
 
     /** Returns a statement that checks the values of this upsert as those of a new row, and changes no existing row. */
     String insertIfMissing(RowWrite upsert) {
-        return insert(upsert) + conflictTarget(upsert) + " DO NOTHING";
+        return insert(upsert, rows(upsert)) + conflictTarget(upsert) + " DO NOTHING";
     }
 
     /** Returns whether any statement that was built for this table contains the column. */
@@ -72,21 +87,21 @@ final class RowSqlBuilder {
                         form.definition().sql().equals(table) && form.columns().contains(column));
     }
 
-    private String statement(RowWrite write) {
+    private String statement(RowWrite write, String rows) {
         return switch (write.kind()) {
-            case INSERT -> insert(write);
-            case UPSERT -> insert(write) + onConflict(write);
-            case UPDATE -> update(write);
-            case DELETE -> delete(write);
+            case INSERT -> insert(write, rows);
+            case UPSERT -> insert(write, rows) + onConflict(write);
+            case UPDATE -> update(write, rows);
+            case DELETE -> delete(write, rows);
         };
     }
 
-    private String insert(RowWrite write) {
+    private String insert(RowWrite write, String rows) {
         boolean hasIdentityColumn = write.columns().stream()
                 .anyMatch(name -> write.definition().column(name).identity());
         return "INSERT INTO " + write.definition().sql() + " AS t (" + names(write.columns()) + ")"
                 + (hasIdentityColumn ? " OVERRIDING SYSTEM VALUE" : "") + " SELECT "
-                + SqlFragments.listed(write.columns().size(), i -> cast(write, i)) + " FROM " + rows(write);
+                + SqlFragments.listed(write.columns().size(), i -> cast(write, i)) + " FROM " + rows;
     }
 
     private String onConflict(RowWrite write) {
@@ -112,7 +127,7 @@ final class RowSqlBuilder {
         return " ON CONFLICT (" + names(write.columns().subList(0, write.keyColumns())) + ")";
     }
 
-    private String update(RowWrite write) {
+    private String update(RowWrite write, String rows) {
         List<String> set = new ArrayList<>();
         for (int i = write.keyColumns(); i < write.columns().size(); i++) {
             if (write.sets(i)) {
@@ -120,12 +135,12 @@ final class RowSqlBuilder {
             }
         }
         write.defaulted().forEach(name -> set.add(POSTGRES.quoted(name) + " = DEFAULT"));
-        return "UPDATE " + write.definition().sql() + " AS t SET " + String.join(", ", set) + " FROM " + rows(write)
+        return "UPDATE " + write.definition().sql() + " AS t SET " + String.join(", ", set) + " FROM " + rows
                 + where(write);
     }
 
-    private String delete(RowWrite write) {
-        return "DELETE FROM " + write.definition().sql() + " AS t USING " + rows(write) + where(write);
+    private String delete(RowWrite write, String rows) {
+        return "DELETE FROM " + write.definition().sql() + " AS t USING " + rows + where(write);
     }
 
     private String where(RowWrite write) {
@@ -154,6 +169,10 @@ final class RowSqlBuilder {
 
     private String rows(RowWrite write) {
         return source.apply(write.columns().size());
+    }
+
+    private static String oneRow(RowWrite write) {
+        return "(SELECT " + SqlFragments.listed(write.columns().size(), i -> "?::text AS c" + i) + ") AS s";
     }
 
     private static String names(List<String> columns) {

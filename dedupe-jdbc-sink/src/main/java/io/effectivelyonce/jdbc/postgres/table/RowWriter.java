@@ -16,12 +16,16 @@ import io.effectivelyonce.jdbc.table.WritePlanner;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -50,6 +54,9 @@ final class RowWriter {
      * {@link #writeInRoundsSkippingOverwritten}.
      */
     private final OptimisticWrites assumeRowsExist = new OptimisticWrites();
+
+    /** Decides in the same way whether to try {@link #writeWithDeletesLast}. */
+    private final OptimisticWrites deletesLast = new OptimisticWrites();
 
     /** For each table, the COPY statement for the columns that were last inserted into it. */
     private final Map<String, CachedCopyInsert> copyStatements = new HashMap<>();
@@ -148,6 +155,12 @@ final class RowWriter {
         return batching.apply(table).skipsOverwritten();
     }
 
+    /** Returns whether only the table's own unique keys could notice that a row is deleted later. */
+    private boolean mayPostponeDeletes(TableDefinition table) {
+        RowBatching known = batching.apply(table);
+        return !table.captured() && !known.appending().exist() && !known.cascadesDeletes();
+    }
+
     /**
      * Writes the steps of one table in the first of four ways that applies. Take the upserts a1 b1 a2 a3 c1 of the rows
      * a, b and c, where brackets enclose what may share a statement if there are enough rows:
@@ -171,10 +184,14 @@ final class RowWriter {
         boolean usesOrderedDefault =
                 steps.stream().anyMatch(step -> step.write().usesOrderedDefault());
         // After a delete, a later write of the same key inserts the row again, and takes a number too.
-        boolean mayNumberRowAgain = usesOrderedDefault
-                && steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE);
+        boolean hasDeletes = steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE);
+        boolean mayNumberRowAgain = usesOrderedDefault && hasDeletes;
         if (needsOrderWithinTable(table) || mayNumberRowAgain) {
-            writeAdjacentTogether(steps, /* checksRowCount= */ locked);
+            if (hasDeletes && mayPostponeDeletes(table) && deletesLast.isDue(steps.size())) {
+                deletesLast.run(() -> writeWithDeletesLast(steps, locked));
+            } else {
+                writeAdjacentTogether(steps, /* checksRowCount= */ locked);
+            }
             return;
         }
         // Rows that were found when they were locked need no comparison of their keys.
@@ -183,6 +200,32 @@ final class RowWriter {
             writeInRoundsSkippingOverwritten(OverwrittenUpserts.among(withComparableKeys), usesOrderedDefault, locked);
         } else {
             writeInRounds(withComparableKeys, usesOrderedDefault, /* checksRowCount= */ locked);
+        }
+    }
+
+    /**
+     * Postpones each delete that is the last write of its row, so that the deletes share a statement and don't divide
+     * the other writes, which keep their order. If one of those needs a unique value of a deleted row, the server
+     * refuses it, and the transaction is repeated in the order of the events.
+     */
+    private void writeWithDeletesLast(List<WritePlanner.Step> steps, boolean locked)
+            throws SQLException, DatabaseException {
+        Set<Object> writtenLater = new HashSet<>();
+        Deque<WritePlanner.Step> inOrder = new ArrayDeque<>();
+        List<RowWrite> postponed = new ArrayList<>();
+        List<WritePlanner.Step> withComparableKeys = locked ? steps : compareKeysUnlessOneForm(steps);
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            WritePlanner.Step step = withComparableKeys.get(i);
+            boolean isLastOfRow = writtenLater.add(step.key());
+            if (isLastOfRow && step.write().kind() == Kind.DELETE) {
+                postponed.add(step.write());
+            } else {
+                inOrder.addFirst(step);
+            }
+        }
+        writeAdjacentTogether(List.copyOf(inOrder), /* checksRowCount= */ locked);
+        if (!postponed.isEmpty()) {
+            executeOneStatement(sorted(postponed), /* checksRowCount= */ locked);
         }
     }
 
@@ -337,15 +380,22 @@ final class RowWriter {
         }
         boolean copyWouldVisiblyReorder = wouldCopyVisiblyReorder(table);
         boolean mayCopy = first.kind() == Kind.INSERT && !copyWouldVisiblyReorder;
-        // The statement is built even if COPY is used, because the builder remembers which columns were written.
-        String text = sql.of(first);
         Optional<CopyInsert> copyInsert =
                 mayCopy && writes.size() >= CopyInsert.FEW ? copyInsert(first.form()) : Optional.empty();
         if (copyInsert.isPresent()) {
+            // The statement is built although COPY is used, because the builder remembers which columns were written.
+            sql.of(first);
             copyInsert.get().run(writes);
-            return;
+        } else {
+            executeOneStatement(writes, checksRowCount);
         }
-        int affected = Sql.execute(connection, text, SqlFragments.arguments(connection, writes, RowWrite::textValues));
+    }
+
+    private void executeOneStatement(List<RowWrite> writes, boolean checksRowCount)
+            throws SQLException, DatabaseException {
+        RowWrite first = writes.get(0);
+        int affected = Sql.execute(
+                connection, sql.of(first), SqlFragments.arguments(connection, writes, RowWrite::textValues));
         checkAffected(checksRowCount, first, writes.size(), affected);
     }
 
@@ -375,9 +425,9 @@ final class RowWriter {
     private void executeOneStatementPerRow(List<RowWrite> writes, boolean checksRowCount)
             throws SQLException, DatabaseException {
         RowWrite first = writes.get(0);
-        try (PreparedStatement statement = connection.prepareStatement(sql.of(first))) {
+        try (PreparedStatement statement = connection.prepareStatement(sql.ofOneRow(first))) {
             for (RowWrite write : writes) {
-                Sql.bind(statement, SqlFragments.arguments(connection, List.of(write), RowWrite::textValues));
+                Sql.bind(statement, write.textValues().toArray());
                 statement.addBatch();
             }
             for (int affected : statement.executeBatch()) {
