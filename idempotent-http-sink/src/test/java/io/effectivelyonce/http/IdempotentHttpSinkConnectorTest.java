@@ -80,6 +80,12 @@ class IdempotentHttpSinkConnectorTest {
         }
     }
 
+    @Test
+    void saysThatApplyOverridesTheLimitOfAge() {
+        assertThat(problemsOf(expanded("max.record.age.ms=60000")).get("behavior.on.too.old"))
+                .contains("overrides max.record.age.ms");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "TABLE SIGNED, false",

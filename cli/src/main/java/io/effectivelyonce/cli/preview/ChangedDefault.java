@@ -128,7 +128,7 @@ record ChangedDefault(String description, Map<String, String> add) {
                 && isUnset(sink, "behavior.on.unknown")) {
             changes.add(new ChangedDefault(
                     "a signature counts as an idempotency key only with key.window.ms; keep that line only if the"
-                            + " receiver remembers ids",
+                            + " receiver remembers ids, and otherwise set behavior.on.unknown",
                     Map.of("key.window.ms", "86400000")));
         }
     }

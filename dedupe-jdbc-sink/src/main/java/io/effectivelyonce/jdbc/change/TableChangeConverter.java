@@ -56,8 +56,9 @@ final class TableChangeConverter implements ChangeConverter {
         }
         boolean namesRow = config.keyMode() == TableConfig.KeyMode.RECORD_KEY
                 || config.keyMode() == TableConfig.KeyMode.RECORD_HEADER;
-        return "set " + TableModeOptions.DELETE_ENABLED + "=true"
-                + (namesRow ? "" : " and " + TableModeOptions.PK_MODE + "=record_key") + ignore;
+        String otherKey = " and " + TableModeOptions.PK_MODE + "=record_key, but only if each record's key equals its"
+                + " row's key, because changes otherwise go to other rows";
+        return "set " + TableModeOptions.DELETE_ENABLED + "=true" + (namesRow ? "" : otherKey) + ignore;
     }
 
     private record Unmatched(Change change) implements Match {

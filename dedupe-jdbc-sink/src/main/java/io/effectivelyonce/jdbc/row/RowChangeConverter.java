@@ -168,12 +168,16 @@ public final class RowChangeConverter {
     }
 
     /** Every change but a deletion sets the column for soft deletes to false, whatever the record has for it. */
-    private static void refuseOwnFlag(ColumnValue field) {
+    private void refuseOwnFlag(ColumnValue field) {
         if (field.value().hasValue()
                 && !NOT_DELETED.contains(String.valueOf(field.value().value()).toLowerCase(Locale.ROOT))) {
+            // A list that the connector has must stay, or its events would no longer delete their rows.
+            String remedy = deletions.isPresent()
+                    ? "send an event of " + TableModeOptions.DELETE_WHEN_IN
+                    : "set delete.when.from to that field and " + TableModeOptions.DELETE_WHEN_IN + "=true";
             throw new RecordException("the record has a value for " + ColumnValue.quoted(field.name())
-                    + ", the column for soft deletes, but isn't a deletion, so its row would not be marked; set delete.when.from"
-                    + " to that field and " + TableModeOptions.DELETE_WHEN_IN + "=true, or name another column with "
+                    + ", the column for soft deletes, but isn't a deletion, so its row would not be marked; " + remedy
+                    + ", exclude the field with the transform ReplaceField, or give a new table another "
                     + TableModeOptions.DELETE_COLUMN);
         }
     }

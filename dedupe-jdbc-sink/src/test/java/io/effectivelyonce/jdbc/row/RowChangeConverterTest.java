@@ -103,6 +103,16 @@ class RowChangeConverterTest {
         assertThat(read(remedy, Map.of("deleted", true)).deletion()).isTrue();
     }
 
+    @Test
+    void keepsListOfDeletionsInRemedyForOwnFlag() {
+        Map<String, String> listed =
+                Map.of("delete.mode", "soft", "delete.when.from", "value.type", "delete.when.in", "Deleted");
+
+        assertThatThrownBy(() -> read(listed, Map.of("type", "Changed", "deleted", true)))
+                .hasMessageContaining("send an event of delete.when.in")
+                .hasMessageNotContaining("delete.when.in=true");
+    }
+
     private static RowChange read(Map<String, String> options, Map<String, Object> value) {
         Map<String, String> config = new TreeMap<>(UPSERTS);
         config.putAll(options);

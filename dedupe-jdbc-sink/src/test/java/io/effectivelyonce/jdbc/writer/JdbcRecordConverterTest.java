@@ -318,6 +318,8 @@ class JdbcRecordConverterTest {
         config.put("statements.all.sql", "INSERT INTO log VALUES (:" + name + ", :value." + name + ")");
         assertThat(values(event(record))).containsExactly(ofRecord, "secret");
         if (!name.equals("event.id")) {
+            config.put("statements.all.sql", "INSERT INTO log VALUES (:" + name + ")");
+            assertThat(refusal(record, Reaction.FAIL)).contains("once no worker runs version 0.16.0");
             config.put("statements.all.sql", "INSERT INTO log VALUES (:kafkaRecord." + name + ")");
             assertThat(values(event(record))).containsExactly(ofRecord);
         }
@@ -330,6 +332,19 @@ class JdbcRecordConverterTest {
     void warnsOfAForeignPlaceholder(String foreign, String right) {
         assertThat(logOf(foreign, ORDER)).containsOnlyOnce("for a value from the record, write " + right);
         assertThat(logOf("1 /* (" + foreign + ") */", ORDER)).doesNotContain("for a value from the record");
+    }
+
+    @Test
+    void warnsOfOtherRowsInRemedyForTombstone() {
+        config.keySet().removeIf(option -> option.startsWith("statements"));
+        config.putAll(Map.of(
+                "insert.mode", "upsert",
+                "pk.mode", "record_value",
+                "pk.fields", "no",
+                "behavior.on.unmatched", "reject"));
+
+        assertThat(refusal(SinkRecords.event(0, SinkRecords.id(1), "Noted", null), Reaction.REJECT))
+                .contains("pk.mode=record_key, but only if each record's key equals its row's key");
     }
 
     private String logOf(String values, Object value) {

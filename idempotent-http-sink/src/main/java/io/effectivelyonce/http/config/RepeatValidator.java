@@ -44,8 +44,9 @@ final class RepeatValidator {
                     values.is(DeliveryOptions.MAX_AGE, "-1") ? "apply" : "fail",
                     tooOld + " is required without a " + TABLE + ", because nothing shows whether a record that is"
                             + " older than " + KEY_WINDOW + " (or a day) was sent. " + tooOld + "=fail stops the task"
-                            + " at such a record, also after a long outage. " + tooOld + "=apply sends it, as version"
-                            + " 0.16.0 did, which can repeat its effect");
+                            + " at such a record, also after a long outage. " + tooOld + "=apply sends it, which can"
+                            + " repeat its effect, and overrides " + DeliveryOptions.MAX_AGE + ". Without that limit,"
+                            + " version 0.16.0 sent it");
         }
         if (rules.areValid(CredentialOptions.FILE) && !traits.namesKey() && !traits.signsWithinWindow()) {
             rules.reportRisk(

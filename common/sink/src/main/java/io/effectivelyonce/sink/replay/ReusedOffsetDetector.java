@@ -116,7 +116,8 @@ public final class ReusedOffsetDetector {
                 RecordException.Reaction.FAIL,
                 "the record is new, but " + HIGHER_OFFSET + ", so it would be dropped." + spelling + " " + REMEDY
                         + ". Only if another sink has filled the target from these same records, set "
-                        + TooOldBehavior.OPTION + "=skip instead, until this one has caught up");
+                        + TooOldBehavior.OPTION + "=skip instead, and only until this one has caught up, because"
+                        + " that also drops events that are older than the claims or, in an index, from a recreated topic");
     }
 
     /**

@@ -49,8 +49,10 @@ public final class ShadowedFieldCheck {
         if (!hidesField(name, used, record)) {
             return;
         }
-        String ownSpelling =
-                name.equals(EVENT_ID) ? "" : ", or " + syntax.formatted(Selector.OF_RECORD + name) + " for the other";
+        String ownSpelling = name.equals(EVENT_ID)
+                ? ""
+                : ", or " + syntax.formatted(Selector.OF_RECORD + name)
+                        + " for the other once no worker runs version 0.16.0";
         throw new RecordException(
                 RecordException.Reaction.FAIL,
                 syntax.formatted(name) + " stands for " + meaning(name) + ", but the record's value has a field of"

@@ -148,7 +148,10 @@ public final class StoredOptions {
     private String ofConnector(String topic, String first) {
         return "The connector " + first + " has read the topic " + topic + " under the consumer name " + consumer
                 + " with other options, and an event has its effect in only one of the two. If this connector is a"
-                + " further sink, give it its own " + consumerOption + ". If it replaces " + first + ", add "
+                + " further sink, give it its own " + consumerOption + ", under which it recognises none of the events"
+                + " that it has applied so far. If it replaces " + first + ", or if " + first
+                + " was its copy and has got"
+                + " another consumer name, add "
                 + PREVIOUS + NAME + "=" + first;
     }
 

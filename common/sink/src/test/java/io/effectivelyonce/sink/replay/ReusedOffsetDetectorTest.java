@@ -10,6 +10,8 @@ import io.effectivelyonce.sink.testing.SinkRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,5 +39,11 @@ class ReusedOffsetDetectorTest {
 
             assertThat(log.text().contains("the record is new")).as(history).isEqualTo(warns);
         }
+    }
+
+    @Test
+    void namesWhatElseTheRemedyForMovedKeyDrops() {
+        assertThat(ReusedOffsetDetector.movedKey(Optional.empty()))
+                .hasMessageContainingAll("behavior.on.too.old=skip", "older than the claims", "recreated topic");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.SelectedValue;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -159,5 +160,13 @@ class TimeTextEncoderTest {
             """)
     void findsTimesWithoutZone(String text, boolean isLocal) {
         assertThat(TimeTextEncoder.lacksZone(text)).isEqualTo(isLocal);
+    }
+
+    @Test
+    void namesWhatElseTheZoneChanges() {
+        String local = "2026-03-04 10:00:00";
+
+        assertThatThrownBy(() -> new PostgresType("timestamptz").requireZone(SelectedValue.of(null, local), local))
+                .hasMessageContainingAll("also shifts now()", "db.timezone=UTC");
     }
 }
