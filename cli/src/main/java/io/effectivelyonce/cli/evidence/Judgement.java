@@ -176,7 +176,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
 
     /**
      * Of the finished dismissals and writes, the last one counts. A write is believed only if the target would show
-     * nothing even after an effect.
+     * nothing even after an effect. But a record that still holds its key has lost that write, as in a restore.
      */
     private static Optional<Judgement> byDismissalOrWrite(RecordEvidence record) {
         Optional<Decision> last = record.lastWriteOrDismissal();
@@ -186,7 +186,9 @@ public record Judgement(RecordState state, String why, Gap gap) {
         if (last.get().kind() == Kind.DISMISSED) {
             return is(RecordState.DISMISSED, last.get().toString());
         }
-        return record.targetIsSilent() ? is(RecordState.APPLIED, last.get().toString()) : Optional.empty();
+        return record.targetIsSilent() && record.hold().isEmpty()
+                ? is(RecordState.APPLIED, last.get().toString())
+                : Optional.empty();
     }
 
     /** Judges a record that the sink has not committed past yet. */

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.sink.inspect.HeldKey;
+import io.effectivelyonce.sink.inspect.HeldRecord;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +80,25 @@ class HistoriesTest {
         sink.repairs().skip(record, () -> {});
 
         assertThat(sink.evidence().assess(sink.topic).get(0).state()).isEqualTo(RecordState.DISMISSED);
+    }
+
+    /** Kafka has kept the decision, but the restored database has the record's row again, and lacks its claim. */
+    @Test
+    void keepsHeldRecordOpenIfRestoreHasLostItsRedrive() {
+        SimulatedSink sink = new SimulatedSink(SimulatedSink.Kind.CLAIMED_INSERTS);
+        sink.produce(0, new SimulatedSink.Value(0, SimulatedSink.Content.REFUSED));
+        sink.work(1);
+        RecordEvidence head = sink.evidence().assess(sink.topic).get(0);
+        sink.keep(List.of(
+                sink.repairs().intendedWrite(head, Decision.Kind.REDRIVEN).done()));
+        sink.holds =
+                new Holds(List.of(new HeldRecord(new HeldKey("orders", 0), 1, 0, 0, head.id(), false, sink.now())));
+        sink.findsRecordsTooOld = true;
+
+        RecordEvidence restored = sink.evidence().assess(sink.topic).get(0);
+
+        assertThat(restored.state()).isEqualTo(RecordState.REJECTED);
+        assertThat(new RepairAdvice(restored).risksOfRedriving().neededFlag()).isEqualTo(RiskFlag.FORCE);
     }
 
     @Test

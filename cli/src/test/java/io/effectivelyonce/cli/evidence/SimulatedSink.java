@@ -119,6 +119,8 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
     boolean tolerates = true;
     boolean running = true;
     int filteredKey = -1;
+    boolean findsRecordsTooOld;
+    Holds holds = new Holds(List.of());
     Instant time = Instant.parse("2026-12-01T00:00:00Z");
 
     final List<ConsumerRecord<byte[], byte[]>> topic = new ArrayList<>();
@@ -180,6 +182,11 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
     @Override
     public Optional<String> failure(InspectedRecord record) {
         return failedAt.filter(record.position()::equals).map(position -> "it is refused");
+    }
+
+    @Override
+    public Holds holds() {
+        return holds;
     }
 
     @Override
@@ -330,7 +337,8 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
         Optional<Instant> began = table.values().stream().map(Stored::at).min(Comparator.naturalOrder());
         Integer version = versions.get(record.key()[0]);
         return switch (kind) {
-            case CLAIMED_INSERTS, CLAIMED_UPSERTS -> new Evidence(Finding.NOT_APPLIED, "");
+            case CLAIMED_INSERTS, CLAIMED_UPSERTS ->
+                new Evidence(findsRecordsTooOld ? Finding.STOPS_TASK : Finding.NOT_APPLIED, "");
             case PLAIN_INSERTS, PLAIN_MAILS -> new Evidence(Finding.UNPROTECTED, "");
             case PLAIN_UPSERTS -> new Evidence(Finding.OVERWRITES, "");
             case VERSIONED_ROWS -> new Evidence(Finding.REPEATABLE, "");
