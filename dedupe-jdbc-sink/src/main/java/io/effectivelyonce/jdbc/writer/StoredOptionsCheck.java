@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.OptionRows;
+import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.traits.StoredOptions;
 import java.sql.SQLException;
@@ -18,13 +19,15 @@ import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Compares the {@link StoredOptions} before a writer's first record of each topic. That happens in transactions without
- * events, so that no writer waits for the events of another one.
+ * Compares the {@link StoredOptions} before a writer's first record of each topic, and again after a rewind, because a
+ * failover or a restore may have lost them. That happens in transactions without events, so that no writer waits for
+ * the events of another one.
  */
 final class StoredOptionsCheck {
     private final JdbcSinkConfig config;
     private final InstantSource clock;
     private final Set<String> checkedTopics = new HashSet<>();
+    private final Set<PartitionAssignment> seenRewinds = new HashSet<>();
 
     StoredOptionsCheck(JdbcSinkConfig config, InstantSource clock) {
         this.config = config;
@@ -42,8 +45,12 @@ final class StoredOptionsCheck {
         if (config.redrives()) {
             return;
         }
+        seenRewinds.removeIf(assignment -> !assignment.isActive());
         for (PendingRecord<JdbcEvent> record : records) {
             String topic = record.record().originalTopic();
+            if (record.assignment().begunBy().isPresent() && seenRewinds.add(record.assignment())) {
+                checkedTopics.remove(topic);
+            }
             if (!checkedTopics.contains(topic)) {
                 check(new Rows(session, offsets), topic);
                 checkedTopics.add(topic);

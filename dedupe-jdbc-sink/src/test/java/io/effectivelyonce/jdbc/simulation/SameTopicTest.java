@@ -81,4 +81,28 @@ class SameTopicTest {
             assertThat(log.unapplied()).allMatch(offset -> offset < start);
         });
     }
+
+    /** Without the stored options, the next edit of the connector would count as its first start. */
+    @ParameterizedTest
+    @EnumSource
+    void storesOptionsAgainAfterRestoreOfBackupWithoutThem(Protection protection) {
+        TopicHistory.check(protection, log -> {
+            log.consume(5);
+            Map<Object, Object> backup = log.backUp();
+            assertThat(backup.keySet().removeIf(SameTopicTest::isOptions)).isTrue();
+            log.produce(5);
+            log.start();
+            log.settle();
+
+            log.restore(backup);
+            log.stop();
+
+            assertThat(log.backUp().keySet()).anyMatch(SameTopicTest::isOptions);
+            log.assertComplete();
+        });
+    }
+
+    private static boolean isOptions(Object key) {
+        return key instanceof MemorySession.Begin row && row.kind().equals(" (options)");
+    }
 }
