@@ -29,6 +29,19 @@ class LongQueueIT extends AbstractCommandIT {
         assertThat(redriven.json().get("outcomes")).hasSize(140);
         assertThat(stack.database.rows("select amount from " + name + " order by place"))
                 .isEqualTo(IntStream.range(0, 140).mapToObj(Integer::toString).toList());
+        inSmallHeap("dead-letters list NAME --all --values").exits(0).prints("open: 0");
+    }
+
+    @Test
+    void redrivesHeldKeyWithMoreBytesThanTheHeapHas() throws Exception {
+        set("preserve.key.order=true", "dedupe.table.name=NAME_claims");
+        rejectRecords(140, "x".repeat(500_000));
+        set("statements.pay.sql=insert into NAME values (:n)");
+        sql("alter table NAME drop constraint small");
+        deploy();
+
+        inSmallHeap("verify NAME --verbose --values --json").prints("\"rejected\":140");
+        inSmallHeap("dead-letters redrive NAME --key k --execute").exits(0).prints("140 of 140");
     }
 
     @Test

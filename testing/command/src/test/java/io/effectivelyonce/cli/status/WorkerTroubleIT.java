@@ -13,6 +13,7 @@ import io.effectivelyonce.localstack.connect.ConnectWorker;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.server.ManagedServer;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,11 +50,40 @@ class WorkerTroubleIT {
     @ParameterizedTest
     @ValueSource(strings = {"worker", "worker-3.7"})
     void followsWorkers(String version) throws Exception {
-        Consumer<WorkerSettings> settings = worker -> worker.part(version)
-                .set("exactly.once.source.support", "enabled")
-                .set("scheduled.rebalance.max.delay.ms", 600_000)
-                .debeziumPostgres()
-                .plugin(SecuredStack.archive("dedupe-jdbc-sink", ".zip"));
+        startFirstWorker(worker -> worker.part(version).set("scheduled.rebalance.max.delay.ms", 600_000));
+
+        status().exits(0).prints("Connect has no connectors");
+        staysGreenWhileWorkerJoins();
+        findsTasksOfStoppedWorker();
+        findsWorkerThatWaitsAtStart();
+    }
+
+    /** The delay is that of the samples' worker.properties. Each command must wait for the tasks on its own. */
+    @Test
+    void staysGreenThroughRollingRestart() throws Exception {
+        startFirstWorker(worker -> worker.set("scheduled.rebalance.max.delay.ms", 0));
+        second.start();
+        for (String sink : SINKS) {
+            deploySink(sink);
+        }
+        deploySource(SOURCES.get(0));
+        awaitCommand().untilAsserted(() -> status().exits(0));
+
+        for (ConnectWorker restarted : List.of(first, second)) {
+            ConnectWorker other = restarted == first ? second : first;
+            awaitCommand().until(() -> rest().connectors().stream().anyMatch(name -> runsOn(restarted, name)));
+            restarted.stop();
+            status(other).exits(0).prints("sink1", "sink2", "source1");
+            restarted.start();
+            status(restarted).exits(0).prints("sink1", "sink2", "source1");
+        }
+    }
+
+    private void startFirstWorker(Consumer<WorkerSettings> changes) throws IOException {
+        Consumer<WorkerSettings> settings =
+                changes.andThen(worker -> worker.set("exactly.once.source.support", "enabled")
+                        .debeziumPostgres()
+                        .plugin(SecuredStack.archive("dedupe-jdbc-sink", ".zip")));
         stack = LocalStack.in(Files.createTempDirectory(SecuredStack.ROOT.resolve("testing/command/target"), "workers"))
                 .postgres()
                 .kafka()
@@ -61,11 +92,6 @@ class WorkerTroubleIT {
                 .start();
         first = stack.workers().get(0);
         second = stack.workers().get(1);
-
-        status().exits(0).prints("Connect has no connectors");
-        staysGreenWhileWorkerJoins();
-        findsTasksOfStoppedWorker();
-        findsWorkerThatWaitsAtStart();
     }
 
     private void staysGreenWhileWorkerJoins() throws SQLException {
@@ -185,7 +211,11 @@ class WorkerTroubleIT {
     }
 
     private boolean runsOnSecond(String connector) {
-        return second.url()
+        return runsOn(second, connector);
+    }
+
+    private boolean runsOn(ConnectWorker worker, String connector) {
+        return worker.url()
                 .endsWith(
                         "/" + rest().status(connector).at("/tasks/0/worker_id").asText());
     }
@@ -195,8 +225,12 @@ class WorkerTroubleIT {
     }
 
     private Run status(String... options) {
-        List<String> line = new ArrayList<>(List.of("status", "--connect", first.url(), "--worker-config"));
-        line.add(first.commandEnvironment().get("EFFECTIVELY_ONCE_WORKER_CONFIG"));
+        return status(first, options);
+    }
+
+    private static Run status(ConnectWorker asked, String... options) {
+        List<String> line = new ArrayList<>(List.of("status", "--connect", asked.url(), "--worker-config"));
+        line.add(asked.commandEnvironment().get("EFFECTIVELY_ONCE_WORKER_CONFIG"));
         line.addAll(List.of(options));
         return SecuredStack.logged("status", Run.of(line.toArray(String[]::new)));
     }

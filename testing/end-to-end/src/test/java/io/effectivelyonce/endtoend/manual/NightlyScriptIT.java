@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.Folder;
+import io.effectivelyonce.endtoend.environment.CommandRun;
+import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.NightlyScript;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.support.CommandLineTools;
@@ -75,6 +77,25 @@ class NightlyScriptIT {
 
             pipeline.search().request("DELETE", "/catalog/_doc/lamp");
             assertThat(NightlyScript.run(worker)).contains("catalog-index").endsWith("exit 1");
+        }
+    }
+
+    @Test
+    void acceptsShopWithoutRowsOrTopics() throws Exception {
+        try (Pipeline pipeline =
+                Pipeline.start(checkout, Folder.emptied(checkout.target().resolve("tests/nightly-script-empty")))) {
+            pipeline.createQueues();
+            pipeline.register(Connector.SHIPPED.stream()
+                    .filter(connector -> connector != Connector.SINK_SMTP)
+                    .toList());
+            ConnectWorker worker = pipeline.stack().connect();
+
+            NightlyScript.awaitSilence(worker);
+            for (String command :
+                    List.of("preview sink-business", "preview sink-tables", "verify sink-tables --rows")) {
+                CommandRun run = CommandRun.on(worker, command);
+                assertThat(run.exitCode()).as(run.output()).isZero();
+            }
         }
     }
 
