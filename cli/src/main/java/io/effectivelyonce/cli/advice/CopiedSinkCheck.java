@@ -19,7 +19,9 @@ public final class CopiedSinkCheck {
                 .flatMap(other -> file.cluster().asSink(other).stream())
                 .filter(file::mayShareTopic)
                 .map(other -> "this file would take events from " + other.name() + ", which reads the same topic in the"
-                        + " same consumer group; give the file its own consumer.override.group.id")
+                        + " same consumer group. If the file replaces that sink, keep the group, and stop that sink first."
+                        + " If it is a further sink, give it its own consumer.override.group.id, with which it reads the"
+                        + " topic from the beginning")
                 .toList();
     }
 }

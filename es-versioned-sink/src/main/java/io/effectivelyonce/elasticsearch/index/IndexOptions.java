@@ -31,7 +31,8 @@ public final class IndexOptions {
     public static final String ROLLS_OVER =
             "is a data stream or an alias, which can roll over. The server looks for an id only"
                     + " in its newest index, so an event that is repeated after a rollover gets a second document. Name the index itself, or write to"
-                    + " plain indices that are named by the record's time, as in logs-${timestamp.yyyy-MM-dd}";
+                    + " plain indices that are named by the record's time, as in logs-${timestamp.yyyy-MM-dd}, into which a replay"
+                    + " writes the earlier events once more";
 
     static final String ON_OTHER_SOURCE = "behavior.on.version.source.change";
 
