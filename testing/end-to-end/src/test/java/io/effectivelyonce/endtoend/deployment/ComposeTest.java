@@ -72,11 +72,15 @@ class ComposeTest {
         // A test may name a file without its extension.
         String tests = sourcesOfTests().replace(".json\"", "\"").replace(".sql\"", "\"");
 
-        // UnpreparedTables runs this file through the block of its guide.
-        Stream<Path> named = mounted().flatMap(this::files).filter(file -> !file.endsWith("check-tables.sql"));
+        // UnpreparedTables and GuidesIT run the first two through the blocks of their pages, and LoginTest reads the third.
+        Stream<Path> named = mounted()
+                .flatMap(this::files)
+                .filter(file -> !file.endsWith("check-tables.sql"))
+                .filter(file -> !file.getParent().endsWith("receipt"))
+                .filter(file -> !file.getParent().endsWith("smtp-logins"));
 
         assertThat(named).hasSizeGreaterThan(10).allSatisfy(file -> {
-            String name = file.getFileName().toString().replaceFirst("\\.(json|sql)$", "");
+            String name = file.getFileName().toString().replaceFirst("\\.(json|sql|diff)$", "");
             assertThat(tests).containsAnyOf("\"" + name + "\"", "/" + name + "\"");
         });
     }
