@@ -105,20 +105,22 @@ final class DocumentVersionComparator {
 
     /** Replaces the evidence of missing documents where the entries of deletes show whether they were deleted. */
     private void consultDeleteEntries(List<Write> writes, List<Evidence> found) {
-        Map<Integer, String> entries = new HashMap<>();
+        Map<Integer, List<String>> entries = new HashMap<>();
         for (int i = 0; i < writes.size(); i++) {
             if (found.get(i).finding() == Finding.ABSENT || found.get(i).finding() == Finding.ABSENT_OR_DELETED) {
                 DocumentKey key = writes.get(i).operation().key();
                 // This call loads the index into the registry.
                 Optional<IndexDefinition> unused = storingAsSent.apply(key.index());
-                Optional<String> life = indices.lifeWithDeleteEntries(key.index());
-                if (life.isPresent()) {
-                    entries.put(i, DeleteEntries.id(life.get(), key.id(), key.routing()));
+                List<String> lives = indices.livesWithDeleteEntries(key.index());
+                if (!lives.isEmpty()) {
+                    entries.put(i, DeleteEntries.ids(lives, key.id(), key.routing()));
                 }
             }
         }
-        Map<String, Long> deleted = DeleteEntries.lookUp(cluster, List.copyOf(entries.values()));
-        entries.forEach((i, entry) -> {
+        Map<String, Long> deleted = DeleteEntries.lookUp(
+                cluster, entries.values().stream().flatMap(List::stream).toList());
+        entries.forEach((i, ids) -> {
+            String entry = DeleteEntries.newest(ids, deleted).orElse(ids.get(0));
             BulkOperation operation = writes.get(i).operation();
             Long version = deleted.get(entry);
             if (version != null && operation.isStoppedByDelete(version, versionType)) {

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.effectivelyonce.cli.connect.Polling;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
@@ -167,9 +166,11 @@ record IndexMove(SearchCluster cluster, String from, String to) {
                 // The old index has these entries if it is itself a copy.
                 .remove(List.of(COPIED_SEQUENCE_NUMBERS, THROUGH_FILTER));
         // Without a recorded life, the entries of the old index's deletes belong to its UUID.
-        definition
-                .withObject("/mappings/_meta/" + DeleteEntries.META)
-                .putIfAbsent(DeleteEntries.LIFE, TextNode.valueOf(origin.asText(old().getKey())));
+        ObjectNode ofSink = definition.withObject("/mappings/_meta/" + DeleteEntries.META);
+        String oldName = old().getKey();
+        if (!ofSink.path(DeleteEntries.OWNER).asText().equals(oldName)) {
+            ofSink.withArrayProperty(DeleteEntries.LIVES).insert(0, origin.asText(oldName));
+        }
         request("PUT", path(to), definition);
     }
 

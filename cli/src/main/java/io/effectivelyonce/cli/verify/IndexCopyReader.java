@@ -145,13 +145,14 @@ final class IndexCopyReader implements CopyReader {
 
     private void findDeleteEntries(List<List<String>> missing) {
         deleted.clear();
-        Optional<String> life = definition.lifeWithDeleteEntries();
-        if (life.isPresent() && !Risk.RESTORED_DOCUMENTS.isAcceptedIn(Map.of(Risk.OPTION, sink.option(Risk.OPTION)))) {
-            Map<String, List<String>> byEntry = new HashMap<>();
-            missing.forEach(each -> byEntry.put(DeleteEntries.id(life.get(), idOf(each), Optional.empty()), each));
-            DeleteEntries.lookUp(cluster, List.copyOf(byEntry.keySet()))
-                    .forEach((entry, version) ->
-                            deleted.put(byEntry.get(entry), DeleteEntries.describe(entry, version)));
+        List<String> lives = definition.livesWithDeleteEntries();
+        if (!lives.isEmpty() && !Risk.RESTORED_DOCUMENTS.isAcceptedIn(Map.of(Risk.OPTION, sink.option(Risk.OPTION)))) {
+            Map<List<String>, List<String>> entries = new HashMap<>();
+            missing.forEach(each -> entries.put(each, DeleteEntries.ids(lives, idOf(each), Optional.empty())));
+            Map<String, Long> versions = DeleteEntries.lookUp(
+                    cluster, entries.values().stream().flatMap(List::stream).toList());
+            entries.forEach((each, ids) -> DeleteEntries.newest(ids, versions)
+                    .ifPresent(entry -> deleted.put(each, DeleteEntries.describe(entry, versions.get(entry)))));
         }
     }
 

@@ -75,7 +75,7 @@ class IndexMoveTest {
                 .filteredOn(request -> request.startsWith("PUT /new "))
                 .singleElement()
                 .asString()
-                .contains("\"life\":\"first\"")
+                .contains("\"lives\":[\"first\"]")
                 .doesNotContain("remote_store");
         assertThat(requests)
                 .filteredOn(request -> request.matches("\\S+ \\S*(_count|_search|_reindex).*"))

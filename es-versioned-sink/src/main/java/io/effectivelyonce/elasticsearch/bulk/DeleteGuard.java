@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Keeps older records from restoring a deleted document after the server has forgotten the delete's version.
@@ -47,11 +46,12 @@ final class DeleteGuard {
         if (wanted.isEmpty()) {
             return;
         }
-        Map<String, Long> deleted =
-                entries.read(wanted.values().stream().map(Entry::id).toList());
+        Map<String, Long> deleted = entries.read(
+                wanted.values().stream().flatMap(entry -> entry.ids().stream()).toList());
         List<QueuedOperation> deletes = new ArrayList<>();
         wanted.forEach((queued, entry) -> {
-            Long version = deleted.get(entry.id());
+            Long version =
+                    DeleteEntries.newest(entry.ids(), deleted).map(deleted::get).orElse(null);
             if (version != null && queued.operation().isStoppedByDelete(version, versionType)) {
                 queued.stopByDelete(version);
             } else if (queued.operation().removes() && !queued.hasDeleteEntry()) {
@@ -80,16 +80,16 @@ final class DeleteGuard {
 
     /** Returns the entry for each operation whose index needs entries. */
     private Map<QueuedOperation, Entry> entriesOf(List<QueuedOperation> operations) {
-        Map<String, Optional<String>> lives = new HashMap<>();
+        Map<String, List<String>> byIndex = new HashMap<>();
         Map<QueuedOperation, Entry> found = new LinkedHashMap<>();
         for (QueuedOperation queued : operations) {
             DocumentKey key = queued.operation().key();
-            lives.computeIfAbsent(key.index(), indices::lifeWithDeleteEntries)
-                    .map(life -> new Entry(
-                            life,
-                            DeleteEntries.id(life, key.id(), key.routing()),
-                            queued.operation().version()))
-                    .ifPresent(entry -> found.put(queued, entry));
+            List<String> lives = byIndex.computeIfAbsent(key.index(), indices::livesWithDeleteEntries);
+            if (!lives.isEmpty()) {
+                List<String> ids = DeleteEntries.ids(lives, key.id(), key.routing());
+                found.put(
+                        queued, new Entry(lives.get(0), ids, queued.operation().version()));
+            }
         }
         return found;
     }

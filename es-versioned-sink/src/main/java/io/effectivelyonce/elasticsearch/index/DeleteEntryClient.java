@@ -32,8 +32,12 @@ public final class DeleteEntryClient {
     private final ClusterClient server;
     private final String credentialsKey;
 
-    /** The entry of one document, with the version of an operation on that document. */
-    public record Entry(String life, String id, long version) {}
+    /**
+     * The entry of one document, with the version of an operation on that document.
+     *
+     * @param ids the id in the index's own life, followed by those in inherited lives, which are only read
+     */
+    public record Entry(String life, List<String> ids, long version) {}
 
     /** Says that the entries can't be read or stored at the moment. */
     public static final class UnavailableException extends Exception {
@@ -91,7 +95,7 @@ public final class DeleteEntryClient {
         StringBuilder lines = new StringBuilder();
         for (Entry entry : entries) {
             lines.append("{\"index\":{\"_id\":\"")
-                    .append(entry.id())
+                    .append(entry.ids().get(0))
                     .append("\",\"version\":")
                     .append(entry.version())
                     .append(",\"version_type\":\"external_gte\"}}\n{\"life\":\"")

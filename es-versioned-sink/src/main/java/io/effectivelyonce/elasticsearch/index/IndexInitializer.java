@@ -169,7 +169,7 @@ final class IndexInitializer {
         // A server that has just started also reports an index as missing, so only its creation shows that it was
         // deleted.
         UnaryOperator<Map<String, Object>> addEntries = configured -> {
-            Map<String, Object> meta = rules.metaOfNewIndex(configured);
+            Map<String, Object> meta = rules.metaOfNewIndex(index, configured);
             return lastSeen.containsKey(index) ? IndexMeta.asIncomplete(meta) : meta;
         };
         NodeResponse reply = server.ask("PUT", "/" + IndexState.encoded(index), creation.body(addEntries, gcDeletes));

@@ -2,6 +2,7 @@ package io.effectivelyonce.elasticsearch.index;
 
 import io.effectivelyonce.sink.inspect.DeleteEntries;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -38,13 +39,25 @@ final class IndexMeta {
         return put(meta, SOURCE, source);
     }
 
-    /** The recorded life of the index, to which its {@link DeleteEntries} belong. */
-    static Optional<String> life(Map<String, Object> meta) {
-        return entries(meta).get(DeleteEntries.LIFE) instanceof String life ? Optional.of(life) : Optional.empty();
+    /** The recorded lives of the index, the newest first, to which its {@link DeleteEntries} belong. */
+    static List<String> lives(Map<String, Object> meta) {
+        return entries(meta).get(DeleteEntries.LIVES) instanceof List<?> lives
+                ? lives.stream().map(String::valueOf).toList()
+                : List.of();
     }
 
-    static Map<String, Object> withLife(Map<String, Object> meta, String life) {
-        return put(meta, DeleteEntries.LIFE, life);
+    /** The oldest recorded life, which an index shares with all its copies. */
+    static Optional<String> firstLife(Map<String, Object> meta) {
+        return lives(meta).stream().reduce((newer, older) -> older);
+    }
+
+    /** Whether the newest life was recorded for the index of this name, and not for one that it is a copy of. */
+    static boolean hasOwnLife(Map<String, Object> meta, String index) {
+        return index.equals(entries(meta).get(DeleteEntries.OWNER));
+    }
+
+    static Map<String, Object> withLives(Map<String, Object> meta, String index, List<String> lives) {
+        return put(put(meta, DeleteEntries.LIVES, lives), DeleteEntries.OWNER, index);
     }
 
     static boolean hasDeleteEntries(Map<String, Object> meta) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -249,11 +250,14 @@ public final class IndexRegistry {
     }
 
     /**
-     * Returns the life to which the entries of an index's deletes belong, or empty if the sink needn't read entries for
-     * it. Known once it is ready.
+     * Returns the lives to which the entries of an index's deletes belong, with its own first, or none if the sink
+     * needn't read entries for it. Known once it is ready.
      */
-    public Optional<String> lifeWithDeleteEntries(String index) {
-        return writeIndex(index).filter(rules::readsDeleteEntries).map(IndexState.Concrete::life);
+    public List<String> livesWithDeleteEntries(String index) {
+        return writeIndex(index)
+                .filter(rules::readsDeleteEntries)
+                .map(IndexState.Concrete::lives)
+                .orElse(List.of());
     }
 
     /** Whether this sink stores an entry for each delete, and has created the index as such a sink. */

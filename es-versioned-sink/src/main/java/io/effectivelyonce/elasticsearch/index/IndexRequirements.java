@@ -3,6 +3,7 @@ package io.effectivelyonce.elasticsearch.index;
 import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.sink.inspect.DeleteEntries;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -60,10 +61,11 @@ public record IndexRequirements(
     }
 
     /** Returns the {@code _meta} for an index that the sink creates. */
-    Map<String, Object> metaOfNewIndex(Map<String, Object> configured) {
-        Map<String, Object> meta = IndexMeta.withLife(
+    Map<String, Object> metaOfNewIndex(String index, Map<String, Object> configured) {
+        Map<String, Object> meta = IndexMeta.withLives(
                 IndexMeta.put(configured, target.writesOnce() ? "" : versionSource),
-                UUID.randomUUID().toString());
+                index,
+                List.of(UUID.randomUUID().toString()));
         return remembersDeletes() ? IndexMeta.withDeleteEntries(meta, /* sinceCreation= */ true) : meta;
     }
 
@@ -73,9 +75,10 @@ public record IndexRequirements(
         if (remembersDeletes() && !IndexMeta.hasDeleteEntries(meta)) {
             meta = IndexMeta.withDeleteEntries(meta, /* sinceCreation= */ false);
         }
-        return target.writesOnce() || meta.equals(index.meta())
+        boolean needsOwnLife = IndexMeta.hasDeleteEntries(meta) && !IndexMeta.hasOwnLife(meta, index.name());
+        return target.writesOnce() || (meta.equals(index.meta()) && !needsOwnLife)
                 ? Optional.empty()
-                : Optional.of(IndexMeta.withLife(meta, index.life()));
+                : Optional.of(IndexMeta.withLives(meta, index.name(), index.lives()));
     }
 
     /** Says why a name that rolls over is refused. */

@@ -46,17 +46,21 @@ record IndexState(String name, List<Concrete> indices) {
             boolean hasPipeline,
             Map<String, Object> meta,
             MappedField mapping) {
-        /** The life to which the entries of its deletes belong. All tasks agree on it even before it is recorded. */
-        String life() {
-            // A serverless project shows no UUID.
-            return IndexMeta.life(meta).orElse(uuid.isEmpty() ? name : uuid);
+        /** Its own life, followed by the inherited ones. All tasks agree on them even before they are recorded. */
+        List<String> lives() {
+            List<String> lives = new ArrayList<>(IndexMeta.lives(meta));
+            if (!IndexMeta.hasOwnLife(meta, name)) {
+                // A serverless project shows no UUID.
+                lives.add(0, uuid.isEmpty() ? name : uuid);
+            }
+            return lives;
         }
 
         /** Whether this is that index, or a restored or replicated copy of it. */
         boolean continues(Concrete earlier) {
             return uuid.equals(earlier.uuid)
                     || (!IndexMeta.entries(meta).isEmpty()
-                            && IndexMeta.life(meta).equals(IndexMeta.life(earlier.meta)));
+                            && IndexMeta.firstLife(meta).equals(IndexMeta.firstLife(earlier.meta)));
         }
     }
 

@@ -106,7 +106,8 @@ class DeleteGuardTest {
             if (method.equals("GET")) {
                 return FakeClusterClient.response(200, """
                         {"products":{"mappings":{"_meta":{"effectively-once":
-                         {"version.from":"header.version","life":"first","deletes":"since-creation"}}}}}""");
+                         {"version.from":"header.version","lives":["first"],"index":"products",
+                          "deletes":"since-creation"}}}}}""");
             }
             for (int steps = random.nextInt(4); steps > 0; steps--) {
                 letAnyTaskGoOn();

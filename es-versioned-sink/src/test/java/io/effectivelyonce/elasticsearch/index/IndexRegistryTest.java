@@ -107,10 +107,10 @@ class IndexRegistryTest {
                 .then(200, index("\"_meta\":" + mark("header.version")));
         assertThat(admit()).isEmpty();
         assertThat(server.questions().get(1))
-                .contains("\"index.gc_deletes\":\"3600000ms\"", "\"version.from\":\"header.version\",\"life\":");
+                .contains("\"index.gc_deletes\":\"3600000ms\"", "\"version.from\":\"header.version\",\"lives\":");
         assertThat(server.questions().get(3))
                 .isEqualTo(
-                        "PUT /products/_mapping {\"_meta\":{\"owner\":1,\"effectively-once\":{\"version.from\":\"header.version\",\"life\":\"x\"}}}");
+                        "PUT /products/_mapping {\"_meta\":{\"owner\":1,\"effectively-once\":{\"version.from\":\"header.version\",\"lives\":[\"x\"],\"index\":\"products\"}}}");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.effectivelyonce.sink.json.JsonObjects;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,9 +18,11 @@ import org.apache.kafka.connect.errors.ConnectException;
  * server forgets. All entries are documents of one hidden index, and an entry's external version is that of the newest
  * delete.
  *
- * <p>An entry belongs to one <em>life</em> of an index. The life is an id in the index's {@code _meta}, which a
- * restore, a clone and a copy by {@code move-index} keep, and which a new index of the same name lacks. Until the sink
- * has recorded a life, it is the index's UUID.
+ * <p>An entry belongs to one <em>life</em> of an index. The life is an id in the index's {@code _meta}, which a restore
+ * keeps, and which a new index of the same name lacks. Until the sink has recorded a life, it is the index's UUID.
+ *
+ * <p>A copy under another name begins a life of its own, so that its deletes don't affect the original. It still reads
+ * the entries of the lives that it has inherited, because it may have replaced the original.
  */
 public final class DeleteEntries {
     public static final String INDEX = "effectively-once-deletes";
@@ -31,8 +34,11 @@ public final class DeleteEntries {
     /** The key of the sink's entries in {@code _meta}. */
     public static final String META = "effectively-once";
 
-    /** The key of the life among these entries. */
-    public static final String LIFE = "life";
+    /** The key of the lives among these entries, the newest first. */
+    public static final String LIVES = "lives";
+
+    /** The key of the name of the index to which the newest life belongs. */
+    public static final String OWNER = "index";
 
     /** The key that says that the index may have entries. */
     public static final String IN_USE = "deletes";
@@ -41,8 +47,18 @@ public final class DeleteEntries {
 
     private DeleteEntries() {}
 
-    /** Returns the id of a document's entry. It is a hash, because a document's id can be personal data. */
-    public static String id(String life, String documentId, Optional<String> routing) {
+    /** Returns the id of a document's entry in each life. */
+    public static List<String> ids(List<String> lives, String documentId, Optional<String> routing) {
+        return lives.stream().map(life -> id(life, documentId, routing)).toList();
+    }
+
+    /** Returns the one of a document's entries that has the highest version, if any was found. */
+    public static Optional<String> newest(List<String> ids, Map<String, Long> found) {
+        return ids.stream().filter(found::containsKey).max(Comparator.comparing(found::get));
+    }
+
+    /** The id is a hash, because a document's id can be personal data. */
+    private static String id(String life, String documentId, Optional<String> routing) {
         String route = routing.orElse("");
         String document = life + "|" + route.length() + "|" + route + "|" + documentId;
         try {

@@ -4,7 +4,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -69,13 +68,16 @@ public record IndexDefinition(Map<String, Object> json) {
                                 && fields.values().stream().anyMatch(IndexDefinition::isOrContainsVector)));
     }
 
-    /** Returns the life to which the index's {@link DeleteEntries} belong, if its mapping says that it may have any. */
-    public Optional<String> lifeWithDeleteEntries() {
+    /**
+     * Returns the lives to which the index's {@link DeleteEntries} belong, if its mapping says that it may have any.
+     */
+    public List<String> livesWithDeleteEntries() {
         String ours = "mappings._meta." + DeleteEntries.META + ".";
         return values(ours + DeleteEntries.IN_USE)
-                .flatMap(inUse -> values(ours + DeleteEntries.LIFE))
+                .flatMap(inUse -> values(ours + DeleteEntries.LIVES))
+                .flatMap(value -> value instanceof List<?> lives ? lives.stream() : Stream.empty())
                 .map(Object::toString)
-                .findFirst();
+                .toList();
     }
 
     private Stream<String> patterns(String list) {

@@ -50,13 +50,7 @@ class DeletedDocumentsIT {
     void repeatsDeleteInRestoredIndex() {
         Map<String, String> routed = Map.of("routing.from", "key");
         write(routed, topic.product("p1", 5));
-        server.ask("PUT", "/" + index + "/_block/write", "");
-        server.ask(
-                        "POST",
-                        "/" + index + "/_clone/" + index + "-restored?wait_for_active_shards=1",
-                        "{\"settings\":{\"index.blocks.write\":null}}")
-                .required("acknowledged");
-        server.ask("PUT", "/" + index + "/_settings", "{\"index.blocks.write\":null}");
+        cloneIndex(index, index + "-restored");
         write(routed, topic.tombstone("p1", 9L));
         server.ask("DELETE", "/" + index, "");
         server.ask("PUT", "/" + index + "-restored/_alias/" + index, "").required("acknowledged");
@@ -65,6 +59,38 @@ class DeletedDocumentsIT {
         write(routed, topic.product("p1", 6));
 
         assertThat(server.count(index)).isZero();
+    }
+
+    @Test
+    void keepsDeleteInCopyFromOriginal() {
+        String copy = index + "-copy";
+        write(Map.of(), topic.product("p1", 5));
+        cloneIndex(index, copy);
+
+        write(into(copy), topic.tombstone("p1", 9L));
+        server.forgetDeletes(copy);
+        write(into(copy), topic.product("p1", 6));
+        write(Map.of(), topic.product("p1", 6));
+
+        assertThat(server.count(copy)).isZero();
+        assertThat(server.count(index)).isEqualTo(1);
+        assertThat(server.versionOf(index, "p1")).isEqualTo(6);
+    }
+
+    @Test
+    void keepsAllEarlierDeletesInCopyOfCopy() {
+        write(Map.of(), topic.tombstone("p1", 9L), topic.tombstone("p2", 3L));
+        cloneIndex(index, index + "-2");
+        write(into(index + "-2"), topic.tombstone("p2", 9L));
+        server.ask("DELETE", "/" + index, "");
+        cloneIndex(index + "-2", index);
+        server.forgetDeletes(index);
+
+        write(Map.of(), topic.product("p1", 6), topic.product("p2", 6), topic.tombstone("p3", 9L));
+        write(into(index + "-2"), topic.product("p3", 6));
+
+        assertThat(server.count(index)).isZero();
+        assertThat(server.count(index + "-2")).isEqualTo(1);
     }
 
     @Test
@@ -141,6 +167,20 @@ class DeletedDocumentsIT {
         write(Map.of(), topic.product("p1", 8));
 
         assertThat(server.count(index)).isZero();
+    }
+
+    private static void cloneIndex(String from, String to) {
+        server.ask("PUT", "/" + from + "/_block/write", "");
+        server.ask(
+                        "POST",
+                        "/" + from + "/_clone/" + to + "?wait_for_active_shards=1",
+                        "{\"settings\":{\"index.blocks.write\":null}}")
+                .required("acknowledged");
+        server.ask("PUT", "/" + from + "/_settings", "{\"index.blocks.write\":null}");
+    }
+
+    private static Map<String, String> into(String otherIndex) {
+        return Map.of("index.name.format", otherIndex);
     }
 
     private static void write(Map<String, String> options, SinkRecord... records) {
