@@ -60,7 +60,7 @@ final class DatabaseValidator {
                     connection,
                     HoldOptions.TABLE,
                     "looking at the " + table,
-                    () -> table.problem(connection, PluginTable.Traces.NONE));
+                    () -> table.problem(connection, OffsetsTable.tracesOfHolds(connection, dialect.offsetsTable())));
         }
         dialect.validate(database, connection);
     }

@@ -139,13 +139,15 @@ public abstract class PluginTable {
      */
     public void prepare(Connection connection, boolean existed, Traces traces) throws DatabaseException {
         try {
-            if (existed && !exists(connection)) {
-                throw DatabaseException.lostState(this + " " + loss());
+            if (!exists(connection)) {
+                if (existed) {
+                    throw DatabaseException.lostState(this + " " + loss());
+                }
+                if (isLost(connection, traces)) {
+                    throw DatabaseException.configuration(this + " " + loss());
+                }
+                create(connection);
             }
-            if (!existed && isLost(connection, traces)) {
-                throw DatabaseException.configuration(this + " " + loss());
-            }
-            create(connection);
             Optional<String> problem = problem(connection, Traces.NONE);
             if (problem.isPresent()) {
                 throw DatabaseException.configuration(problem.get());

@@ -45,7 +45,7 @@ public interface Dialect {
             offsetsTable().orElseThrow().prepare(connection, connectedBefore, PluginTable.Traces.NONE);
         }
         Optional<HeldRecordsTable> holds = heldRecordsTable();
-        return holds.isPresent() ? holds.get().forTask(connection, connectedBefore) : Optional.empty();
+        return holds.isPresent() ? holds.get().forTask(connection, connectedBefore, offsetsTable()) : Optional.empty();
     }
 
     /**

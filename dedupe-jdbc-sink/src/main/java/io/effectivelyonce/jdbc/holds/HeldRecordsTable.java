@@ -9,6 +9,7 @@ import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.HoldsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.sink.config.TaskPurpose;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -78,8 +79,9 @@ public final class HeldRecordsTable extends PluginTable {
 
     @Override
     protected String loss() {
-        return "has disappeared since this task used it: with an empty table, later records would overtake the dead"
-                + " letters of their keys. Restore the table under this name";
+        return "has disappeared since the sink used it: with an empty table, later records would overtake the dead"
+                + " letters of their keys. Restore the table under this name. Only if no dead letter is open, you can"
+                + " instead create it with: " + definition();
     }
 
     /**
@@ -87,11 +89,13 @@ public final class HeldRecordsTable extends PluginTable {
      * none, because the CLI has chosen the order of its records. This method must be called outside of transactions.
      *
      * @param connectedBefore whether this task has opened a session before
+     * @param offsets the table that shows whether a key was ever held
      */
-    public Optional<HeldRows> forTask(Connection connection, boolean connectedBefore) throws DatabaseException {
+    public Optional<HeldRows> forTask(Connection connection, boolean connectedBefore, Optional<OffsetsTable> offsets)
+            throws DatabaseException {
         if (config.holdsKeys()) {
-            prepare(connection, connectedBefore, Traces.NONE);
-            return Optional.of(rows(connection));
+            prepare(connection, connectedBefore, OffsetsTable.tracesOfHolds(connection, offsets));
+            return Optional.of(rows(connection, offsets));
         }
         try {
             boolean keepsOrder = config.purpose() == TaskPurpose.CONNECTOR || config.purpose() == TaskPurpose.SKIP;
@@ -109,6 +113,10 @@ public final class HeldRecordsTable extends PluginTable {
     }
 
     HeldRows rows(Connection connection) {
-        return new SqlHeldRows(connection, name, config.claims().orElseThrow().consumer(), claims);
+        return rows(connection, Optional.empty());
+    }
+
+    private HeldRows rows(Connection connection, Optional<OffsetsTable> offsets) {
+        return new SqlHeldRows(connection, name, config.claims().orElseThrow().consumer(), claims, offsets);
     }
 }

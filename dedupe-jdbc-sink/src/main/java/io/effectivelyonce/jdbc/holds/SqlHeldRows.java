@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.sink.inspect.HeldKey;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * The SQL for the table of held records, which is the same on all databases. Numbers stand in the statements' texts, so
@@ -39,11 +41,20 @@ final class SqlHeldRows implements HeldRows {
     private final String consumer;
     private final ClaimsTable claims;
 
-    SqlHeldRows(Connection connection, TableName table, String consumer, ClaimsTable claims) {
+    /** The table that gets a trace of the holds; empty for a user that stores no offsets, such as the CLI. */
+    private final Optional<OffsetsTable> offsets;
+
+    SqlHeldRows(
+            Connection connection,
+            TableName table,
+            String consumer,
+            ClaimsTable claims,
+            Optional<OffsetsTable> offsets) {
         this.connection = connection;
         this.table = table.sql();
         this.consumer = consumer;
         this.claims = claims;
+        this.offsets = offsets;
     }
 
     @Override
@@ -123,6 +134,12 @@ final class SqlHeldRows implements HeldRows {
             String insert = "INSERT INTO " + table + " (consumer, " + COLUMNS + ") VALUES "
                     + Sql.repeated(chunk.size(), "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
             Sql.execute(connection, insert, values.toArray());
+        }
+        // One trace is enough, and two writers could lock several in different orders.
+        if (offsets.isPresent() && !rows.isEmpty()) {
+            HeldRow first = rows.get(0);
+            TopicPartition partition = new TopicPartition(first.key().topic(), first.partition());
+            offsets.get().storeHold(connection, partition, new OffsetsTable.Start(first.offset(), first.heldAt()));
         }
     }
 

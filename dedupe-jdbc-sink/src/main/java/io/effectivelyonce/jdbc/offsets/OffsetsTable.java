@@ -32,11 +32,14 @@ import org.slf4j.LoggerFactory;
  *   <li>Two rows make up the checkpoint ({@link StoredCheckpoint}).
  *   <li>Two <em>write-once rows</em> say where the consumer began ({@link PartitionStarts}).
  *   <li>Further rows have the options with which the consumer reads the topic ({@link OptionRows}).
+ *   <li>A row shows that the consumer has held a key of the partition ({@link #storeHold}).
  * </ul>
  */
 public abstract class OffsetsTable extends PluginTable {
     /** This regular expression matches the suffix that follows the topic's name in a counter row. */
     protected static final String ANY_COUNTER = OffsetUpdate.ANY_COUNTER;
+
+    private static final String HELD = " (held)";
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetsTable.class);
 
@@ -115,6 +118,18 @@ public abstract class OffsetsTable extends PluginTable {
      */
     public static Traces traces(Connection connection, Optional<OffsetsTable> table) {
         return () -> table.isPresent() && table.get().knowsConsumer(connection);
+    }
+
+    /** Returns a test for whether the offsets table shows that the consumer has ever held a key. */
+    public static Traces tracesOfHolds(Connection connection, Optional<OffsetsTable> table) {
+        return () -> table.isPresent()
+                && table.get().exists(connection)
+                && !table.get().read(connection, "%" + HELD).isEmpty();
+    }
+
+    /** Stores the first hold of a partition, so that a missing table of held records is known to be lost. */
+    public void storeHold(Connection connection, TopicPartition partition, Start hold) throws SQLException {
+        store(connection, partition, HELD, hold);
     }
 
     /** Returns whether the table exists, and has the consumer's row for each of these partitions. */

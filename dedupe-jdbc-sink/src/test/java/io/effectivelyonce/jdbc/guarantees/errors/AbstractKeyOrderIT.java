@@ -304,6 +304,32 @@ public abstract class AbstractKeyOrderIT extends SuitePart {
     }
 
     @Test
+    void refusesToReplaceTheTableOnceAKeyWasHeld() {
+        try (SinkTaskHarness task = wallets().start()) {
+            task.write(paid(0, 1, 10));
+        }
+        // Like a backup from before the option, this database has offsets, and has never held a key.
+        db.run("DROP TABLE held_records");
+        try (SinkTaskHarness task = wallets().start()) {
+            task.write(paid(1, 1, BAD));
+            assertThat(deadLetters(task)).containsExactly("1");
+        }
+        db.run("DROP TABLE held_records");
+
+        try (SinkTaskHarness task = wallets().start()) {
+            assertThat(task.awaitFailureAt(paid(2, 1, 20))).hasMessageContainingAll("held_records", "would overtake");
+        }
+        assertThat(trails()).containsExactly("10", "");
+
+        String refusal = wallets().problems().get("holds.table.name").get(0);
+        db.run(refusal.substring(refusal.indexOf("CREATE TABLE")));
+        try (SinkTaskHarness task = wallets().start()) {
+            task.write(paid(2, 1, 20));
+        }
+        assertThat(trails()).containsExactly("10 20", "");
+    }
+
+    @Test
     void stopsAtTheLimitUntilRecordsAreRepaired() {
         JdbcSinkProperties sink = wallets().set("holds.max.records", "2");
         FakeCluster cluster =
