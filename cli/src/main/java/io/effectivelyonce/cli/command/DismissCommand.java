@@ -174,7 +174,7 @@ final class DismissCommand extends AbstractRepairCommand {
         return record.isOpen()
                 || record.isMissing()
                 || (record.state() == RecordState.DISMISSED
-                        && record.interruptedDismissal().isPresent());
+                        && (record.interruptedDismissal().isPresent() || record.hasLostClaimOfDismissal()));
     }
 
     /** A record that is named with --record can be dismissed without a dead letter, for example if it was skipped. */

@@ -78,7 +78,7 @@ final class HeldKeyRepair {
     String whyMissing(HeldRecord row) {
         return "Kafka has removed the record and its dead letter, so its key stays held. Let its producer send the event"
                 + " again under its id and re-drive the key, or give the event up: "
-                + PrintedCommand.of("dead-letters dismiss", sink.name()).with("--record", Holds.positionOf(row));
+                + Holds.dismissalOf(row, sink);
     }
 
     /** Writes the rows in their order. A row whose dead letter is closed already is only released. */

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.core.PrintedCommand;
 import io.effectivelyonce.sink.inspect.HeldKey;
 import io.effectivelyonce.sink.inspect.HeldRecord;
 import io.effectivelyonce.sink.inspect.HeldRecords;
@@ -38,6 +39,14 @@ public final class Holds {
 
     public static RecordPosition positionOf(HeldRecord row) {
         return new RecordPosition(row.topicPartition(), row.offset());
+    }
+
+    /**
+     * Names the event if it can, because on another Kafka cluster the row's position is that of an unrelated record.
+     */
+    public static PrintedCommand dismissalOf(HeldRecord row, Sink sink) {
+        PrintedCommand dismiss = PrintedCommand.of("dead-letters dismiss", sink.name());
+        return row.eventId().map(id -> dismiss.with("--id", id)).orElse(dismiss.with("--record", positionOf(row)));
     }
 
     public boolean isEmpty() {

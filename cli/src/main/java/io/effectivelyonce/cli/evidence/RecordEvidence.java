@@ -312,6 +312,12 @@ public record RecordEvidence(
                 .filter(decision -> decision.kind() == Kind.DISMISSED && !decision.finished());
     }
 
+    /** Returns whether the claim that a dismissal has written is gone, as after a restore of the database. */
+    public boolean hasLostClaimOfDismissal() {
+        return Findings.lacksClaim(target.finding())
+                && dismissal().flatMap(Decision::consumerName).isPresent();
+    }
+
     /**
      * Returns the dismissal that wrote the event's claim, if the claim stands for a dismissal and not for an effect.
      */

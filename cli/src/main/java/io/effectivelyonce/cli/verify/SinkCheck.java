@@ -137,7 +137,7 @@ final class SinkCheck {
         new HeldRecordReader(evidence, sink.reader()).withoutDeadLetter().forEach(held -> {
             RecordPosition position = Holds.positionOf(held.row());
             if (held.record().isEmpty()) {
-                lostWhileHeld(position);
+                lostWhileHeld(position, Holds.dismissalOf(held.row(), sink).toString());
             } else if (older.test(position)) {
                 count.accept(held.record().get());
             }
@@ -160,12 +160,9 @@ final class SinkCheck {
         }
     }
 
-    private void lostWhileHeld(RecordPosition position) {
+    private void lostWhileHeld(RecordPosition position, String remedy) {
         String why = "it holds its key, and Kafka has removed both the record and its dead letter";
         String first = "if its producer can't send the event again under its id, give the event up";
-        String remedy = PrintedCommand.of("dead-letters dismiss", sink.name())
-                .with("--record", position)
-                .toString();
         tally.add(Grade.WRONG, Health.State.LOST, 1, new Example(position.toString(), "", why, first, remedy));
     }
 

@@ -188,13 +188,12 @@ class HeldKeysIT extends AbstractWalletsIT {
         acceptAllAmounts();
 
         run("status NAME").exits(1).prints("held keys: 2");
-        run("verify NAME").exits(1).prints("removed both the record and its dead letter");
-        run("dead-letters redrive NAME --all --execute")
-                .exits(1)
-                .prints("dismiss " + name + " --record " + name + ":0:0");
+        String remedy = "dismiss " + name + " --id ann-1";
+        run("verify NAME").exits(1).prints("removed both the record and its dead letter", remedy);
+        run("dead-letters redrive NAME --all --execute").exits(1).prints(remedy);
         assertThat(balances("ann")).isEmpty();
         assertThat(balances("bob")).containsExactly("7000", "7003");
-        run("dead-letters dismiss NAME --record NAME:0:0 --execute").exits(0);
+        run("dead-letters " + remedy + " --execute").exits(0);
         assertThat(balances("ann")).containsExactly("1", "3");
         assertThat(heldRows()).isZero();
     }
@@ -204,6 +203,28 @@ class HeldKeysIT extends AbstractWalletsIT {
                 .deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(before)))
                 .all()
                 .get();
+    }
+
+    @Test
+    void repeatsDismissalThatRestoreHasLost() throws Exception {
+        bookAll("ann", 1, BAD, 2);
+        deploy();
+        awaitOffset(3);
+        String dismiss = "dead-letters dismiss NAME --id ann-2 --execute";
+        run(dismiss).exits(0);
+        connect().stop(name);
+        acceptAllAmounts();
+        // The backup is from after the first event.
+        sql("delete from NAME where number > 1; delete from NAME_claims where event_id <> 'ann-1';"
+                + " update processed_offsets set next_offset = 1 where consumer = 'NAME' and topic = 'NAME'");
+
+        run("replay NAME --from beginning").prints("although they were dismissed", name + ":0:1");
+        run(dismiss).exits(0).prints("dismissed: 1");
+        run(dismiss).exits(0).prints("No such dead letter is open");
+        connect().resume(name);
+
+        awaitCount("NAME where number = 3", 1);
+        assertThat(balances("ann")).containsExactly("1", "3");
     }
 
     @Test
