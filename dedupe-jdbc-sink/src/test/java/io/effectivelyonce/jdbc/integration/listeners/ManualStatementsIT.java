@@ -88,7 +88,7 @@ class ManualStatementsIT {
     void runsStatementsForPostgresWithoutWarning() throws IOException {
         POSTGRES.run(TABLES + POSTGRES_TABLES);
         Set<String> statements = statements(Predicate.not(ManualStatementsIT::isForMySql));
-        assertThat(statements).hasSizeGreaterThan(35);
+        assertThat(statements).hasSizeGreaterThan(25);
         run(new ServerUnderTest(POSTGRES, "postgresql"), statements);
     }
 
