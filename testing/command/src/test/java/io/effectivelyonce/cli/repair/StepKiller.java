@@ -77,7 +77,7 @@ final class StepKiller implements AutoCloseable {
             exitCode = run(command);
         } while (steps.size() > before);
         assertThat(exitCode).as("after %s: %s", steps, Files.readString(output)).isZero();
-        return steps.stream().skip(1).toList();
+        return steps.stream().skip(1).map(step -> step.replaceFirst("\n.*", "")).toList();
     }
 
     private int run(ProcessBuilder command) throws Exception {
@@ -126,7 +126,8 @@ final class StepKiller implements AutoCloseable {
                         String answered = change;
                         change = null;
                         if (answered != null) {
-                            killIfNew(() -> answered);
+                            // A command can move the offsets both before and after it writes.
+                            killIfNew(() -> answered.startsWith("PATCH") ? answered + "\n" + state.call() : answered);
                         }
                         return true;
                     }

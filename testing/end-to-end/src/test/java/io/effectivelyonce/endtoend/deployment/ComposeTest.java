@@ -72,7 +72,8 @@ class ComposeTest {
         // A test may name a file without its extension.
         String tests = sourcesOfTests().replace(".json\"", "\"").replace(".sql\"", "\"");
 
-        // UnpreparedTables and GuidesIT run the first two through the blocks of their pages, and LoginTest reads the third.
+        // UnpreparedTables and GuidesIT run the first two through the blocks of their pages, and LoginTest reads the
+        // third.
         Stream<Path> named = mounted()
                 .flatMap(this::files)
                 .filter(file -> !file.endsWith("check-tables.sql"))
