@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code bin/bench values} runs the same commands on larger queues. */
@@ -29,10 +30,10 @@ class LongQueueIT extends AbstractCommandIT {
         assertThat(redriven.json().get("outcomes")).hasSize(140);
         assertThat(stack.database.rows("select amount from " + name + " order by place"))
                 .isEqualTo(IntStream.range(0, 140).mapToObj(Integer::toString).toList());
-        inSmallHeap("dead-letters list NAME --all --values").exits(0).prints("open: 0");
     }
 
     @Test
+    @Tag("slow")
     void redrivesHeldKeyWithMoreBytesThanTheHeapHas() throws Exception {
         set("preserve.key.order=true", "dedupe.table.name=NAME_claims");
         rejectRecords(140, "x".repeat(500_000));
@@ -42,6 +43,7 @@ class LongQueueIT extends AbstractCommandIT {
 
         inSmallHeap("verify NAME --verbose --values --json").prints("\"rejected\":140");
         inSmallHeap("dead-letters redrive NAME --key k --execute").exits(0).prints("140 of 140");
+        inSmallHeap("dead-letters list NAME --all --values").exits(0).prints("open: 0");
     }
 
     @Test
