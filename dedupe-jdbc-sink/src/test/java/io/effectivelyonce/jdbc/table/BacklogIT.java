@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,6 +120,73 @@ class BacklogIT {
             task.write(batch(i -> i == 500 ? existingRow() : newRow()));
 
             assertEqualToModel(task);
+        }
+    }
+
+    private static SinkTaskHarness startWithReturns() {
+        return properties("upsert")
+                .set("topics", "orders,returns")
+                .set("delete.enabled", "true")
+                .set("version.from", "header.version")
+                .set("version.column", "version")
+                .start()
+                .assign(SinkRecords.PARTITION, new TopicPartition("returns", SinkRecords.PARTITION.partition()));
+    }
+
+    /** A change of the table {@code returns}, which the model doesn't have. Without an amount it is a deletion. */
+    private SinkRecord changeOfReturn(int key, long version, Integer amount) {
+        offset++;
+        return SinkRecords.topic("returns")
+                .offset(offset - 1)
+                .id(SinkRecords.id(offset))
+                .version(version)
+                .key(key)
+                .value(amount == null ? null : Map.of("amount", amount));
+    }
+
+    /** A batch in which each new order is followed by a return with the same key. */
+    private List<SinkRecord> ordersAndReturns() {
+        return batch(i -> i % 2 == 0 ? newRow() : changeOfReturn(offset - 1, offset, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void copiesABacklogOfTwoTablesButNoLateEvent(boolean deleted) throws IOException {
+        postgres.run("CREATE TABLE returns (LIKE orders INCLUDING ALL)");
+        try (SinkTaskHarness task = startWithReturns()) {
+            task.write(changeOfReturn(-1, 9, deleted ? null : 9));
+            task.write(ordersAndReturns());
+            assertThat(serverLogOf(() -> task.write(ordersAndReturns())))
+                    .contains("COPY public.orders", "COPY public.returns")
+                    .doesNotContain("FOR UPDATE OF t");
+            task.write(batch(i -> i == 500 ? changeOfReturn(-1, 8, 8) : newRow()));
+            stale++;
+
+            assertEqualToModel(task);
+            assertThat(postgres.rows("SELECT amount FROM returns WHERE id = -1"))
+                    .isEqualTo(deleted ? List.of() : List.of("9"));
+            assertThat(postgres.rows("SELECT id FROM returns WHERE id >= 0")).hasSize(BATCH);
+        }
+    }
+
+    @Test
+    void keepsTheOrderBetweenTablesThatShareASequence() {
+        postgres.run("ALTER TABLE orders ADD place serial; CREATE TABLE returns (LIKE orders INCLUDING ALL)");
+        try (SinkTaskHarness task = startWithReturns()) {
+            task.write(ordersAndReturns());
+            task.write(ordersAndReturns());
+        }
+        assertThat(postgres.rows("SELECT DISTINCT r.place - o.place FROM orders o JOIN returns r USING (id)"))
+                .containsExactly("1");
+    }
+
+    @Test
+    void keepsTheOrderBetweenTablesThatAreCaptured() throws IOException {
+        postgres.run("CREATE TABLE returns (LIKE orders INCLUDING ALL); CREATE PUBLICATION shop FOR ALL TABLES");
+        try (SinkTaskHarness task = startWithReturns()) {
+            task.write(ordersAndReturns());
+
+            assertThat(serverLogOf(() -> task.write(ordersAndReturns()))).doesNotContain("COPY public.returns");
         }
     }
 

@@ -12,14 +12,17 @@ import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.WritePlanner;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
- * Writes a large batch of upserts with the same table and columns without reading its rows first. It assumes that all
- * rows are new, or else that all versions are higher than the stored ones. If the server's response disproves the
- * assumption, the transaction is repeated with locks.
+ * Writes a large batch of upserts, with the same columns for each table, without reading its rows first. It assumes
+ * that all rows are new, or else that all versions are higher than the stored ones. If the server's response disproves
+ * the assumption, the transaction is repeated with locks.
  */
 final class OptimisticBatchWriter {
 
@@ -48,27 +51,33 @@ final class OptimisticBatchWriter {
      * @throws DatabaseException a conflict, if a row wasn't new or its version wasn't higher
      */
     boolean write(List<EncodedChange> rows) throws SQLException, DatabaseException {
-        if (rows.size() < OptimisticWrites.BACKLOG
-                || config.mode() != TableConfig.InsertMode.UPSERT
-                || !areAlike(rows)) {
+        if (rows.size() < OptimisticWrites.BACKLOG || config.mode() != TableConfig.InsertMode.UPSERT) {
             return false;
         }
-        if (newRows.isDue(rows.size()) && haveDistinctKeys(rows)) {
-            newRows.run(() -> writeAndCheckDeletions(rows, () -> writer.insertNew(steps(rows))));
+        // The tables are sorted, so that all tasks lock them in the same order.
+        Collection<List<EncodedChange>> byTable = rows.stream()
+                .collect(Collectors.groupingBy(row -> row.definition().sql(), TreeMap::new, Collectors.toList()))
+                .values();
+        if (!byTable.stream().allMatch(this::areAlike) || writer.keepsOrderBetween(tables(byTable))) {
+            return false;
+        }
+        if (newRows.isDue(rows.size()) && byTable.stream().allMatch(OptimisticBatchWriter::haveDistinctKeys)) {
+            newRows.run(() -> writeAndCheckDeletions(byTable, writer::insertNew));
             return true;
         }
         if (config.versioning().isPresent() && higherVersions.isDue(rows.size())) {
             // The writer requires each write to affect its row, as for locked rows, and so notices a late version.
-            higherVersions.run(() -> writeAndCheckDeletions(rows, () -> writer.write(steps(rows), /* locked= */ true)));
+            higherVersions.run(() -> writeAndCheckDeletions(byTable, steps -> writer.write(steps, /* locked= */ true)));
             return true;
         }
         return false;
     }
 
-    /**
-     * Returns whether all changes are complete rows of one table with the same columns, and may be written in any
-     * order.
-     */
+    private static List<TableDefinition> tables(Collection<List<EncodedChange>> byTable) {
+        return byTable.stream().map(rows -> rows.get(0).definition()).toList();
+    }
+
+    /** Returns whether one table's changes are complete rows with the same columns, and may be written in any order. */
     private boolean areAlike(List<EncodedChange> rows) {
         EncodedChange first = rows.get(0);
         TableDefinition table = first.definition();
@@ -80,7 +89,6 @@ final class OptimisticBatchWriter {
                 && rows.stream()
                         .allMatch(row -> !row.deletion()
                                 && row.unavailableColumns().isEmpty()
-                                && row.definition().sql().equals(table.sql())
                                 && row.keyNames().equals(first.keyNames())
                                 && row.names().equals(first.names()));
     }
@@ -95,16 +103,24 @@ final class OptimisticBatchWriter {
         return steps;
     }
 
-    private void writeAndCheckDeletions(List<EncodedChange> rows, OptimisticWrites.Attempt write)
+    private interface StepWriter {
+        void write(List<WritePlanner.Step> steps) throws SQLException, DatabaseException;
+    }
+
+    private void writeAndCheckDeletions(Collection<List<EncodedChange>> byTable, StepWriter stepWriter)
             throws SQLException, DatabaseException {
         Optional<DeletedRowsTable> asked = deletedRows.filter(DeletedRowsTable::isInUse);
         if (asked.isPresent()) {
-            asked.get().lock(rows.get(0).definition(), /* exclusive= */ false);
+            for (TableDefinition table : tables(byTable)) {
+                asked.get().lock(table, /* exclusive= */ false);
+            }
         }
-        timeout.choose(List.of(rows.get(0).definition()));
-        write.run();
-        if (asked.isPresent() && asked.get().hasNewerDelete(rows)) {
-            throw new RepeatException(RepeatReason.NEWER_DELETE);
+        timeout.choose(tables(byTable));
+        for (List<EncodedChange> rows : byTable) {
+            stepWriter.write(steps(rows));
+            if (asked.isPresent() && asked.get().hasNewerDelete(rows)) {
+                throw new RepeatException(RepeatReason.NEWER_DELETE);
+            }
         }
     }
 }

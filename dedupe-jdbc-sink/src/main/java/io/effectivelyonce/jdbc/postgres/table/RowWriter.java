@@ -124,6 +124,14 @@ final class RowWriter {
         }
     }
 
+    /** Returns whether the writes of these tables have to keep the order of their events from table to table. */
+    boolean keepsOrderBetween(List<TableDefinition> tables) {
+        boolean allTablesKeepOrder =
+                anyKeepsOrderOrSharesDefault(tables.stream().map(batching).toList());
+        return tables.size() > 1
+                && tables.stream().anyMatch(table -> needsOrderBetweenTables(table, allTablesKeepOrder));
+    }
+
     /** Returns whether one of the tables {@link #keepsOrder}, or two take defaults from one sequence or the clock. */
     private static boolean anyKeepsOrderOrSharesDefault(List<RowBatching> tables) {
         return RowBatching.keepOrderBetween(tables);
