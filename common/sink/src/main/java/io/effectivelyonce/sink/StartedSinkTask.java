@@ -134,6 +134,15 @@ public final class StartedSinkTask<E> {
         outcomes.pending(tracker.oldestPending(), tracker.oldestTimestamp(), tracker.lag());
     }
 
+    /** Returns the offsets from which Connect delivers the latest poll again, because the task had no room for it. */
+    public Map<TopicPartition, Long> untaken() {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (PartitionAssignment assignment : tracker.assignments()) {
+            assignment.firstWithoutRoom.ifPresent(offset -> offsets.put(assignment.partition(), offset));
+        }
+        return offsets;
+    }
+
     /** Returns whether a delivered record has no outcome yet. */
     public boolean hasPending() {
         return tracker.hasPending();

@@ -142,7 +142,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         } finally {
             // A task that stops at one of these records still commits its offsets. The monitor must see the
             // records even then, or a gap before them would go unnoticed.
-            monitor.delivered(records, started.hasPending());
+            monitor.delivered(records, started.untaken(), started.hasPending());
         }
     }
 

@@ -84,7 +84,7 @@ public final class LostRecordDetector {
         /** The oldest offset that Kafka still has in the partition is at least this offset. Known while reading. */
         long beginning = UNKNOWN;
 
-        void onCommit(long offset) {
+        void onPosition(long offset) {
             boolean wasRewound = offset < next;
             if (wasRewound) {
                 consumerPosition = UNKNOWN;
@@ -156,12 +156,15 @@ public final class LostRecordDetector {
      * rewind.
      */
     void committing(Map<TopicPartition, OffsetAndMetadata> delivered) {
-        delivered.forEach((partition, next) -> {
-            PartitionState state = states.get(partition);
-            if (state != null) {
-                state.onCommit(next.offset());
-            }
-        });
+        delivered.forEach((partition, next) -> continuesAt(partition, next.offset()));
+    }
+
+    /** Adopts the offset at which the consumer continues. */
+    void continuesAt(TopicPartition partition, long offset) {
+        PartitionState state = states.get(partition);
+        if (state != null) {
+            state.onPosition(offset);
+        }
     }
 
     /**

@@ -39,11 +39,16 @@ final class ReadMonitor {
         observe(() -> lost.open(partitions));
     }
 
-    /** This method must be called when the task has taken the records of a poll, which may be none. */
-    void delivered(Collection<SinkRecord> records, boolean anyPending) {
+    /**
+     * This method must be called when the task has taken the records of a poll, which may be none.
+     *
+     * @param untaken the offsets from which the task reads these records again, so that Kafka can still remove them
+     */
+    void delivered(Collection<SinkRecord> records, Map<TopicPartition, Long> untaken, boolean anyPending) {
         observe(() -> {
             Map<TopicPartition, OffsetSpan> batch = OffsetSpan.of(records);
             lost.check(batch);
+            untaken.forEach(lost::continuesAt);
             metadata.ifPresent(writer -> writer.delivered(batch));
             if (records.isEmpty() && !anyPending) {
                 lost.idle();

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -107,6 +109,19 @@ class LostRecordDetectorTest {
     }
 
     @Test
+    void detectsRemovalOfRecordsForWhichTheTaskHadNoRoom() {
+        ReadMonitor monitor = new ReadMonitor(lost, Optional.empty());
+        List<SinkRecord> poll = LongStream.range(0, 100)
+                .mapToObj(offset -> SinkRecords.row(offset, "key", "value"))
+                .toList();
+        monitor.delivered(poll, Map.of(PARTITION, 20L), true);
+
+        deliver(60, 99, 60);
+
+        assertThat(lost.gaps(PARTITION)).containsExactly(new CommitMetadata.Gap(20, 60));
+    }
+
+    @Test
     void survivesFailedDetection() {
         ReadMonitor monitor = new ReadMonitor(
                 new LostRecordDetector(
@@ -120,7 +135,7 @@ class LostRecordDetectorTest {
         SinkRecord record = new SinkRecord(PARTITION.topic(), PARTITION.partition(), null, null, null, "value", 5);
         Map<TopicPartition, OffsetAndMetadata> safe = Map.of(PARTITION, new OffsetAndMetadata(5));
 
-        assertThat(LogCapture.during(() -> monitor.delivered(List.of(record), true)))
+        assertThat(LogCapture.during(() -> monitor.delivered(List.of(record), Map.of(), true)))
                 .contains("stopped looking for lost records");
         assertThat(monitor.withMetadata(safe, Map.of(PARTITION, new OffsetAndMetadata(6))))
                 .isEqualTo(safe);
