@@ -50,8 +50,6 @@ final class OutboxPoller {
     private OutboxSession session;
     /** Whether the task has finished the batch of the committed offset, which shows that the configuration works. */
     private boolean recovered;
-    /** Whether the outbox had no owner before this task took it. */
-    private boolean firstTask;
     /** How many rows of the recent size fit into a batch; see {@link #measure}. */
     private long rowsThatFit = FIRST_LIMIT;
 
@@ -158,10 +156,10 @@ final class OutboxPoller {
         }
         if (session == null) {
             session = new OutboxSession(connections.open(), config, clock);
-            firstTask |= session.takeOwnership(!recovered && committed.isEmpty());
+            session.takeOwnership(!recovered && committed.isEmpty());
         }
         if (!recovered) {
-            session.recover(committed, firstTask);
+            session.recover(committed);
             recovered = true;
         }
         return session;

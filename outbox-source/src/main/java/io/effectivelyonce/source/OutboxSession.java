@@ -94,12 +94,12 @@ final class OutboxSession implements AutoCloseable {
     }
 
     /**
-     * Stores this connector as the owner of the outbox, and returns whether the outbox had no owner. Each session does
-     * this first, because the server may be a standby that never got the source's own rows.
+     * Stores this connector as the owner of the outbox. Each session does this first, because the server may be a
+     * standby that never got the source's own rows.
      *
      * @param mayBeTakeover false if the connector is known to have published from this outbox
      */
-    boolean takeOwnership(boolean mayBeTakeover) throws SQLException {
+    void takeOwnership(boolean mayBeTakeover) throws SQLException {
         readDefinition();
         state.create(connection);
         state.warnIfUnreliable(connection);
@@ -114,7 +114,6 @@ final class OutboxSession implements AutoCloseable {
         if (publishedColumn.isPresent()) {
             storeTakeoverTime(publishedColumn.get());
         }
-        return hadNoOwner;
     }
 
     /** A refusal leaves the outbox without an owner, so that the next task refuses it again. */
@@ -160,7 +159,7 @@ final class OutboxSession implements AutoCloseable {
      * (KAFKA-17754). An ordinary crash between Kafka's commit and the update leaves the same offset and the same
      * pending rows. So publishing them again would repeat events for the readers that rely on transactions.
      */
-    void recover(Optional<BatchOffset> committed, boolean firstTask) throws SQLException {
+    void recover(Optional<BatchOffset> committed) throws SQLException {
         beginWithRecentDefinition();
         requireEvents();
         if (committed.isPresent()) {
@@ -183,7 +182,7 @@ final class OutboxSession implements AutoCloseable {
             state.write(connection, statusRow, List.of());
         }
         connection.commit();
-        logAdvice(firstTask);
+        logAdvice();
     }
 
     private void requireEvents() {
@@ -195,11 +194,11 @@ final class OutboxSession implements AutoCloseable {
     }
 
     /** The queries behind the advice may be slow or forbidden, which must not keep the task from publishing. */
-    private void logAdvice(boolean firstTask) throws SQLException {
+    private void logAdvice() throws SQLException {
         beginWithRecentDefinition();
         try {
             Advice advice = new Advice(outbox, dialect, config);
-            advice.plan(connection).ifPresent(firstTask ? LOG::warn : LOG::info);
+            advice.plan(connection).ifPresent(LOG::info);
             advice.firstWarnings(connection).forEach(LOG::warn);
         } catch (SQLException | RuntimeException e) {
             LOG.warn(

@@ -372,6 +372,9 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
                 SourceHarness source = start(with(deleting, ACCEPTS_TABLE))) {
             List<SourceRecord> records = source.poll();
             assertThat(log.text()).contains(expected[0], expected[1]).doesNotContain("looks like");
+            assertThat(log.text().lines())
+                    .filteredOn(line -> line.contains(expected[1]))
+                    .allMatch(line -> line.contains("INFO"));
             source.confirm(records);
         }
     }
