@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 /** Finds other connectors that may write an index, from the index options of the Elasticsearch and OpenSearch sinks. */
 final class OtherIndexWriters {
     private static final Set<ConnectorKind> SEARCH_SINKS = Set.of(ELASTICSEARCH_SINK, OTHER_SEARCH_SINK);
+    private static final String UNWRAP = "io.debezium.transforms.ExtractNewRecordState";
 
     private OtherIndexWriters() {}
 
@@ -34,7 +35,7 @@ final class OtherIndexWriters {
                 .filter(other -> names.stream()
                         .anyMatch(name -> mayWrite(other.config(), name)
                                 && cluster.asSink(other)
-                                        .map(sink -> reaches(sink, name, uuid))
+                                        .map(sink -> !namesOnlyOthers(sink, name) && reaches(sink, name, uuid))
                                         .orElse(true)))
                 .map(Connector::name)
                 .toList();
@@ -57,6 +58,20 @@ final class OtherIndexWriters {
                         : part.startsWith("${") ? ".*" : Pattern.quote(part))
                 .collect(Collectors.joining());
         return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE).matcher(index).matches();
+    }
+
+    /** Returns whether the sink lists its topics, keeps their names, and gives each of them another index. */
+    private static boolean namesOnlyOthers(Sink other, String index) {
+        Map<String, String> config = other.connector().config();
+        boolean keepsTopics = RawOptions.list(config, "transforms").stream()
+                .map(name -> "transforms." + name + ".")
+                .allMatch(prefix -> RawOptions.text(config, prefix + "type").equals(UNWRAP)
+                        && !config.containsKey(prefix + "route.by.field"));
+        Predicate<String> hasOtherIndex =
+                topic -> !other.targetOf(topic).orElse(List.of(index)).contains(index);
+        return keepsTopics
+                && other.settings().has("topics")
+                && other.check("the indices", () -> other.topics().stream().allMatch(hasOtherIndex), false);
     }
 
     /**

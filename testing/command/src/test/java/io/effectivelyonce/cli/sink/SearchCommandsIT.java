@@ -87,9 +87,19 @@ class SearchCommandsIT extends AbstractVerifyIT {
         connect().put(other, second);
         String move = "move-index NAME --from NAME --to NAME-2 --execute";
         run(move).exits(1).prints(other + " may also write");
-        connect().delete(other);
+        second.putAll(Map.of(
+                "topics", "tables.public.lines",
+                "index.name.format", "${topic.table}",
+                "transforms", "unwrap",
+                "transforms.unwrap.type", "io.debezium.transforms.ExtractNewRecordState",
+                "transforms.unwrap.route.by.field", "index"));
+        connect().put(other, second);
+        run(move).exits(1).prints(other + " may also write");
+        second.remove("transforms.unwrap.route.by.field");
+        connect().put(other, second);
 
         run(move).exits(0);
+        connect().delete(other);
         run(move + " --changes " + stack.file("{\"mappings\":{\"dynamic\":false}}"))
                 .exits(1)
                 .prints("not with these --changes");
