@@ -1,11 +1,14 @@
 package io.effectivelyonce.cli.preview;
 
+import io.effectivelyonce.cli.deadletters.DeadLetter;
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Preview;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.RecordException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,20 +48,33 @@ public record RecordPreview(Outcome outcome, List<ReportRow> effects, String why
         return sink.records().decode(record).map(sink.inspector()::whyFiltered).orElse("a transform drops it");
     }
 
-    /** Returns why the sink can't take the last records of its partitions, with one record for each reason. */
+    /**
+     * Returns why the sink can't take the last records of its partitions, with one record for each reason. A record
+     * with a dead letter is left out, because the running version has rejected it too.
+     */
     static List<String> problemsOfRecent(Sink sink) {
-        Map<String, RecordPosition> reasons = new LinkedHashMap<>();
+        List<Invalid> invalid = new ArrayList<>();
         sink.reader().forEach(tails(sink), record -> {
             RecordPreview preview = of(sink, record);
             if (preview.outcome() == Outcome.INVALID) {
-                reasons.putIfAbsent(preview.why(), RecordPosition.of(record));
+                invalid.add(new Invalid(RecordPosition.of(record), DeadLetter.fingerprint(record), preview.why()));
             }
         });
+        if (invalid.isEmpty()) {
+            return List.of();
+        }
+        DeadLetterQueue queue = DeadLetterQueue.read(sink, /* wanted= */ original -> false);
+        Map<String, RecordPosition> reasons = new LinkedHashMap<>();
+        invalid.stream()
+                .filter(record -> queue.rejection(record.fingerprint()).isEmpty())
+                .forEach(record -> reasons.putIfAbsent(record.why(), record.position()));
         return reasons.entrySet().stream()
                 .limit(SHOWN_REASONS)
                 .map(reason -> "the sink can't take the record " + reason.getValue() + ": " + reason.getKey())
                 .toList();
     }
+
+    private record Invalid(RecordPosition position, String fingerprint, String why) {}
 
     private static List<OffsetRange> tails(Sink sink) {
         return sink.ranges().stream()

@@ -67,6 +67,19 @@ class AdviceIT extends AbstractOffsetsIT {
     }
 
     @Test
+    void needsNoStepBeforeUpgradeForDeadLetter() throws Exception {
+        jdbcSink();
+        useQueue();
+        send("ann", "{}");
+        run("preview --upgrade " + configFile()).exits(1).prints("can't take the record " + name + ":0:0");
+
+        deploy();
+        awaitOffset(1);
+
+        run("preview --upgrade NAME").hides("can't take the record");
+    }
+
+    @Test
     void keepsClaimsAndSkipsAbortedRecord() throws Exception {
         jdbcSink();
         useQueue();
