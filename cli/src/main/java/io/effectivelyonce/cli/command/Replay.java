@@ -139,9 +139,11 @@ final class Replay {
     private String adviceIfUnsafe(List<OffsetRange> moved, ReplayPlan plan) {
         // With write.method=create, a replay from the beginning would index what precedes a rollover a second time.
         if (sink.inspector().cluster().isPresent() && !sink.settings().is("write.method", "create")) {
-            return "to repair a restored index, replay --from beginning, because a later start can leave writes lost and"
-                    + " bring deleted documents back. Only if you accept the above, add "
-                    + plan.neededFlag().option();
+            return from.equals(Instant.EPOCH)
+                    ? flagIfHarmless(plan)
+                    : "to repair a restored index, replay --from beginning, because a later start can leave writes lost and"
+                            + " bring deleted documents back. Only if you accept the above, add "
+                            + plan.neededFlag().option();
         }
         // A replay moves offsets only backwards, so a later start changes nothing if none is moved.
         return (moved.isEmpty() ? "" : "choose a later --from, or, ") + flagIfHarmless(plan);

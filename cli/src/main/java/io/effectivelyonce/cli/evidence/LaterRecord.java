@@ -12,6 +12,8 @@ import java.util.Optional;
 record LaterRecord(Optional<RecordPosition> position, Order order, boolean unread) {
     static final LaterRecord EXPIRED = new LaterRecord(Optional.empty(), Order.LATER, false);
 
+    private static final String SAME = "same key, row or address";
+
     /** Where a record stands in relation to another one. Offsets order only the records of one partition. */
     enum Order {
         NOT_LATER,
@@ -45,15 +47,15 @@ record LaterRecord(Optional<RecordPosition> position, Order order, boolean unrea
                 : "the record " + position.get() + " of another partition may be later, as their order is unknown";
     }
 
-    /** Describes the record as one of the same key. */
+    /** Describes the record as one of the same key, row or address. */
     @Override
     public String toString() {
         if (position.isEmpty()) {
-            return "records that followed it have expired, and may have written the same key";
+            return "records that followed it have expired, and may have had the " + SAME;
         }
         return order == Order.LATER
-                ? "the later record " + position.get() + " writes the same key"
-                : "the record " + position.get()
-                        + " of another partition writes the same key, and their order is unknown";
+                ? "the later record " + position.get() + " has the " + SAME
+                : "the record " + position.get() + " of another partition has the " + SAME
+                        + ", and their order is unknown";
     }
 }

@@ -133,7 +133,7 @@ record WriteRisk(RecordEvidence record) {
     private Optional<String> riskOfUndoing(Lateness lateness) {
         return lateness.why()
                 .map(why -> lateness.ofKey()
-                        .map(later -> "it may undo a later event of its key: " + why
+                        .map(later -> "it may undo a later event: " + why
                                 + ". Compare the events with preview. " + adviceOn(later)
                                 + ", add --out-of-order, and then correct the newer values that it has overwritten")
                         .orElse("it may undo a later event: " + why

@@ -31,7 +31,9 @@ public enum Harm {
             "unless you rename it in the database too, the stored versions and deletes stay behind, so old events can"
                     + " win",
             Section.TABLE),
-    OTHER_INDEX("the documents stay behind in the old index, and updates and deletes miss them", Section.INDEX),
+    OTHER_INDEX(
+            "unless move-index copies them, the documents stay behind in the old index, and updates and deletes miss them",
+            Section.INDEX),
     OTHER_KEY(
             "what the sink has written stays under its old key, so updates write a second copy, and deletes miss it",
             Section.STORED),

@@ -59,7 +59,7 @@ class LaterRecordsIT extends AbstractVerifyIT {
 
         run("dead-letters redrive NAME --all --execute")
                 .exits(1)
-                .prints(name + ":0:3 writes the same key, as does " + name + ":0:4")
+                .prints(name + ":0:3 has the same key, row or address, as does " + name + ":0:4")
                 .prints(name + ":0:2 is applied before it", "2 of 2", "add --out-of-order")
                 .hides("--force");
         run("replay NAME --from beginning --execute").exits(1).prints("add --out-of-order");
@@ -89,7 +89,7 @@ class LaterRecordsIT extends AbstractVerifyIT {
         awaitOffset(3);
         sql("alter table NAME drop constraint small");
 
-        run("dead-letters redrive NAME --key ann --execute").exits(1).prints(name + ":0:2 writes the same key");
+        run("dead-letters redrive NAME --key ann --execute").exits(1).prints(name + ":0:2 has the same key");
         run("dead-letters redrive NAME --key bob --execute").exits(0).prints("Later events have been applied since");
 
         assertThat(amounts()).containsExactly("3", "702");
