@@ -82,6 +82,7 @@ class OutageAlertsIT {
             stack.postgres().database(name).run(Files.readString(CONFIGS.resolve("sql/" + name + ".sql")));
         }
         stack.mysql().database("shop").run(Files.readString(CONFIGS.resolve("mysql/shop.sql")));
+        stack.kafka().createTopic("dead-letters.business", 1, Map.of("retention.ms", "-1"));
         deploy("source-postgres", "source-outbox.json");
         deploy("source-mysql", "mysql/source-outbox.json");
         deploy("sink-business", "sink-business.json");
