@@ -31,10 +31,9 @@ public enum TransactionPerEvent {
     /** Returns one line for the log that says how events are committed, and why. */
     public String explain(Optional<BatchRestriction> decided) {
         return decided.map(BatchRestriction::toString)
-                .orElse(
-                        "Events share a transaction, because "
-                                + (this == NEVER
-                                        ? "the configuration says so."
-                                        : "the sink has found no reason to commit them one by one. This is the normal and fastest way."));
+                .orElse("Events share a transaction, because "
+                        + (this == NEVER
+                                ? "the configuration says so."
+                                : "the sink has found no reason to commit them one by one. This is the normal way."));
     }
 }

@@ -190,6 +190,13 @@ final class StatementGroups {
                 .findFirst()
                 .map(each -> "In a batch with " + (each.one() == statement ? each.other() : each.one())
                         + " it runs event by event, which is slow, because " + each.reason()
-                        + "; " + BatchOrder.ADVICE);
+                        + adviceOn(each));
+    }
+
+    /** A statement whose tables are unknown, as a running balance's are, would be slower or wrong in another order. */
+    private static String adviceOn(Dependency dependency) {
+        boolean areTablesKnown = Stream.of(dependency.one(), dependency.other())
+                .allMatch(each -> each.plan().footprint().isPresent());
+        return areTablesKnown ? "; " + BatchOrder.ADVICE : ".";
     }
 }

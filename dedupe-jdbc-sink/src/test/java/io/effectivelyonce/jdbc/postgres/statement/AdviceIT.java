@@ -59,6 +59,13 @@ class AdviceIT {
     }
 
     @Test
+    void advisesNoOtherOrderForQuery() {
+        assertThat(write(INSERT, "all: update stock set n = (select count(*) from orders) where k = :k"))
+                .contains("may read or change any table.")
+                .doesNotContain("set batch.order");
+    }
+
+    @Test
     void theAdvisedOrderMakesOneCommandOfTheInserts() {
         String update = "all: update orders set k = 0 where n = -1 - :n::int";
         String commands = "SELECT count(DISTINCT cmin::text) FROM orders";
