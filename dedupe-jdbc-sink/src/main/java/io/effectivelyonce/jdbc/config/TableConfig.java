@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * @param topics the topics with which records reach the sink; empty if unknown
  * @param topicNames gives a topic the name that its records have after the transforms
  * @param replica whether foreign keys and triggers are switched off, if the role may do that
+ * @param statedOrigin whether the user has written that they are meant to act, which needs no warning
  * @param transactionPerEvent when an event gets a transaction of its own
  */
 public record TableConfig(
@@ -60,6 +61,7 @@ public record TableConfig(
         List<String> topics,
         TransformedTopicNames topicNames,
         boolean replica,
+        boolean statedOrigin,
         TransactionPerEvent transactionPerEvent) {
 
     /** The way in which a record that isn't a deletion changes its row. */

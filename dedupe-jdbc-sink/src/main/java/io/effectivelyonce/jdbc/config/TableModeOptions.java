@@ -246,6 +246,7 @@ public final class TableModeOptions {
                 TransformedTopicNames.in(options.configured()),
                 new TransformedTopicNames(options.configured()),
                 options.is(REPLICATION_ROLE, "replica"),
+                options.isSet(REPLICATION_ROLE) && options.is(REPLICATION_ROLE, "origin"),
                 options.getChoice(TransactionPerEvent.OPTION, TransactionPerEvent.class));
     }
 

@@ -69,6 +69,7 @@ class WritePlannerTest {
                         List.of(),
                         new TransformedTopicNames(Map.of()),
                         false,
+                        false,
                         TransactionPerEvent.AUTO),
                 steps);
     }

@@ -30,7 +30,7 @@ public final class MySqlTriggersAndCascades {
     public static Optional<String> apply(Connection connection, TableConfig config) throws SQLException {
         if (config.replica()) {
             Sql.execute(connection, "SET SESSION foreign_key_checks = 0");
-        } else if (config.deletes().isEmpty() && !config.offsetsAreVersions()) {
+        } else if (config.statedOrigin() || (config.deletes().isEmpty() && !config.offsetsAreVersions())) {
             return Optional.empty();
         }
         boolean cascades = !config.replica() && config.deletes().isPresent();
@@ -47,6 +47,7 @@ public final class MySqlTriggersAndCascades {
                 : Optional.of("These act on the tables, so a copy can lose rows or differ from its source: "
                         + String.join(", ", rules) + ". If the tables are a copy, drop them. "
                         + TableModeOptions.REPLICATION_ROLE
-                        + "=replica switches off foreign keys, but this server can't switch off triggers");
+                        + "=replica switches off foreign keys, but this server can't switch off triggers. If they are"
+                        + " not a copy, write origin for that option, which only ends this warning");
     }
 }

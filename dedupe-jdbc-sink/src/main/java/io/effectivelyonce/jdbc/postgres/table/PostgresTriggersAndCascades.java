@@ -154,7 +154,7 @@ public final class PostgresTriggersAndCascades {
      */
     public static PostgresTriggersAndCascades read(Connection connection, TableConfig config) throws SQLException {
         PostgresTriggersAndCascades rules = new PostgresTriggersAndCascades(config);
-        if (config.replica() || config.deletes().isPresent()) {
+        if (config.replica() || (config.deletes().isPresent() && !config.statedOrigin())) {
             rules.readRole(connection);
             rules.switchOffIfWanted(connection);
             rules.readActive(connection);
@@ -229,7 +229,8 @@ public final class PostgresTriggersAndCascades {
             // The tables may not be replicas, so the warning contains no SQL that would remove constraints or triggers
             // which they need.
             return Optional.of(found + ": " + String.join(", ", names)
-                    + ". If the tables are not a copy, change nothing. A copy can lose rows or differ from its source, so for a copy set "
+                    + ". If the tables are not a copy, set " + TableModeOptions.REPLICATION_ROLE
+                    + "=origin, which only ends this warning. A copy can lose rows or differ from its source, so for a copy set "
                     + TableModeOptions.REPLICATION_ROLE
                     + "=replica. The sink's writes then fire no ordinary trigger, not even one that keeps a history");
         }

@@ -223,12 +223,14 @@ class RulesAcrossRowsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"replica, 1, false", "origin, 0, true"})
+    @CsvSource({"replica, 1, false", "origin, 0, false", ", 0, true"})
     void aCascadeIsSwitchedOffOrNamed(String role, int left, boolean warns) {
         postgres.run(CASCADE);
+        JdbcSinkProperties sink = role == null
+                ? sink().without("session.replication.role")
+                : sink().set("session.replication.role", role);
         try (LogCapture log = new LogCapture();
-                SinkTaskHarness task =
-                        sink().set("session.replication.role", role).start()) {
+                SinkTaskHarness task = sink.start()) {
             task.write(orders.put(1, "code", "old"), lines.put(1, "parent", 1));
             task.write(orders.delete(1), orders.put(1, "code", "new"));
             assertThat(log.text().contains("CONSTRAINT of_order")).isEqualTo(warns);
