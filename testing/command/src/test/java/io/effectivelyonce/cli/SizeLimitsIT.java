@@ -25,18 +25,9 @@ class SizeLimitsIT extends AbstractCommandIT {
     private static final String LARGE_VALUE = "{\"amount\":1,\"text\":\"" + "x".repeat(500_000) + "\"}";
 
     @Test
-    void limitsDeadLettersAndDecisions() throws Exception {
-        jdbcSink();
-        useQueue();
-        set("event.id.from=header.id", "dedupe.table.name=NAME_claims");
-        deploy();
-        stack.servers.kafka().createTopic("dead." + name + ".resolved", 1);
-        connect().awaitRunning(name, LIMIT);
-
-        produce(0, 160_000, this::deadLetter);
+    void limitsDeadLetters() throws Exception {
+        deployWithDeadLetters(160_000);
         inPagesHeap("dead-letters list NAME").exits(1).prints("open: 160000");
-        produce(0, 200_000, this::dismissal);
-        inPagesHeap("dead-letters list NAME").exits(0).prints("open: 0");
 
         produce(160_000, 450_000, this::deadLetter);
         inPagesHeap("dead-letters list NAME").exits(3).prints(REFUSAL, "choose fewer");
@@ -44,9 +35,26 @@ class SizeLimitsIT extends AbstractCommandIT {
         produce(450_000, 500_000, this::deadLetter);
         inPagesHeap("replay NAME --from beginning").exits(3).prints(REFUSAL, "close the old ones");
         inPagesHeap("dead-letters list NAME --record NAME:0:499999").exits(1).prints("open: 1");
+    }
+
+    @Test
+    void limitsDecisions() throws Exception {
+        deployWithDeadLetters(1_000);
+        produce(0, 200_000, this::dismissal);
+        inPagesHeap("dead-letters list NAME").exits(0).prints("open: 0");
 
         produce(200_000, 220_000, this::dismissal);
         inPagesHeap("decisions NAME").exits(3).prints("the decisions in", REFUSAL);
+    }
+
+    private void deployWithDeadLetters(int count) throws Exception {
+        jdbcSink();
+        useQueue();
+        set("event.id.from=header.id", "dedupe.table.name=NAME_claims");
+        deploy();
+        stack.servers.kafka().createTopic("dead." + name + ".resolved", 1);
+        connect().awaitRunning(name, LIMIT);
+        produce(0, count, this::deadLetter);
     }
 
     @Test
