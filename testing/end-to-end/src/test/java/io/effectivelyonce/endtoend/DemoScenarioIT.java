@@ -36,6 +36,7 @@ class DemoScenarioIT {
                 // the killed worker returns at once with another id, so there is no need to wait for the old one
                 worker -> worker.set("scheduled.rebalance.max.delay.ms", 500),
                 plan -> {})) {
+            pipeline.createQueues();
             result = new DemoScenario(pipeline, ORDERS, SEED, new NoOutput())
                     .run(
                             OutboxSource.DEBEZIUM,

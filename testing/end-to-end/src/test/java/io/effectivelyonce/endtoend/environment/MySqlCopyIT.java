@@ -66,6 +66,7 @@ class MySqlCopyIT {
         stack.mysql().database("business").run(TABLES);
 
         MySqlSampleUser.create(checkout, shop);
+        stack.kafka().createTopic("dead-letters.tables", 1, Map.of("retention.ms", "-1"));
         register();
         awaitEqual(ORDERS);
         awaitEqual("select id, order_id from %s.items order by id");

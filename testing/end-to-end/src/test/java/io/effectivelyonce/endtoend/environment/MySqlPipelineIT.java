@@ -135,6 +135,9 @@ class MySqlPipelineIT {
     }
 
     private void registerSinks() {
+        for (String sink : SINKS) {
+            stack.kafka().createTopic(sink.replace("sink-", "dead-letters."), 1, Map.of("retention.ms", "-1"));
+        }
         Map<String, String> control = checkout.config(CONTROL);
         control.replaceAll((option, value) -> value.replace("POSTGRES", "MYSQL").replace("postgresql", "mysql"));
         rest().put(CONTROL, control);
