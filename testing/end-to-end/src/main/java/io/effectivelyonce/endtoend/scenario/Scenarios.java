@@ -93,6 +93,10 @@ final class Scenarios {
     /** With the hardest setting: the id is the record's place. */
     private static void redriveTwice(Trial trial, boolean byCommand) throws SQLException {
         trial.config.put("event.id.from", "topic,partition,offset");
+        if (trial.isControl && trial.sample == Sample.MAIL) {
+            // Without this option, the replay wouldn't send the rejected mail under its first id.
+            trial.config.put("delivery.resend.rejected", "true");
+        }
         trial.refuse(Trial.order(3));
         deliver(trial);
         redrive(trial, ".dead", byCommand);
