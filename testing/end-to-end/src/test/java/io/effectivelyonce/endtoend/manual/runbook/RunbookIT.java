@@ -73,6 +73,10 @@ class RunbookIT extends Runbook {
                         .metrics()
                         .sum("kafka.connect:type=plugins,connector=sink-orders,outcome=duplicate,*", "records-total"))
                 .isZero();
+
+        // The other tests use the old name again, and an edit would stop that sink as a copy of sink-orders.
+        pipeline.rest().delete("sink-orders");
+        pipeline.business().run("delete from processed_offsets where topic like '% (options)'");
     }
 
     @Test
