@@ -61,7 +61,12 @@ class MySqlGoLiveIT {
             goLive(pipelines);
             killDuringEvents(stack.connect(), pipelines);
 
-            assertThat(onMariaDb.shell().paste("effectively-once verify")).contains("1 dismissed", "duplicate");
+            assertThat(onMariaDb
+                            .shell()
+                            .paste("effectively-once verify rental-billing polled-billing captured-billing"))
+                    .contains("1 dismissed", "duplicate");
+            // The rentals have late events, which the check of their outbox finds.
+            onMariaDb.shell().pasteFailing("effectively-once verify", "Versions fall in 400 events");
             for (MySqlGuidePipeline pipeline : pipelines) {
                 pipeline.assertEachEffectOnce();
                 pipeline.assertDeletesOnlyOldRow();
