@@ -121,6 +121,7 @@ final class Outbox {
         config.keySet().removeAll(List.of("version.from", "behavior.on.null.values"));
         config.putAll(Map.of(
                 "topics", name, "index.name.format", sink, "write.method", "create", "document.id.from", "header.id"));
+        config.put("accept.risks", "rollover-duplicates");
         start(sink, config);
         return sink;
     }
