@@ -22,7 +22,8 @@ final class ApicurioRegistry extends AbstractServer {
 
     private final Path unpacked;
     private final int port = Ports.free();
-    private final HttpClient http = HttpClient.newHttpClient();
+    /** The registry can answer an upgrade to HTTP/2 with a header that the JDK refuses. */
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     ApicurioRegistry(Checkout checkout, Path stack) {
         super("apicurio-registry", stack);

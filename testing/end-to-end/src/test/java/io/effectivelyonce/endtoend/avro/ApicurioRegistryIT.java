@@ -148,6 +148,7 @@ class ApicurioRegistryIT {
         Map<String, String> sink = AvroPage.with(
                 "Copy tables in Avro", Checkout.creatingTables(checkout.config("sink-tables")), registry.url());
         sink.putAll(Map.of("topics", "registered.public." + table, "table.name.format", table));
+        sink.put("accept.risks", "replaced-nulls");
         pipeline.rest().put(table + "-source", source);
         pipeline.rest().put(table + "-sink", sink);
         // the converter makes the null of the third row the column's default
