@@ -23,7 +23,8 @@ final class ApicurioRegistry extends AbstractServer {
     private final Path unpacked;
     private final int port = Ports.free();
     /** The registry can answer an upgrade to HTTP/2 with a header that the JDK refuses. */
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     ApicurioRegistry(Checkout checkout, Path stack) {
         super("apicurio-registry", stack);

@@ -214,8 +214,10 @@ class CopiesGuideIT {
                         .anyMatch(line -> line.contains("moved-sink-indices"));
             });
             // verify names the cause only once the sink has committed its offsets.
-            await().atMost(LIMIT).untilAsserted(() -> samples.shell.pasteFailing(
-                    samples.named("effectively-once verify sink-indices --rows"), "type or default of a key column"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> samples.shell.pasteFailing(
+                            samples.named("effectively-once verify sink-indices --rows"),
+                            "type or default of a key column"));
 
             String procedure = "runbook/another-cluster.md#Reused offsets";
             List<String> steps = samples.blocks(procedure);
