@@ -115,6 +115,9 @@ class SecuredClusterIT {
     }
 
     private Map<String, String> sink(String name) {
-        return LineSink.config(pipeline, name, topic, '"' + topic + '"');
+        Map<String, String> config = LineSink.config(pipeline, name, topic, '"' + topic + '"');
+        config.remove("consumer.override.isolation.level");
+        config.put("accept.risks", "worker-isolation-level");
+        return config;
     }
 }
