@@ -30,6 +30,8 @@ final class IndexCopy implements Copy {
     public Map<String, String> prepare(List<String> tables) {
         Map<String, String> sink = Checkout.find().config("sink-indices");
         sink.put("index.name.format", prefix + "${topic.table}");
+        // A double can't hold the keys of a bigint unsigned, and verify compares _source.
+        sink.put("accept.risks", "rounded-numbers");
         return sink;
     }
 
