@@ -86,7 +86,10 @@ public final class HttpProxy implements AutoCloseable {
         return happened;
     }
 
-    /** Forwards every write but returns no response, until {@link #answerAgain}. */
+    /**
+     * Forwards every write but returns no response, until {@link #answerAgain}. A write whose path names an index is
+     * still answered, because the search sink sends no documents until it has stored the entries of their deletes.
+     */
     public void loseAnswers() {
         lost.reset();
         losing = true;
@@ -145,7 +148,8 @@ public final class HttpProxy implements AutoCloseable {
             exchange.close();
             return;
         }
-        if (write && response.statusCode() / 100 == 2 && (losing || loseOne.compareAndSet(true, false))) {
+        boolean losesEach = losing && exchange.getRequestURI().getPath().equals(writes);
+        if (write && response.statusCode() / 100 == 2 && (losesEach || loseOne.compareAndSet(true, false))) {
             exchange.close();
             lost.give();
             return;
