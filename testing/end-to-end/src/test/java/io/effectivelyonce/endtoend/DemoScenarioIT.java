@@ -8,6 +8,7 @@ import io.effectivelyonce.endtoend.environment.NightlyScript;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,7 @@ class DemoScenarioIT {
                 worker -> worker.set("scheduled.rebalance.max.delay.ms", 500),
                 plan -> {})) {
             pipeline.createQueues();
+            pipeline.stack().kafka().createTopic("dead-letters.emails-without-keys", 1, Map.of("retention.ms", "-1"));
             result = new DemoScenario(pipeline, ORDERS, SEED, new NoOutput())
                     .run(
                             OutboxSource.DEBEZIUM,
