@@ -111,7 +111,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     @CsvSource(delimiter = '|', textBlock = """
             status varchar(10), published_at {time}       | status looks like a status
             cancelled boolean, published_at {time}        | has given up on a row
-            published_at {time} default current_timestamp(6) | may set the published column
+            published_at {time} default current_timestamp(3) | may set the published column
             """)
     void refusesTakeoverOfDoubtfulTable(String columns, String finding) throws Exception {
         run("create table outbox_event (id {serial} primary key, type text, " + columns + ")");
