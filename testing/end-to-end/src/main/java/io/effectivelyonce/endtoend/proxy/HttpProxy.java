@@ -130,7 +130,8 @@ public final class HttpProxy implements AutoCloseable {
         byte[] body = exchange.getRequestBody().readAllBytes();
         boolean write = exchange.getRequestURI().getPath().endsWith(writes);
         if (refusing) {
-            if (write) {
+            // The search sink reads the entries of deletes before each write, and so may not get as far as the write.
+            if (write || exchange.getRequestURI().getPath().endsWith("/_mget")) {
                 refused.give();
             }
             exchange.getResponseHeaders().set("Content-Type", "application/json");
