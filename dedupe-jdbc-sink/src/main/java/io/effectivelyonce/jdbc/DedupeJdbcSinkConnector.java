@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
@@ -28,8 +29,8 @@ public final class DedupeJdbcSinkConnector extends AbstractSinkConnector {
     }
 
     @Override
-    protected Map<String, String> serverProblems(Map<String, String> props) {
-        return DatabaseValidator.problems(JdbcSinkConfig.of(props), stepTimeout);
+    protected Map<String, String> serverProblems(AcceptedOptions accepted) {
+        return DatabaseValidator.problems(JdbcSinkConfig.of(accepted.configured()), stepTimeout);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch;
 
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
@@ -29,8 +30,8 @@ public final class VersionedElasticsearchSinkConnector extends AbstractSinkConne
     }
 
     @Override
-    protected Map<String, String> serverProblems(Map<String, String> props) {
-        ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(props);
+    protected Map<String, String> serverProblems(AcceptedOptions accepted) {
+        ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(accepted.configured());
         return new ClusterValidator(config, stepTimeout).problems(config.topics());
     }
 }

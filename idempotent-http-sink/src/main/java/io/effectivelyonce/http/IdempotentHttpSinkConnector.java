@@ -1,5 +1,6 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
@@ -29,7 +30,7 @@ public final class IdempotentHttpSinkConnector extends AbstractSinkConnector {
     }
 
     @Override
-    protected Map<String, String> serverProblems(Map<String, String> props) {
-        return new ReceiverValidator(new HttpSinkConfig(props), stepTimeout).problems();
+    protected Map<String, String> serverProblems(AcceptedOptions accepted) {
+        return new ReceiverValidator(new HttpSinkConfig(accepted.configured()), stepTimeout).problems();
     }
 }

@@ -43,8 +43,8 @@ final class OutboxValidator {
      */
     static Config validate(Map<String, String> configured, Duration stepTimeout) {
         List<String> advice = new ArrayList<>();
-        Config result = SourceOptions.INSTANCE.validate(configured, props -> {
-            OutboxValidator validator = new OutboxValidator(props, stepTimeout);
+        Config result = SourceOptions.INSTANCE.validate(configured, accepted -> {
+            OutboxValidator validator = new OutboxValidator(accepted.configured(), stepTimeout);
             Map<String, String> problems = validator.database.problems(validator::check);
             advice.addAll(validator.advice);
             return problems;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.smtp;
 
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.delivery.table.DeliveryTableValidator;
 import io.effectivelyonce.sink.task.AbstractSinkConnector;
@@ -30,8 +31,8 @@ public final class SmtpSinkConnector extends AbstractSinkConnector {
     }
 
     @Override
-    protected Map<String, String> serverProblems(Map<String, String> props) {
-        SmtpSinkConfig config = new SmtpSinkConfig(props);
+    protected Map<String, String> serverProblems(AcceptedOptions accepted) {
+        SmtpSinkConfig config = new SmtpSinkConfig(accepted.configured());
         return ServerCheck.run(ServerOptions.HOST, stepTimeout, () -> {
             Map<String, String> problems = new TreeMap<>(DeliveryTableValidator.problems(
                     config.deliveryTable().orElseThrow(), "smtp-sink-validate", stepTimeout));

@@ -59,14 +59,18 @@ public final class Misspellings {
     public Map<String, String> in(Map<String, ?> config) {
         Map<String, String> problems = new TreeMap<>();
         for (String key : config.keySet()) {
-            if (isUnknown(key)) {
-                Optional<String> intended =
-                        families.contains(firstWord(key)) ? Optional.of(mostSimilar(key)) : nearest(key, NEAR);
-                intended.ifPresent(
-                        meant -> problems.put(key, "unknown key '" + key + "'; did you mean '" + meant + "'?"));
-            }
+            intended(key)
+                    .ifPresent(meant -> problems.put(key, "unknown key '" + key + "'; did you mean '" + meant + "'?"));
         }
         return problems;
+    }
+
+    /** Returns the option that a misspelt key probably means; empty if the key isn't misspelt. */
+    public Optional<String> intended(String key) {
+        if (!isUnknown(key)) {
+            return Optional.empty();
+        }
+        return families.contains(firstWord(key)) ? Optional.of(mostSimilar(key)) : nearest(key, NEAR);
     }
 
     /** Returns a warning for each unknown key. */

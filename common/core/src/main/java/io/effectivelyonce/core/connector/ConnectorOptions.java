@@ -1,6 +1,7 @@
 package io.effectivelyonce.core.connector;
 
 import io.effectivelyonce.core.PrintableText;
+import io.effectivelyonce.core.RedactedException;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.core.config.NormalizingValidator;
@@ -9,12 +10,13 @@ import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.UnresolvedReferences;
 import io.effectivelyonce.core.config.ValidationResult;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
@@ -60,9 +62,12 @@ public abstract class ConnectorOptions {
      */
     protected void checkIfRefused(OptionValues values, OptionRules rules) {}
 
-    /** Returns the keys on which no other check depends. If only these are refused, the servers are still checked. */
-    protected Set<String> independentKeys() {
-        return Set.of();
+    /**
+     * Returns whether the servers are still checked if this option is rejected. The server check gets the option's
+     * default, so this must be false for an option that affects how to connect or log in.
+     */
+    protected boolean isIndependent(String key) {
+        return false;
     }
 
     /** Returns the likely mistakes in a valid configuration. */
@@ -149,7 +154,8 @@ public abstract class ConnectorOptions {
      *
      * @param serverProblems gets the accepted options, and returns the problems that the servers show, by option
      */
-    public final Config validate(Map<String, String> configured, UnaryOperator<Map<String, String>> serverProblems) {
+    public final Config validate(
+            Map<String, String> configured, Function<AcceptedOptions, Map<String, String>> serverProblems) {
         Map<String, String> props = normalize(configured);
         ValidationResult validated = new ValidationResult(definitions(props).validate(props));
         OptionValues values = validated.values(props);
@@ -157,24 +163,52 @@ public abstract class ConnectorOptions {
         validated.problems(misspellings(values).in(props));
         OptionRules rules = new OptionRules(values, validated);
         checkConnectOptions(props, rules);
-        if (independentKeys().containsAll(validated.refusedKeys())) {
+        if (rejectedKeys(values, validated).stream().allMatch(this::isIndependent)) {
             checkOnlyInValidation(values, rules);
         }
         if (!validated.hasProblems()) {
             logWarnings(values);
         }
-        Set<String> refused = validated.refusedKeys();
-        if (!refused.isEmpty()) {
+        Set<String> rejected = rejectedKeys(values, validated);
+        if (!rejected.isEmpty()) {
             checkIfRefused(values, rules);
         }
-        if (independentKeys().containsAll(refused) && values.getBoolean(ServerCheck.ENABLED)) {
-            Map<String, String> accepted = new TreeMap<>(props);
-            accepted.keySet().removeAll(refused);
-            validated.problems(serverProblems.apply(accepted));
+        if (rejected.stream().allMatch(this::isIndependent) && values.getBoolean(ServerCheck.ENABLED)) {
+            validated.problems(checkServers(without(rejected, props), serverProblems));
         }
         // A problem is shown under the key that the user has written.
         foreign().aliasesIn(configured).forEach(validated::move);
         return validated.config();
+    }
+
+    /** Returns the keys that have a problem, and the options that the misspelt keys among them probably mean. */
+    private Set<String> rejectedKeys(OptionValues values, ValidationResult validated) {
+        Misspellings misspellings = misspellings(values);
+        Set<String> rejected = new HashSet<>(validated.refusedKeys());
+        validated.refusedKeys().forEach(key -> misspellings.intended(key).ifPresent(rejected::add));
+        return rejected;
+    }
+
+    private AcceptedOptions without(Set<String> rejected, Map<String, String> props) {
+        Map<String, String> accepted = new TreeMap<>(props);
+        accepted.keySet().removeAll(rejected);
+        // An alias would restore the rejected value.
+        foreign().aliasesIn(accepted).values().forEach(accepted::remove);
+        return new AcceptedOptions(unchecked(accepted), rejected);
+    }
+
+    private static Map<String, String> checkServers(
+            AcceptedOptions accepted, Function<AcceptedOptions, Map<String, String>> serverProblems) {
+        try {
+            return serverProblems.apply(accepted);
+        } catch (RuntimeException e) {
+            if (accepted.rejected().isEmpty()) {
+                throw e;
+            }
+            // The remaining options may be incomplete. The problems that have been found must still be reported.
+            LOG.debug("The servers can't be checked without {}.", accepted.rejected(), RedactedException.of(e));
+            return Map.of();
+        }
     }
 
     private void addProblems(OptionValues values, ValidationResult validated) {

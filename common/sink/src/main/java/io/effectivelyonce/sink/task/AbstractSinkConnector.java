@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink.task;
 
 import io.effectivelyonce.core.PluginVersion;
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import java.util.Collections;
 import java.util.HashMap;
@@ -30,8 +31,8 @@ public abstract class AbstractSinkConnector extends SinkConnector {
         this.taskClass = taskClass;
     }
 
-    /** Checks a valid configuration against the servers, with {@link ServerCheck#run}. */
-    protected abstract Map<String, String> serverProblems(Map<String, String> props);
+    /** Checks the accepted options against the servers, with {@link ServerCheck#run}. */
+    protected abstract Map<String, String> serverProblems(AcceptedOptions accepted);
 
     @Override
     public final String version() {

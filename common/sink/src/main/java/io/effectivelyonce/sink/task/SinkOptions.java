@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
@@ -28,6 +29,10 @@ import org.apache.kafka.common.config.ConfigDef;
  */
 public abstract class SinkOptions extends ConnectorOptions {
     private static final String GROUP_PROTOCOL = "consumer.override.group.protocol";
+
+    /** Matches the options of Connect and of every sink that no server check depends on. */
+    private static final Pattern INDEPENDENT =
+            Pattern.compile("(errors|consumer\\.override|when|(key|value|header)\\.converter)(\\..+)?");
 
     private final ConfigDef definitions = new ConfigDef();
 
@@ -73,6 +78,11 @@ public abstract class SinkOptions extends ConnectorOptions {
 
     /** States the sink's rules for a configuration that is refused anyway; see {@link #checkIfRefused}. */
     protected void checkSinkOptionsIfRefused(OptionValues values, OptionRules rules) {}
+
+    /** Returns whether the servers are still checked if this option is rejected; see {@link #isIndependent}. */
+    protected boolean isIndependentSinkOption(String key) {
+        return false;
+    }
 
     /** Returns the options by which the sink makes ids or versions from offsets. Some of the values may be invalid. */
     protected abstract List<OffsetUse> offsetUses(OptionValues values);
@@ -132,8 +142,8 @@ public abstract class SinkOptions extends ConnectorOptions {
     }
 
     @Override
-    protected final Set<String> independentKeys() {
-        return Set.of(ErrorTolerance.TOLERANCE, ErrorTolerance.HEADERS, IsolationLevel.OPTION);
+    protected final boolean isIndependent(String key) {
+        return INDEPENDENT.matcher(key).matches() || isIndependentSinkOption(key);
     }
 
     @Override
