@@ -87,6 +87,11 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
                                         .replaceFirst(origin));
             }
             TestRequests.removeFixedHeaders(props);
+            if (!props.getOrDefault(DeliveryOptions.TABLE, "").isEmpty()
+                    && props.containsKey(DeliveryOptions.KEY_WINDOW)) {
+                // The idempotency key may have been the ID of a signed webhook, whose secret is removed above.
+                props.putIfAbsent(DeliveryOptions.ON_UNKNOWN, "fail");
+            }
             return props;
         }
     }

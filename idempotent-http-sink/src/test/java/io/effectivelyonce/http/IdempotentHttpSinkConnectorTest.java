@@ -69,7 +69,11 @@ class IdempotentHttpSinkConnectorTest {
             idempotency.key.header=Key TABLE key.window.ms=60000         | ''
             idempotency.key.header=Key request.method=PUT                | ''
             request.method=PUT                                           | ''
-            TABLE SIGNED                                                 | ''
+            TABLE                                                        | behavior.on.unknown
+            TABLE request.method=PUT                                     | behavior.on.unknown
+            TABLE behavior.on.unknown=fail                               | ''
+            TABLE SIGNED                                                 | behavior.on.unknown
+            TABLE SIGNED key.window.ms=60000                             | ''
             """)
     void requiresChoicesAboutRepeatedRequests(String options, String refused) {
         Map<String, String> config = expanded(options);
@@ -88,7 +92,7 @@ class IdempotentHttpSinkConnectorTest {
 
     @ParameterizedTest
     @CsvSource({
-        "TABLE SIGNED, false",
+        "TABLE SIGNED behavior.on.unknown=skip, false",
         "TABLE SIGNED key.window.ms=300000, true",
         "TABLE SIGNED key.window.ms=300000 behavior.on.unknown=fail, false"
     })

@@ -16,6 +16,10 @@ import org.junit.jupiter.api.Test;
 
 /** Uses made-up changes, because a release may have none. */
 class UpgradeCheckTest {
+    /** This also initialises the list before a test touches one of the constants in it. */
+    private static final ChangedDefault[] ALL_CHANGES =
+            ChangedDefault.SINCE_LAST_RELEASE.toArray(ChangedDefault[]::new);
+
     private final StringWriter printed = new StringWriter();
 
     private final Map<String, String> outbox = new HashMap<>(Map.of(
@@ -98,6 +102,24 @@ class UpgradeCheckTest {
         assertThat(check.add()).isEqualTo(Map.of("statements.email.rows", "any"));
         assertThat(check.refused()).singleElement().asString().contains("ignores conflicts");
         assertThat(check(outbox, IgnoredConflicts.CHANGE).changed()).isEmpty();
+    }
+
+    @Test
+    void addsBehaviorOnUnknownOnlyToHttpSinkWithoutKey() {
+        Map<String, String> sink = new HashMap<>(Map.of(
+                "name", "hooks",
+                "connector.class", "io.effectivelyonce.http.IdempotentHttpSinkConnector",
+                "topics", "orders",
+                "http.api.url", "http://127.0.0.1/hooks",
+                "delivery.table", "deliveries",
+                "delivery.consumer", "hooks",
+                "delivery.connection.url", "jdbc:postgresql://127.0.0.1/shop",
+                "webhook.secrets", "whsec_" + "A".repeat(32)));
+
+        assertThat(check(sink, ALL_CHANGES).add()).containsEntry("behavior.on.unknown", "fail");
+
+        sink.put("key.window.ms", "300000");
+        assertThat(check(sink, ALL_CHANGES).add()).doesNotContainKey("behavior.on.unknown");
     }
 
     private static ChangedDefault adding(String option, String value) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.config;
 
 import static io.effectivelyonce.delivery.config.DeliveryOptions.KEY_WINDOW;
+import static io.effectivelyonce.delivery.config.DeliveryOptions.ON_UNKNOWN;
 import static io.effectivelyonce.delivery.config.DeliveryOptions.TABLE;
 
 import io.effectivelyonce.core.config.OptionRules;
@@ -28,6 +29,15 @@ final class RepeatValidator {
                             + KEY_WINDOW + "=86400000 for a day. If the receiver promises"
                             + " nothing, remove the option for the key");
         }
+        if (hasTable && rules.areValid(CredentialOptions.FILE) && !traits.reliesOnKeys() && !values.isSet(ON_UNKNOWN)) {
+            rules.refuse(
+                    ON_UNKNOWN,
+                    "is required without an idempotency key, because a timeout, a crash or a status such as 502 leaves a"
+                            + " request in doubt. Choose skip if a duplicate request is worse than a missing one, resend"
+                            + " if a missing request is worse, reconcile to look the request up at "
+                            + TableOptions.RECONCILE_URL + ", or fail to fail the task until you decide. For example:\n"
+                            + ON_UNKNOWN + "=fail");
+        }
         // A connection without its table is refused already, and the remedy for that is to name the table.
         if (!hasTable && !values.isSet(DeliveryOptions.URL)) {
             checkWithoutTable(values, traits, rules);
@@ -50,7 +60,7 @@ final class RepeatValidator {
                     Risk.REPEATED_REQUESTS,
                     "Without a " + TABLE + " or an idempotency key, each timeout, crash or replay can repeat the"
                             + " effect of a request. Set " + TABLE + "=deliveries, with delivery.consumer,"
-                            + " delivery.connection.url and an id in event.id.from. If the receiver documents a key, you can instead set "
+                            + " delivery.connection.url, behavior.on.unknown and an id in event.id.from. If the receiver documents a key, you can instead set "
                             + KEY_WINDOW
                             + " with " + IdempotencyOptions.HEADER + ", or with webhook.secrets");
         }

@@ -43,8 +43,9 @@ public final class TableOptions {
                         "What to do with a request without a valid idempotency key if it is unknown, after a crash or a"
                                 + " timeout, whether it was processed. resend: send it again, so it may take effect"
                                 + " twice. skip: don't send it again, so it may be missing. fail: stop the task."
-                                + " reconcile: ask the receiver at reconcile.url. The default is fail with a delivery"
-                                + " table; without one, only resend is possible. If this option is set, the id of a"
+                                + " reconcile: ask the receiver at reconcile.url. With a delivery table, this option"
+                                + " is required unless requests have an idempotency key, in which case the default is"
+                                + " fail. Without a delivery table, only resend is possible. If this option is set, the id of a"
                                 + " signed webhook doesn't count as a key.")
                 .password(
                         RECONCILE_URL,

@@ -13,6 +13,9 @@ public final class RequiredOptions {
         config.putIfAbsent("key.window.ms", "86400000");
         config.putIfAbsent("behavior.on.too.old", "apply");
         config.putIfAbsent("accept.risks", "repeated-requests");
+        if (config.containsKey("delivery.table") && !config.containsKey("webhook.secrets")) {
+            config.putIfAbsent("behavior.on.unknown", "fail");
+        }
         return config;
     }
 }

@@ -103,6 +103,7 @@ public abstract class AbstractCommandIT {
                 "connector.class=IdempotentHttpSinkConnector",
                 "http.api.url=" + service.url() + stack.secret("token"),
                 "delivery.table=deliveries",
+                "behavior.on.unknown=fail",
                 "key.window.ms=86400000",
                 "delivery.consumer=NAME",
                 "event.id.from=header.id",

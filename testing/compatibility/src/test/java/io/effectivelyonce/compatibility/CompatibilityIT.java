@@ -279,6 +279,7 @@ class CompatibilityIT {
         Map<String, String> config = flow.emails(url);
         config.remove("idempotency.key.header");
         config.remove("key.window.ms");
+        config.put("behavior.on.unknown", "fail");
         useDeliveryTable(config, line, database);
         return config;
     }

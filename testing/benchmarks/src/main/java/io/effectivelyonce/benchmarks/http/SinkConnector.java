@@ -42,6 +42,7 @@ final class SinkConnector {
             Database database = stack.postgres().database("deliveries_" + build.index());
             config.put("delivery.table", "deliveries");
             config.put("delivery.consumer", name);
+            config.put("behavior.on.unknown", "fail");
             config.put("delivery.connection.url", database.jdbcUrl());
             config.put("delivery.connection.user", stack.postgres().user());
             config.put("delivery.connection.password", stack.postgres().password());

@@ -257,6 +257,7 @@ class QueueTimestampsIT extends AbstractCommandIT {
         try (Service service = new Service(422)) {
             httpSink(service);
             config.keySet().removeIf(option -> option.startsWith("delivery."));
+            config.remove("behavior.on.unknown");
             set(
                     "event.id.from=topic,partition,offset",
                     "idempotency.key.header=Idempotency-Key",

@@ -203,6 +203,7 @@ final class LockedDownPipeline implements AutoCloseable {
                         "http.api.url", service.url(),
                         "delivery.table", "acl_deliveries",
                         "delivery.consumer", HTTP,
+                        "behavior.on.unknown", "fail",
                         "event.id.from", "header.id",
                         "connection.validate", "false");
         };

@@ -122,6 +122,7 @@ class AdviceIT extends AbstractOffsetsIT {
             config.remove("accept.risks");
             useDatabase("delivery.connection.");
             set("event.id.from=topic,partition,offset", "delivery.table=deliveries", "delivery.consumer=NAME");
+            set("behavior.on.unknown=fail");
             connect().stop(name);
             deploy();
             connect().resume(name);

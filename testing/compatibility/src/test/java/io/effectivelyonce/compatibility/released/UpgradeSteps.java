@@ -13,6 +13,9 @@ final class UpgradeSteps {
         if (config.getOrDefault("statements.email.sql", "").contains(":event.id")) {
             config.put("statements.email.rows", "any");
         }
+        if (config.containsKey("webhook.secrets")) {
+            config.put("behavior.on.unknown", "fail");
+        }
         return config;
     }
 }

@@ -80,6 +80,7 @@ record ListenerRehearsal(PageShell shell, Database copy, int records) {
                     {"connector.class": "io.effectivelyonce.http.IdempotentHttpSinkConnector", "topics": "orders",
                      "consumer.override.isolation.level": "read_committed",
                      "http.api.url": "${env:PROVIDER}/emails", "delivery.table": "deliveries", "delivery.consumer": "requests",
+                     "behavior.on.unknown": "fail",
                      "request.body": "{\\"from\\": \\"shop@example.com\\", \\"to\\": \\"${email}\\", \\"subject\\": \\"${orderId}\\", \\"text\\": \\"Thanks\\"}"}
                     END""");
 

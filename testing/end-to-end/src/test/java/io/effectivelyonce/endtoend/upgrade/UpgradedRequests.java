@@ -70,6 +70,7 @@ final class UpgradedRequests implements AutoCloseable {
         config.put("errors.deadletterqueue.context.headers.enable", "true");
         config.put("retry.backoff.max.ms", "1000");
         config.putIfAbsent("key.window.ms", "300000"); // this service remembers the ids of webhooks
+        config.remove("behavior.on.unknown");
         config.replace("when.in", "OrderPaid");
         config.replace("bearer.token", "token");
         config.replace("webhook.secrets", "whsec_" + "A".repeat(32));

@@ -85,6 +85,7 @@ abstract class AbstractSimulatedSinkIT extends AbstractCommandIT {
         set(form.options());
         if (form.server() == Server.SERVICE && config.get("delivery.table").isEmpty()) {
             config.keySet().removeIf(option -> option.startsWith("delivery."));
+            config.remove("behavior.on.unknown");
         }
         if (form.has(Trait.SHARES_CONSUMER)) {
             set("name=NAME-a", "topics=NAME-a");
