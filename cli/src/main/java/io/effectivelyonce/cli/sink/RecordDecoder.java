@@ -8,6 +8,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
+import io.effectivelyonce.sink.json.MalformedValues;
 import io.effectivelyonce.sink.redrive.RestampedRecord;
 import java.util.Arrays;
 import java.util.List;
@@ -53,6 +54,7 @@ final class RecordDecoder {
     private final Converter values;
     private final HeaderConverter headers;
     private final List<UnaryOperator<SinkRecord>> transforms;
+    private final boolean passesMalformedValues;
 
     RecordDecoder(Map<String, String> config, WorkerConfig worker, WorkersPlugins plugins) {
         this.config = config;
@@ -68,6 +70,8 @@ final class RecordDecoder {
         this.transforms = RawOptions.list(config, "transforms").stream()
                 .map(this::transform)
                 .toList();
+        this.passesMalformedValues = values.getClass().getName().equals(ExactJsonConverter.class.getName())
+                && MalformedValues.reachTask(config);
     }
 
     /**
@@ -76,11 +80,22 @@ final class RecordDecoder {
      * @throws RecordException if a converter or a transform fails
      */
     Optional<SinkRecord> decode(ConsumerRecord<byte[], byte[]> raw) {
-        Optional<SinkRecord> record = Optional.of(sinkRecord(raw, value(raw)));
+        Optional<SinkRecord> record = Optional.of(sinkRecord(raw, stage(VALUE, () -> valueForTask(raw))));
         for (UnaryOperator<SinkRecord> transform : transforms) {
             record = record.map(transform);
         }
         return record.map(decoded -> flagIfRestamped(raw, decoded));
+    }
+
+    private SchemaAndValue valueForTask(ConsumerRecord<byte[], byte[]> raw) {
+        try {
+            return values.toConnectData(raw.topic(), raw.headers(), raw.value());
+        } catch (DataException e) {
+            if (passesMalformedValues) {
+                return MalformedValues.of(raw.value(), e);
+            }
+            throw e;
+        }
     }
 
     /**

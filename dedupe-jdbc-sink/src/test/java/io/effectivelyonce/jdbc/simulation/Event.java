@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.simulation;
 
+import io.effectivelyonce.sink.json.MalformedValues;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -7,8 +8,10 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -39,6 +42,8 @@ record Event(int n, int partition, int key, Kind kind, int parent, int age) {
         UNREADABLE,
         /** A value doesn't have the type of its column. */
         WRONG_TYPE,
+        /** Its value is not JSON, so the task receives it as bytes. */
+        MALFORMED,
         BREAKS_CHECK,
         /** No partition of the table takes it, so that only later records show whose fault that is. */
         NO_PARTITION
@@ -108,19 +113,29 @@ record Event(int n, int partition, int key, Kind kind, int parent, int age) {
             headers.addString("id", id().toString());
             headers.addLong("version", n);
         }
-        boolean tombstone = kind == Kind.DELETION || (kind == Kind.FILTERED && mode != Setup.Mode.STATEMENTS);
-        Struct row = tombstone ? null : row();
+        SchemaAndValue value = value(mode);
         return new SinkRecord(
                 TOPIC,
                 partition,
                 Schema.INT32_SCHEMA,
                 key,
-                tombstone ? null : row.schema(),
-                row,
+                value.schema(),
+                value.value(),
                 offset,
                 time.toEpochMilli(),
                 TimestampType.CREATE_TIME,
                 headers);
+    }
+
+    private SchemaAndValue value(Setup.Mode mode) {
+        if (kind == Kind.DELETION || (kind == Kind.FILTERED && mode != Setup.Mode.STATEMENTS)) {
+            return SchemaAndValue.NULL;
+        }
+        if (kind == Kind.MALFORMED) {
+            return MalformedValues.of(new byte[] {'{'}, new DataException("the record is not JSON"));
+        }
+        Struct row = row();
+        return new SchemaAndValue(row.schema(), row);
     }
 
     private Struct row() {

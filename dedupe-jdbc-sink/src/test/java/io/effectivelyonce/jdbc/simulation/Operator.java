@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
 import io.effectivelyonce.sink.inspect.HeldKey;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -111,7 +112,9 @@ final class Operator {
             if (!isUnclaimed(event) || client.read(new Dismissed(event.n())) != null || !event.hasEffect()) {
                 return true;
             }
-            if (isTooOld(original) || event.kind() == Event.Kind.UNREADABLE || event.kind() == Event.Kind.WRONG_TYPE) {
+            if (isTooOld(original)
+                    || EnumSet.range(Event.Kind.UNREADABLE, Event.Kind.MALFORMED)
+                            .contains(event.kind())) {
                 return false;
             }
             claim(original);

@@ -33,17 +33,18 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
     static Scenario random(long seed) {
         Scenario scenario = withoutOverdrafts(seed);
         SplittableRandom random = new SplittableRandom(~seed);
-        return scenario.setup.mode() == Setup.Mode.STATEMENTS && random.nextBoolean()
-                ? scenario.withOverdrafts(random.nextLong())
+        if (scenario.setup.mode() == Setup.Mode.STATEMENTS && random.nextBoolean()) {
+            scenario = scenario.replacing(Event.Kind.VALID, Event.Kind.MAY_OVERDRAW, random.nextLong());
+        }
+        return scenario.setup.holds()
+                ? scenario.replacing(Event.Kind.WRONG_TYPE, Event.Kind.MALFORMED, random.nextLong())
                 : scenario;
     }
 
     /** The bits of the choice select the events by their number, so that an event's duplicates stay equal to it. */
-    private Scenario withOverdrafts(long choice) {
+    private Scenario replacing(Event.Kind kind, Event.Kind replacement, long choice) {
         List<Event> changed = events.stream()
-                .map(event -> event.kind() == Event.Kind.VALID && (choice >> event.n() & 1) == 1
-                        ? event.as(Event.Kind.MAY_OVERDRAW)
-                        : event)
+                .map(event -> event.kind() == kind && (choice >> event.n() & 1) == 1 ? event.as(replacement) : event)
                 .toList();
         return new Scenario(schedule, setup, changed, faults);
     }
@@ -85,7 +86,7 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
 
     private static List<Event> events(SplittableRandom random, Setup setup, int partitions) {
         int keys = random.nextInt(partitions, setup.holds() ? 5 : 9);
-        Set<Event.Kind> kinds = EnumSet.complementOf(EnumSet.of(Event.Kind.MAY_OVERDRAW));
+        Set<Event.Kind> kinds = EnumSet.complementOf(EnumSet.of(Event.Kind.MAY_OVERDRAW, Event.Kind.MALFORMED));
         List<Event.Kind> odd = someOf(random, setup.holds() ? 2 : 3, kinds.toArray(Event.Kind[]::new));
         odd.removeIf(kind -> !occurs(kind, setup));
         boolean parents = random.nextInt(4) == 0;

@@ -10,6 +10,7 @@ import io.effectivelyonce.sink.event.MetadataFields;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.filter.EventFilter;
 import io.effectivelyonce.sink.filter.TypeCondition;
+import io.effectivelyonce.sink.json.MalformedValues;
 import io.effectivelyonce.sink.redrive.DeadLetterConverter;
 import io.effectivelyonce.sink.redrive.RestampedRecord;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
@@ -48,7 +49,8 @@ public abstract class SinkInspector<E> implements AutoCloseable {
 
     protected SinkInspector(Map<String, String> props, RecordConverter<E> converter, Optional<EventIdExtractor> ids) {
         this.props = props;
-        this.converter = DefaultedRecord.markingFor(props, EventFilter.around(props, converter));
+        this.converter =
+                MalformedValues.rejectedBefore(DefaultedRecord.markingFor(props, EventFilter.around(props, converter)));
         this.ids = ids;
         this.metadata = new MetadataFields(props);
         this.transformUsingTimestamp = RestampedRecord.transformUsingTimestamp(props);

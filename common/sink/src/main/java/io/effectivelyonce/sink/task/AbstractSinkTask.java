@@ -13,6 +13,7 @@ import io.effectivelyonce.sink.StartedSinkTask;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.filter.EventFilter;
+import io.effectivelyonce.sink.json.MalformedValues;
 import io.effectivelyonce.sink.redrive.DeadLetterConverter;
 import io.effectivelyonce.sink.selector.DefaultedRecord;
 import java.util.Collection;
@@ -49,6 +50,8 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     private ReadMonitor monitor;
     private FetchedRecordSize fetchedSize;
 
+    private Runnable unsubscribeFromMalformedValues = () -> {};
+
     protected AbstractSinkTask(SinkOptions options) {
         this.options = options;
     }
@@ -78,6 +81,9 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         OptionValues values = options.parseInWorker(configured);
         options.logWarnings(values);
         startWith(values.configured(), TaskPurpose.CONNECTOR, TaskMetrics.of(context), new OutcomeMetrics());
+        if (MalformedValues.reachTask(configured)) {
+            unsubscribeFromMalformedValues = MalformedValues.subscribe();
+        }
     }
 
     /** Starts the task, for a worker through {@link #start}, and for the CLI through {@link DetachedTask}. */
@@ -90,6 +96,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         fetchedSize = new FetchedRecordSize(props);
         Parts<E> parts = startParts(props, tolerance, metrics);
         RecordConverter<E> converter = DefaultedRecord.markingFor(props, EventFilter.around(props, parts.converter()));
+        converter = MalformedValues.rejectedBefore(converter);
         if (RedriveOptions.isEnabled(props)) {
             converter = new DeadLetterConverter<>(props, converter);
         }
@@ -160,6 +167,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     @Override
     public void stop() {
+        unsubscribeFromMalformedValues.run();
         if (started != null) { // Connect also stops a task that failed to start
             started.stop();
         }

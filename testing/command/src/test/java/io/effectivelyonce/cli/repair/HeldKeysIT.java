@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.sink.json.ExactJsonConverter;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One command repairs a key that a rejected record holds, and no command lets a record overtake a hold unasked. */
 class HeldKeysIT extends AbstractWalletsIT {
@@ -267,8 +270,69 @@ class HeldKeysIT extends AbstractWalletsIT {
         assertThat(balances("bob")).containsExactly("20", "23");
     }
 
+    /** The alias makes Connect load the converter from whichever plugin it prefers. */
+    @ParameterizedTest
+    @ValueSource(strings = {"io.effectivelyonce.sink.json.ExactJsonConverter", "ExactJsonConverter"})
+    void blocksKeyBehindMalformedJson(String converter) throws Exception {
+        set("value.converter=" + converter, "when.from=value.wallet", "when.in=ann,bob");
+        bookAll("ann", 1);
+        send("ann", "ann-2", "{\"wallet\":\"ann\",");
+        book("ann", 3, 2).get();
+        bookAll("bob", 5);
+        deploy();
+        awaitOffset(4);
+
+        assertThat(balances("ann")).containsExactly("1");
+        assertThat(balances("bob")).containsExactly("5");
+        run("dead-letters list NAME").exits(1).prints("value.converter cannot read the value");
+        run("dead-letters redrive NAME --key ann --execute").exits(1).prints("0 of 2");
+        run("dead-letters redrive NAME --key ann --execute" + correction("ann", 2, 10))
+                .exits(0);
+        assertThat(balances("ann")).containsExactly("1", "11", "13");
+        run("verify NAME").exits(0);
+    }
+
+    /** The sink cannot read the ID of a malformed record, so no claim releases the record's row. */
+    @Test
+    void repairsMalformedJsonWhoseIdIsInItsValue() throws Exception {
+        set("value.converter=" + ExactJsonConverter.class.getName(), "event.id.from=value.wallet,value.number");
+        set("transforms=drop", "transforms.drop.type=org.apache.kafka.connect.transforms.Filter");
+        set("transforms.drop.predicate=tombstone", "predicates=tombstone");
+        set("predicates.tombstone.type=org.apache.kafka.connect.transforms.predicates.RecordIsTombstone");
+        send("ann", "no JSON");
+        book("ann", 2, 1).get();
+        send("ann", "no JSON");
+        book("ann", 4, 2).get();
+        send("bob", "");
+        book("bob", 2, 5).get();
+        send("cem", "no JSON");
+        book("cem", 1, 7).get();
+        deploy();
+        awaitOffset(8);
+        assertThat(count("NAME")).isZero();
+
+        String redrive = "dead-letters redrive NAME --execute" + WORKERS_JARS;
+        run(redrive + " --record NAME:0:2" + correction("ann", 3, 20)).exits(0).prints("keeps waiting");
+        run(redrive + " --key ann" + correction("ann", 1, 10)).exits(0).prints("4 of 4");
+        run("dead-letters dismiss NAME --key bob --execute" + WORKERS_JARS).exits(0);
+        // The producer has resent this event, so the correction and the waiting record have the same ID.
+        run(redrive + " --key cem" + correction("cem", 1, 7)).exits(0);
+        run("dead-letters list NAME").exits(0).prints("open: 0");
+        run("verify NAME").exits(0);
+
+        run("replay NAME --from beginning --execute").exits(0);
+        book("ann", 5, 4).get();
+        book("bob", 3, 1).get();
+        awaitOffset(10);
+        assertThat(balances("ann")).containsExactly("10", "11", "31", "33", "37");
+        assertThat(balances("bob")).containsExactly("5", "6");
+        assertThat(balances("cem")).containsExactly("7");
+        assertThat(heldRows()).isZero();
+    }
+
     @Test
     void findsUnreadableRecordLateOnlyForItsOwnKey() throws Exception {
+        set("value.converter=org.apache.kafka.connect.json.JsonConverter", "value.converter.schemas.enable=false");
         send("ann", "ann-1", "no JSON");
         send("bob", "bob-1", "no JSON");
         book("ann", 2, 1).get();

@@ -117,8 +117,10 @@ class ComposeShopIT {
         eventually(() -> {
             assertThat(screen.tiles()).containsEntry(REJECTED, "orange 2");
             assertThat(screen.rows(PROBLEMS))
-                    .containsExactlyInAnyOrderElementsOf(ofBothSinks(
-                            "has rejected records in the last hour | a converter or a transform can't read them"));
+                    .containsExactlyInAnyOrder(
+                            "sink-business | has rejected records in the last hour | the sink has found them invalid",
+                            "sink-naive | has rejected records in the last hour"
+                                    + " | a converter or a transform can't read them");
             assertThat(screen.rows(ALERTS))
                     .contains("DeadLetters | sink-business | warning", "DeadLetters | sink-naive | warning");
         });

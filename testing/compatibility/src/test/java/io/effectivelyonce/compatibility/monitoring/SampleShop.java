@@ -114,7 +114,7 @@ final class SampleShop implements AutoCloseable {
 
     /** Sends an event of the type OrderPaid to the topic, without the outbox. */
     void sendOrder(String value) throws ExecutionException, InterruptedException {
-        ProducerRecord<String, String> record = new ProducerRecord<>("outbox.event.order", "order-1", value);
+        ProducerRecord<String, String> record = new ProducerRecord<>("outbox.event.order", "order-" + UUID.randomUUID(), value);
         record.headers()
                 .add("id", UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8))
                 .add("eventType", "OrderPaid".getBytes(StandardCharsets.UTF_8));

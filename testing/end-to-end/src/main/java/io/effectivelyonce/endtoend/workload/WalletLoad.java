@@ -31,8 +31,11 @@ public final class WalletLoad implements AutoCloseable {
         }
     }
 
-    /** The sink rejects the first before it writes, and the database refuses the second. */
-    private static final List<String> BAD_AMOUNTS = List.of("\"12,50\"", Integer.toString(WalletTables.TOO_MUCH));
+    /**
+     * The sink rejects the first before it writes, the database rejects the second, and the third is malformed JSON.
+     */
+    private static final List<String> BAD_AMOUNTS =
+            List.of("\"12,50\"", Integer.toString(WalletTables.TOO_MUCH), "12,50");
 
     private static final int ACTIVE_WALLETS = 8;
     private static final int EVENTS_PER_REPEAT = 10;
