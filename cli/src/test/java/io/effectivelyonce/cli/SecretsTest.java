@@ -26,14 +26,14 @@ class SecretsTest {
         worker = "--worker-config=" + file("worker.properties", """
                 config.providers=dir
                 config.providers.dir.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
-                key.converter=org.apache.kafka.connect.storage.StringConverter
-                value.converter=io.effectivelyonce.sink.json.ExactJsonConverter
                 """);
         sink = file("sink.properties", """
                 name=hook
                 connector.class=IdempotentHttpSinkConnector
                 consumer.override.isolation.level=read_committed
                 topics=orders
+                key.converter=org.apache.kafka.connect.storage.StringConverter
+                value.converter=io.effectivelyonce.sink.json.ExactJsonConverter
                 event.id.from=topic,partition,offset
                 idempotency.key.header=Idempotency-Key
                 key.window.ms=86400000

@@ -164,10 +164,11 @@ class TestCommandTest {
                 config.providers=env
                 config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
                 config.providers.env.param.allowlist.pattern=*_KEY
-                header.converter=${env:CONVERTER}
                 """);
 
-        test(PAID, "--worker-config=" + worker).exits(3).prints("EnvVarConfigProvider refuses its options");
+        test(PAID, "--worker-config=" + worker, "--set=header.converter=${env:CONVERTER}")
+                .exits(3)
+                .prints("EnvVarConfigProvider refuses its options");
     }
 
     @Test
@@ -279,6 +280,7 @@ class TestCommandTest {
                 topics=orders
                 key.converter=org.apache.kafka.connect.storage.StringConverter
                 value.converter=io.effectivelyonce.sink.json.ExactJsonConverter
+                header.converter=org.apache.kafka.connect.storage.StringConverter
                 transforms=drop
                 transforms.drop.type=org.apache.kafka.connect.transforms.Filter
                 transforms.drop.predicate=internal

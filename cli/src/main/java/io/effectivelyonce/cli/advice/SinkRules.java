@@ -1,12 +1,10 @@
 package io.effectivelyonce.cli.advice;
 
 import static io.effectivelyonce.cli.advice.Rule.adviseIf;
-import static io.effectivelyonce.cli.connect.ConnectorKind.JDBC_SINK;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.sink.config.IsolationLevel;
-import io.effectivelyonce.sink.json.ExactJsonConverter;
 import io.effectivelyonce.sink.traits.IdTable;
 import java.util.List;
 import java.util.Optional;
@@ -17,13 +15,6 @@ import java.util.Optional;
  */
 final class SinkRules {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
-    private static final String DELIVERY_TABLE = "delivery.table";
-
-    /** Matches a list of selectors of which none reads the record's value. */
-    private static final String OUTSIDE_VALUE =
-            "((header\\.[^,]+|key(\\.[^,]+)?|topic|partition|offset)\\s*(,\\s*|$))*";
-
-    private static final String KAFKAS_JSON_CONVERTER = "(org\\.apache\\.kafka\\.connect\\.json\\.)?Json(Converter)?";
 
     private SinkRules() {}
 
@@ -69,26 +60,6 @@ final class SinkRules {
                 !missing.isEmpty(),
                 "if the sink's own tables are dropped, it creates empty ones and can apply events again; once they exist"
                         + " (docs/reference/tables.md), set " + String.join(" and ", missing));
-    }
-
-    /**
-     * The exact converter gives some numbers other digits, which would change an id or a key that comes from the value.
-     * A transform can move such a number into a key, or refuse a decimal. Without a delivery table, a repeated request
-     * could have other digits under the same idempotency key.
-     */
-    static Optional<String> converter(Settings sink) {
-        // A connector that names a converter has chosen it.
-        boolean losesDigits = !sink.has("value.converter")
-                && sink.ofWorker("value.converter").matches(KAFKAS_JSON_CONVERTER)
-                && sink.ofWorker("value.converter.schemas.enable").equalsIgnoreCase("false");
-        boolean idIsUuid = sink.is("event.id.type", "uuid") && sink.is("event.id.from", "[^,]*");
-        boolean keepsIds = (idIsUuid || sink.is("event.id.from", OUTSIDE_VALUE))
-                && !sink.is("pk.mode", "record_value")
-                && !sink.has("transforms");
-        return adviseIf(
-                losesDigits && keepsIds && (sink.connector().kind() == JDBC_SINK || sink.has(DELIVERY_TABLE)),
-                "JsonConverter loses digits of long numbers; set value.converter=" + ExactJsonConverter.class.getName()
-                        + " and value.converter.schemas.enable=false");
     }
 
     /** Without a dead letter queue, the time limit would stop the task or drop the record. */

@@ -98,6 +98,13 @@ public final class Settings {
                 option, worker.option(option).orElseThrow(() -> new CommandException("--worker-config is missing")));
     }
 
+    /** Returns the worker's properties whose names begin with the prefix, with their references unresolved. */
+    public Map<String, String> writtenOfWorker(String prefix) {
+        Map<String, String> options = new HashMap<>();
+        worker.unresolved(prefix).forEach((rest, value) -> options.put(prefix + rest, value.strip()));
+        return options;
+    }
+
     /** Returns whether the worker is known to resolve no references. */
     public boolean lacksProviders() {
         return worker.option("config.providers").equals(Optional.of(""));

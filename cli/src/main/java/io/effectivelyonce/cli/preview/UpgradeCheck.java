@@ -79,14 +79,20 @@ public record UpgradeCheck(
         report.list("Changed:", changed);
         report.list(
                 "Add:",
-                add.entrySet().stream()
+                maskedLines().entrySet().stream()
                         .map(line -> JsonObjects.text(line.getKey()) + ": " + JsonObjects.text(line.getValue()) + ",")
                         .toList());
         report.list("Remaining:", remaining);
     }
 
     public Map<String, Object> json() {
-        return Map.of("refused", refused, "changed", changed, "add", add, "remaining", remaining);
+        return Map.of("refused", refused, "changed", changed, "add", maskedLines(), "remaining", remaining);
+    }
+
+    private Map<String, String> maskedLines() {
+        Map<String, String> lines = new LinkedHashMap<>(add);
+        lines.replaceAll(WorkerConverters::masked);
+        return lines;
     }
 
     private void checkOptions(Connector connector, ConnectorOptions options, Cluster cluster) {

@@ -6,13 +6,17 @@ import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.ClusterOptions;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Uses made-up changes, because a release may have none. */
 class UpgradeCheckTest {
@@ -21,6 +25,7 @@ class UpgradeCheckTest {
             ChangedDefault.SINCE_LAST_RELEASE.toArray(ChangedDefault[]::new);
 
     private final StringWriter printed = new StringWriter();
+    private Optional<Path> workerConfig = Optional.empty();
 
     private final Map<String, String> outbox = new HashMap<>(Map.of(
             "name", "outbox",
@@ -76,6 +81,8 @@ class UpgradeCheckTest {
                 "topics", "orders",
                 "http.api.url", "http://localhost/orders/${key}",
                 "request.method", "PUT",
+                "key.converter", "StringConverter",
+                "value.converter", "ExactJsonConverter",
                 "errors.tolerance", "all");
 
         UpgradeCheck check = check(sink, adding("consumer.override.isolation.level", "read_committed"));
@@ -122,6 +129,44 @@ class UpgradeCheckTest {
         assertThat(check(sink, ALL_CHANGES).add()).doesNotContainKey("behavior.on.unknown");
     }
 
+    @Test
+    void copiesConvertersOfWorkerWithoutItsSecrets(@TempDir Path folder) throws IOException {
+        Map<String, String> sink = new HashMap<>(Map.of(
+                "name", "orders",
+                "connector.class", "io.effectivelyonce.http.IdempotentHttpSinkConnector",
+                "http.api.url", "http://localhost/orders/${header.order}",
+                "key.converter", "StringConverter"));
+        assertThat(check(sink, WorkerConverters.change()).remaining())
+                .singleElement()
+                .asString()
+                .contains("--worker-config");
+
+        workerConfig = Optional.of(Files.writeString(folder.resolve("worker.properties"), """
+                key.converter=JsonConverter
+                value.converter=AvroConverter
+                value.converter.schema.registry.url=http://localhost
+                value.converter.basic.auth.user.info=connect:hunter2
+                """));
+        UpgradeCheck check = check(sink, WorkerConverters.change());
+
+        assertThat(check.add())
+                .isEqualTo(Map.of(
+                        "header.converter", "org.apache.kafka.connect.storage.SimpleHeaderConverter",
+                        "value.converter", "AvroConverter",
+                        "value.converter.schema.registry.url", "http://localhost",
+                        "value.converter.basic.auth.user.info", "connect:hunter2"));
+        assertThat(check.refused()).hasSize(2);
+        assertThat(printed.toString() + check.json()).contains("user.info").doesNotContain("hunter2");
+
+        sink.put("value.converter.schemas.enable", "true");
+        assertThat(check(sink, WorkerConverters.change()).remaining())
+                .singleElement()
+                .asString()
+                .contains("remove value.converter.schemas.enable");
+        sink.putAll(check.add());
+        assertThat(check(sink, WorkerConverters.change()).changed()).isEmpty();
+    }
+
     private static ChangedDefault adding(String option, String value) {
         return new ChangedDefault(
                 connector -> !connector.has(option), option + " has no default", connector -> Map.of(option, value));
@@ -131,7 +176,7 @@ class UpgradeCheckTest {
         Connector connector = new Connector(config, Optional.empty());
         PrintWriter out = new PrintWriter(printed);
         try (Report report = new Report(out, out, false);
-                Cluster cluster = new Cluster(new ClusterOptions(), report)) {
+                Cluster cluster = new Cluster(ClusterOptions.withoutServers(workerConfig, List.of()), report)) {
             UpgradeCheck check =
                     UpgradeCheck.of(connector, cluster, List.of(changes)).orElseThrow();
             check.print(connector, report);

@@ -78,6 +78,11 @@ final class JdbcTraits extends SinkTraits {
     }
 
     @Override
+    public boolean readsHeaders() {
+        return super.readsHeaders() || values.is(PK_MODE, "record_header");
+    }
+
+    @Override
     public boolean needsEveryEvent() {
         if (!isTableMode) {
             return !statements.stream().map(this::effectOf).allMatch(StatementEffect::onlyOverwrites);

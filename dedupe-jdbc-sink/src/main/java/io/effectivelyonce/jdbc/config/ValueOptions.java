@@ -46,7 +46,6 @@ public final class ValueOptions {
         boolean isChosen = options.isSet(DECODE);
         return new NamedValueEncoder(
                 value -> decodes && (isChosen || JsonEncoder.containsDebeziumTime(value)),
-                options.isSet(ConnectionOptions.TIME_ZONE),
-                options.isSet("header.converter"));
+                options.isSet(ConnectionOptions.TIME_ZONE));
     }
 }

@@ -74,7 +74,7 @@ public record EncodedChange(
         List<String> key = new ArrayList<>(change.key().size());
         for (ColumnValue column : change.key()) {
             if (column.convertedHeader()) {
-                checkHeader(column, definition, encoder);
+                checkHeader(column, definition);
             }
             key.add(text(column, definition.column(column.name()).type(), encoder));
         }
@@ -134,11 +134,9 @@ public record EncodedChange(
     }
 
     /** The default header converter reads 007 and 7 as one number, but they are two keys of a text column. */
-    private static void checkHeader(ColumnValue column, TableDefinition definition, NamedValueEncoder encoder) {
+    private static void checkHeader(ColumnValue column, TableDefinition definition) {
         String type = definition.column(column.name()).type().name();
         boolean isText = type.endsWith("text") || type.endsWith("char");
-        encoder.requireUnchangedHeader(
-                column.value().value(), isText, () -> "the key column " + ColumnValue.quoted(column.name()));
         if (isText) {
             throw new RecordException("the key column " + ColumnValue.quoted(column.name())
                     + " holds text, but the header converter has converted its header, so two keys could have become one."

@@ -59,6 +59,11 @@ final class ElasticsearchTraits extends SinkTraits {
     }
 
     @Override
+    public boolean readsHeaders() {
+        return super.readsHeaders() || values.isSet(VERSION_HEADER);
+    }
+
+    @Override
     public boolean needsEveryEvent() {
         return writesOnce
                 || ignoresKey

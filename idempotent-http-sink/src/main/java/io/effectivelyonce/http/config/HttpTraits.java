@@ -76,6 +76,12 @@ final class HttpTraits extends DeliveryTraits {
                 || Stream.of(Markup.values()).map(Markup::option).anyMatch(option::startsWith);
     }
 
+    /** The headers in delivery.response.fields belong to the response. */
+    @Override
+    protected boolean selectsHeader(String option) {
+        return !option.equals("delivery.response.fields") && super.selectsHeader(option);
+    }
+
     @Override
     public boolean needsEveryEvent() {
         return !values.is(RequestOptions.METHOD, "PUT", "DELETE");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.connect.SampleConverters;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -36,6 +37,9 @@ public abstract class AbstractCommandIT {
     protected final Map<String, String> config = new HashMap<>();
     protected SecuredStack stack;
     private String workerConfig;
+
+    /** Whether {@link #set} has chosen the value converter, whose options must not apply to the test's own choice. */
+    private boolean hasSampleConverter;
 
     @RegisterExtension
     final BeforeEachCallback shared = context -> {
@@ -73,6 +77,14 @@ public abstract class AbstractCommandIT {
         for (String option : options) {
             String[] parts = option.replace("NAME", name).split("=", 2);
             config.put(parts[0], parts[1]);
+            if (parts[0].equals("value.converter") && hasSampleConverter) {
+                config.remove("value.converter.schemas.enable");
+                hasSampleConverter = false;
+            }
+            if (parts[0].equals("connector.class") && parts[1].contains("Sink")) {
+                hasSampleConverter |= !config.containsKey("value.converter");
+                config.putAll(SampleConverters.addedTo(config));
+            }
         }
         if ("DedupeJdbcSink".equals(config.get("connector.class"))) {
             config.putIfAbsent("preserve.key.order", "false");

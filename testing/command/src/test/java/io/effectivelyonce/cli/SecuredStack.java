@@ -311,6 +311,7 @@ public final class SecuredStack implements AutoCloseable {
                     file("""
                     {"name": "classes", "connector.class": "DedupeJdbcSink", "topics": "classes",
                      "consumer.override.isolation.level": "read_committed", "event.id.from": "key",
+                     "key.converter": "StringConverter", "value.converter": "ExactJsonConverter",
                      "connection.url": "%s", "connection.user": "%s", "connection.password": "%s",
                      "dedupe.consumer": "classes", "statements": "none", "statements.none.sql": "select 1"}""".formatted(database.jdbcUrl(), servers.postgres().user(), secret("database")));
             producer.send(new ProducerRecord<>("classes", 0, 0L, "key", "{}")).isDone();

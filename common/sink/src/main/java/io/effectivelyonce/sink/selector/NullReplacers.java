@@ -66,13 +66,6 @@ final class NullReplacers {
     private static Optional<String> stepForConverter(Map<String, String> props, String option) {
         String converter = RawOptions.text(props, option);
         String line = option + "." + OPTION + "=false";
-        if (converter.isEmpty()) {
-            // Connect ignores a connector's options for a converter that it doesn't name, and the worker's options for
-            // one that it names.
-            return Optional.of("the worker's converter may replace nulls, so name it on the connector with all its"
-                    + " options, which for JSON are " + option + "=org.apache.kafka.connect.json.JsonConverter, "
-                    + option + ".schemas.enable=true and " + line);
-        }
         if (converter.equals(APICURIOS_AVRO)) {
             return Optional.of("Apicurio's converter replaces nulls, and has no option against that, so use JSON");
         }

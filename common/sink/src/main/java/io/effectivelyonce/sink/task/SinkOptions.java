@@ -11,6 +11,7 @@ import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.collision.TopicCollisions;
 import io.effectivelyonce.sink.config.IsolationLevel;
 import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.config.RequiredConverters;
 import io.effectivelyonce.sink.filter.EventFilter;
 import io.effectivelyonce.sink.filter.TypeLists;
 import io.effectivelyonce.sink.traits.SinkTraits;
@@ -123,6 +124,7 @@ public abstract class SinkOptions extends ConnectorOptions {
     @Override
     protected final void checkConnectOptions(Map<String, String> props, OptionRules rules) {
         IsolationLevel.check(props, rules);
+        RequiredConverters.check(props, traits(props), rules);
         ErrorTolerance.check(props, rules);
         if (ErrorTolerance.tolerates(props)) {
             checkSinkOptionsWithQueue(unchecked(props), rules);

@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.traits;
 
+import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.event.EventIdOptions;
@@ -8,13 +9,18 @@ import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorSyntaxException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.config.ConfigException;
 
 /**
  * What one configuration of a sink means. No method contacts a server. The configuration may be invalid, and its
  * references may be unresolved. Results may contain secrets.
  */
 public abstract class SinkTraits {
+    /** Finds a header's selector in a list of selectors, in an SQL parameter or in a placeholder. */
+    private static final Pattern HEADER_SELECTOR = Pattern.compile("(^|[,:{#^&])\\s*header\\.");
+
     protected final OptionValues values;
 
     protected SinkTraits(OptionValues values) {
@@ -73,6 +79,32 @@ public abstract class SinkTraits {
      */
     public final boolean comparesIds() {
         return idTable().isPresent() || sendsKeys();
+    }
+
+    /** Returns whether an option, or a default that is in effect, selects a header of the record. */
+    public boolean readsHeaders() {
+        return readsDefaultId()
+                || values.configured().keySet().stream()
+                        .filter(option -> !Misspellings.belongsToConnect(option))
+                        .anyMatch(this::selectsHeader);
+    }
+
+    protected boolean selectsHeader(String option) {
+        if (option.endsWith(EventFilter.IN)) {
+            return values.isSet(option) && !values.isSet(option.replace(EventFilter.IN, EventFilter.FROM));
+        }
+        return HEADER_SELECTOR.matcher(values.text(option)).find();
+    }
+
+    private boolean readsDefaultId() {
+        try {
+            return values.definedKeys().contains(EventIdOptions.FROM)
+                    && !values.isSet(EventIdOptions.FROM)
+                    && (values.configured().values().stream().anyMatch(text -> text.contains("event.id"))
+                            || comparesIds());
+        } catch (ConfigException e) {
+            return false; // Validation reports the unreadable file under its own option.
+        }
     }
 
     /** Returns whether the sink gives its receiver an idempotency key. It can fail as {@link #comparesIds} does. */

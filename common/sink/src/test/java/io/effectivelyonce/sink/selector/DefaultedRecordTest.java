@@ -25,8 +25,6 @@ class DefaultedRecordTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                                                                               | value.converter.schemas.enable=true
-            value.converter.replace.null.with.default=false                    | the worker's converter
             value.converter=JsonConverter                                      | value.converter.replace.null.with.default=false
             value.converter=io.confluent.connect.avro.AvroConverter            | ignore.default.for.nullables=true
             value.converter=io.apicurio.registry.utils.converter.AvroConverter | no option against that
@@ -101,7 +99,8 @@ class DefaultedRecordTest {
 
     /** Returns the reason for which a sink that uses this selector stops, or an empty text. */
     private static String stop(String options, String selector, SinkRecord record) {
-        Map<String, String> props = new HashMap<>(Map.of("transforms", "t"));
+        Map<String, String> props = new HashMap<>(
+                Map.of("transforms", "t", "key.converter", "JsonConverter", "value.converter", "JsonConverter"));
         for (String option : options == null ? List.<String>of() : List.of(options.split(" "))) {
             props.put(option.substring(0, option.indexOf('=')), option.substring(option.indexOf('=') + 1));
         }

@@ -73,7 +73,7 @@ public abstract class AbstractSinkIT {
         config.putAll(writingTo(target));
         config.put("name", target);
         config.put("topics", topic.name());
-        config.put("consumer.override.isolation.level", "read_committed");
+        config.putAll(ReadCommitted.addedTo(config));
         config.put("retry.backoff.ms", "20");
         config.put("retry.backoff.max.ms", "50");
         config.put("errors.tolerance", "all");
@@ -306,12 +306,31 @@ public abstract class AbstractSinkIT {
         "errors.deadletterqueue.topic.name, '', would lose invalid records",
         "errors.deadletterqueue.context.headers.enable, false, can't be re-driven",
         "consumer.override.isolation.level, '', aborted Kafka transactions",
+        "key.converter, '', copy the worker's key.converter",
+        "value.converter, '', ExactJsonConverter",
         "accept.risks, *, may only list"
     })
     void anInvalidOptionIsRefusedByValidationAndByTheTask(String key, String value, String problem) {
         config.put(key, value);
         assertThat(problems().values()).singleElement().asString().contains(key, problem);
         assertThatThrownBy(this::start).isInstanceOf(ConfigException.class).hasMessageContainingAll(key, problem);
+    }
+
+    @Test
+    void requiresHeaderConverterOnlyIfHeaderIsRead() {
+        config.put("header.converter", "");
+        config.put(idOption, "header.id");
+        assertThat(problems()).containsOnlyKeys("header.converter");
+        assertThatThrownBy(this::start).hasMessageContaining("header.converter is required");
+
+        config.put(idOption, "value.header.id");
+        config.replace("version.from", "value.version");
+        assertThat(problems()).isEmpty();
+
+        config.put("when.in", "Placed");
+        assertThat(problems()).containsOnlyKeys("header.converter");
+        config.put("when.from", "value.type");
+        assertThat(problems()).isEmpty();
     }
 
     @Test

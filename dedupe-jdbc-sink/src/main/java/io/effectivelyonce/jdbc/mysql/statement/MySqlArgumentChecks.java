@@ -4,7 +4,6 @@ import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sql.ParameterPlace;
 import io.effectivelyonce.jdbc.statement.ArgumentCheck;
-import io.effectivelyonce.jdbc.statement.ConvertedHeaderCheck;
 import io.effectivelyonce.jdbc.statement.ListCheck;
 import io.effectivelyonce.jdbc.statement.StatementParameter;
 import java.util.regex.Pattern;
@@ -25,14 +24,10 @@ final class MySqlArgumentChecks {
                 || type.equals(OperandTypes.TEXT_OF_JSON)
                 || parameter.place().list().startsWith("json_");
         ArgumentCheck check = ListCheck.of(
-                        parameter,
-                        holdsLists ? ListCheck.Holds.LISTS : ListCheck.Holds.SINGLE_VALUES,
-                        adviceForList(parameter.place(), type) + ". If one JSON text is meant, write json_unquote("
-                                + parameter.place().written() + ")")
-                .and(
-                        type.family() == MySqlType.Family.TEXT
-                                ? ConvertedHeaderCheck.forText(parameter)
-                                : ConvertedHeaderCheck.forOtherType(parameter));
+                parameter,
+                holdsLists ? ListCheck.Holds.LISTS : ListCheck.Holds.SINGLE_VALUES,
+                adviceForList(parameter.place(), type) + ". If one JSON text is meant, write json_unquote("
+                        + parameter.place().written() + ")");
         ParameterPlace place = parameter.place();
         boolean isUntyped = type.name().isEmpty() && !place.hasCast() && !place.isComparedWithColumn();
         if (isUntyped && (place.isOrdered() || place.equalsParameter())) {

@@ -6,7 +6,6 @@ import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.ParameterPlace;
 import io.effectivelyonce.jdbc.statement.ArgumentCheck;
-import io.effectivelyonce.jdbc.statement.ConvertedHeaderCheck;
 import io.effectivelyonce.jdbc.statement.ListCheck;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.jdbc.statement.StatementParameter;
@@ -36,12 +35,10 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types, List
         boolean isStated =
                 parameter.place().hasCast() || parameter.place().call().isPresent();
         boolean holdsLists = type.isArray() || type.isJson() || (isStated && !type.isText());
-        ArgumentCheck ofLists = ListCheck.of(
+        return ListCheck.of(
                 parameter,
                 holdsLists ? ListCheck.Holds.LISTS : ListCheck.Holds.SINGLE_VALUES,
                 adviceForList(parameter.place()));
-        return ofLists.and(
-                type.isText() ? ConvertedHeaderCheck.forText(parameter) : ConvertedHeaderCheck.forOtherType(parameter));
     }
 
     static String adviceForList(ParameterPlace place) {

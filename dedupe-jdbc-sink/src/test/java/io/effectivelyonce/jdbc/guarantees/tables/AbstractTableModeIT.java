@@ -593,13 +593,6 @@ public abstract class AbstractTableModeIT extends TableModePart {
                     .singleElement()
                     .matches(letter -> letter.reason().contains("header.converter"));
         }
-        try (SinkTaskHarness task = upserts()
-                .set("pk.mode", "record_header")
-                .set("pk.fields", "code")
-                .start()) {
-            SinkRecord converted = records.id(id(2)).header("code", 7.1f).value(fields("v", "c"));
-            assertThatThrownBy(() -> task.write(converted)).hasMessageContaining("the worker's header converter");
-        }
         assertThat(db.rows("SELECT * FROM orders")).containsExactly("7 a");
     }
 

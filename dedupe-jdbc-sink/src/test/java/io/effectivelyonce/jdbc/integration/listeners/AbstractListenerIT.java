@@ -195,16 +195,7 @@ abstract class AbstractListenerIT {
     }
 
     @Test
-    void stopsAtHeadersThatTheDefaultConverterChanges() {
-        Map.of("price", "amount", "sku", "zip", "day", "day").forEach((column, header) -> {
-            try (SinkTaskHarness task = statement("insert into log (" + column + ") values (:header." + header + ")")
-                    .start()) {
-                assertThatThrownBy(() -> task.write(withHeaders(0)))
-                        .hasMessageContainingAll(
-                                ":header." + header,
-                                "header.converter=org.apache.kafka.connect.storage.StringConverter");
-            }
-        });
+    void writesHeadersAsTheirConverterReadsThem() {
         JdbcSinkProperties unchanged = statement("insert into log (qty, name) values (:header.n, :header.id)");
         JdbcSinkProperties chosen = statement("insert into log (sku) values (:header.zip)")
                 .set("header.converter", "SimpleHeaderConverter");

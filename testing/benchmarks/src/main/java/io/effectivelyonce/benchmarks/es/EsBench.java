@@ -164,6 +164,7 @@ public final class EsBench implements Callable<Integer> {
         config.put("topics", TOPIC);
         config.put("tasks.max", "1");
         config.put("key.converter", "org.apache.kafka.connect.storage.StringConverter");
+        config.put("header.converter", "org.apache.kafka.connect.storage.StringConverter");
         config.put("value.converter", "org.apache.kafka.connect.json.JsonConverter");
         config.put("value.converter.schemas.enable", "false");
         config.put("index.name.format", BenchmarkEnvironment.INDEX);

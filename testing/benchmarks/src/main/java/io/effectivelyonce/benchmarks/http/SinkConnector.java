@@ -36,6 +36,7 @@ final class SinkConnector {
                 "consumer.override.isolation.level", "read_committed",
                 "tasks.max", "1",
                 "key.converter", "org.apache.kafka.connect.storage.StringConverter",
+                "header.converter", "org.apache.kafka.connect.storage.StringConverter",
                 "value.converter", "org.apache.kafka.connect.storage.StringConverter",
                 "http.api.url", measurement.url()));
         if (table) {

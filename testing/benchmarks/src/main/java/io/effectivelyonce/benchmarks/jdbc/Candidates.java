@@ -512,6 +512,7 @@ final class Candidates {
         config.put("consumer.override.isolation.level", "read_committed");
         config.put("tasks.max", Integer.toString(tasks));
         config.put("key.converter", "org.apache.kafka.connect.storage.StringConverter");
+        config.put("header.converter", "org.apache.kafka.connect.storage.StringConverter");
         config.put("value.converter", "org.apache.kafka.connect.json.JsonConverter");
         config.put("value.converter.schemas.enable", Boolean.toString(form.withSchema()));
         return config;

@@ -3,6 +3,7 @@ package io.effectivelyonce.benchmarks.latency;
 import io.effectivelyonce.benchmarks.BundleArchive;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.LocalStackBuilder;
+import io.effectivelyonce.localstack.connect.SampleConverters;
 import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,7 +73,7 @@ final class Pipeline implements AutoCloseable {
     private void register(String source, Target target) {
         var rest = stack.connect().rest();
         rest.put(source);
-        rest.put("sink", target == Target.POSTGRESQL ? rows() : documents());
+        rest.put("sink", SampleConverters.addedTo(target == Target.POSTGRESQL ? rows() : documents()));
         rest.awaitRunning("source-outbox", START);
         rest.awaitRunning("sink", START);
     }

@@ -46,6 +46,7 @@ final class Trial {
                 "value.converter",
                 "io.effectivelyonce.sink.json.ExactJsonConverter"));
         config.put("consumer.override.isolation.level", "read_committed");
+        config.put("header.converter", "org.apache.kafka.connect.storage.StringConverter");
         worker.rest().put(name, config);
         await(
                 "all tasks have their partitions",

@@ -44,6 +44,7 @@ final class SinkConnector {
         config.put("consumer.override.isolation.level", "read_committed");
         config.put("topics", topic);
         config.put("key.converter", "org.apache.kafka.connect.storage.StringConverter");
+        config.put("header.converter", "org.apache.kafka.connect.storage.StringConverter");
         config.put("value.converter", "io.effectivelyonce.sink.json.ExactJsonConverter");
         config.put("smtp.host", receiver.host());
         config.put("smtp.port", Integer.toString(receiver.port()));

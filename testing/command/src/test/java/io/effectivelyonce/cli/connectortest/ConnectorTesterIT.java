@@ -71,14 +71,14 @@ class ConnectorTesterIT extends AbstractCommandIT {
     }
 
     @Test
-    void stopsAtHeaderThatDefaultConverterRounds() throws Exception {
+    void requiresConverterOfHeaderThatIsRead() throws Exception {
         jdbcSink();
         set("statements.pay.sql=insert into NAME values (:header.amount::numeric)", "dedupe.table.name=NAME_claims");
         config.remove("header.converter");
 
         test("{\"headers\": {\"amount\": \"1.23456789\"}, \"value\": {}}", database("--target"))
                 .exits(1)
-                .prints("the worker's header converter");
+                .prints("header.converter is required");
     }
 
     @Test

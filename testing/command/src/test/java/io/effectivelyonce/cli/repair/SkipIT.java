@@ -3,7 +3,9 @@ package io.effectivelyonce.cli.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.cli.AbstractCommandIT;
+import io.effectivelyonce.cli.Run;
 import io.effectivelyonce.cli.Service;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -70,6 +72,7 @@ class SkipIT extends AbstractCommandIT {
         jdbcSink();
         useQueue();
         set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=restored_NAME");
+        Path converter = readConverterFromFile();
         pay(1);
         send("dropped", "no JSON");
         pay(2);
@@ -79,10 +82,8 @@ class SkipIT extends AbstractCommandIT {
         sql("delete from NAME where amount = 2; delete from restored_NAME where event_id = 'NAME-k2'");
         sql("update processed_offsets set next_offset = 1 where consumer = 'NAME' and topic = 'NAME'");
         pay(3, 4);
-        String otherConverter = stack.file(Files.readString(Path.of(stack.plainWorkerConfig()))
-                + "\nvalue.converter=org.apache.kafka.connect.converters.IntegerConverter\n");
 
-        stack.run("skip " + name + " --record " + name + ":0:3 --force", otherConverter)
+        runWithOtherConverter("skip NAME --record NAME:0:3 --force", converter)
                 .exits(1)
                 .prints("this machine can't read it");
         run("skip NAME --record NAME:0:3 --execute").exits(0);
@@ -196,17 +197,31 @@ class SkipIT extends AbstractCommandIT {
         }
     }
 
+    private Path readConverterFromFile() {
+        String file = stack.file("class=" + config.get("value.converter"));
+        config.put("value.converter", "${file:" + file + ":class}");
+        return Path.of(file);
+    }
+
+    /** The worker resolves the reference only when it starts the task, so only the command gets the other class. */
+    private Run runWithOtherConverter(String line, Path converter) throws IOException {
+        String original = Files.readString(converter);
+        Files.writeString(converter, "class=org.apache.kafka.connect.converters.IntegerConverter");
+        Run result = run(line);
+        Files.writeString(converter, original);
+        return result;
+    }
+
     @Test
     void refusesRecordThatOnlyThisMachineCannotRead() throws Exception {
         jdbcSink();
+        Path converter = readConverterFromFile();
         pay(1);
         send("broken", "no JSON");
         deploy();
         awaitFailure();
-        String otherConverter = stack.file(Files.readString(Path.of(stack.plainWorkerConfig()))
-                + "\nvalue.converter=org.apache.kafka.connect.converters.IntegerConverter\n");
 
-        stack.run("skip " + name, otherConverter)
+        runWithOtherConverter("skip NAME", converter)
                 .exits(1)
                 .prints("can't read " + name + ":0:0 because of SerializationException, but the task has failed with");
         run("skip NAME").exits(0).prints("--record " + name + ":0:1");

@@ -5,6 +5,7 @@ import io.effectivelyonce.cli.SecuredStack;
 import io.effectivelyonce.cli.Service;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
+import io.effectivelyonce.localstack.connect.SampleConverters;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -152,6 +153,7 @@ final class LockedDownPipeline implements AutoCloseable {
             config.put("transforms.outbox.quarantine.topic", QUARANTINE);
         }
         if (SINKS.contains(name)) {
+            config.putAll(SampleConverters.addedTo(config));
             config.put("topics", TOPIC);
             config.put("accept.risks", "worker-isolation-level");
             config.put("errors.tolerance", "all");

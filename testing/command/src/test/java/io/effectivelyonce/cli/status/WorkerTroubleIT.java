@@ -10,6 +10,7 @@ import io.effectivelyonce.cli.SecuredStack;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.connect.ConnectRest;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
+import io.effectivelyonce.localstack.connect.SampleConverters;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.server.ManagedServer;
@@ -206,7 +207,7 @@ class WorkerTroubleIT {
     }
 
     private void deploy(String name, Map<String, String> config) {
-        rest().put(name, config);
+        rest().put(name, SINKS.contains(name) ? SampleConverters.addedTo(config) : config);
         rest().awaitRunning(name, LIMIT);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.localstack.connect.SampleConverters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,9 @@ class AcceptedConfigurationsIT {
         Connector connector = (Connector) plugin.instance();
         for (JsonNode accepted :
                 ReleaseRecord.file("accepted/" + plugin + ".json").json()) {
-            for (ConfigValue value : connector.validate(config(accepted)).configValues()) {
+            for (ConfigValue value : connector
+                    .validate(SampleConverters.addedTo(config(accepted)))
+                    .configValues()) {
                 value.errorMessages()
                         .forEach(error -> refusals.add(accepted.path("what").asText() + ": " + error));
             }

@@ -8,6 +8,7 @@ import io.effectivelyonce.compatibility.PostgresVersion;
 import io.effectivelyonce.compatibility.Servers;
 import io.effectivelyonce.compatibility.WorkerVersion;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
+import io.effectivelyonce.localstack.connect.SampleConverters;
 import io.effectivelyonce.localstack.database.Database;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -32,6 +33,7 @@ final class OperatedSink {
         this.name = name;
         config.putAll(Map.of("connector.class", plugin.type(), "name", name, "topics", name));
         config.put("consumer.override.isolation.level", "read_committed");
+        config.putAll(SampleConverters.addedTo(config));
         keepForEver(name, "delete");
     }
 

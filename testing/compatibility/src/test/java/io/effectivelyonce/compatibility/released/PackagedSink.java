@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
+import io.effectivelyonce.sink.testing.ReadCommitted;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Instant;
 import java.util.HashMap;
@@ -68,7 +69,7 @@ record PackagedSink(Callable<Object> connectors) {
     private static Map<String, String> withCommon(Map<String, String> options) {
         Map<String, String> config = new HashMap<>(COMMON);
         config.putAll(options);
-        return config;
+        return ReadCommitted.addedTo(config);
     }
 
     /** A record whose event id ends in this number. */

@@ -7,6 +7,7 @@ import io.effectivelyonce.compatibility.EventFlow;
 import io.effectivelyonce.compatibility.Servers;
 import io.effectivelyonce.compatibility.WorkerVersion;
 import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.connect.SampleConverters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +46,7 @@ final class ReplayedSink implements AutoCloseable {
 
     /** The configurations that are stored beside the data lack the options that have no default. */
     static Map<String, String> withRequiredOptions(Map<String, String> stored) {
-        Map<String, String> config = new TreeMap<>(stored);
+        Map<String, String> config = new TreeMap<>(SampleConverters.addedTo(stored));
         config.put("consumer.override.isolation.level", "read_committed");
         config.put("errors.deadletterqueue.context.headers.enable", "true");
         if (config.containsKey("statements")) {

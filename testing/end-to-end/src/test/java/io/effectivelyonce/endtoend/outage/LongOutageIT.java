@@ -108,6 +108,7 @@ class LongOutageIT {
                 Map.entry("preserve.key.order", "false"),
                 Map.entry("statements", "one"),
                 Map.entry("statements.one.sql", "insert into " + table + " values (:event.id)"),
+                Map.entry("key.converter", "org.apache.kafka.connect.storage.StringConverter"),
                 Map.entry("value.converter", "org.apache.kafka.connect.storage.StringConverter"),
                 Map.entry("header.converter", "org.apache.kafka.connect.storage.StringConverter"),
                 Map.entry("errors.tolerance", "all"),

@@ -13,6 +13,7 @@ import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.endtoend.support.RawTopic;
 import io.effectivelyonce.endtoend.support.SharedPipeline;
+import io.effectivelyonce.localstack.connect.SampleConverters;
 import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -244,7 +245,7 @@ class PollingOutboxIT {
                 "statements.reserve.sql",
                 "insert into reserved values (:event.id)"));
         sink.put("consumer.override.isolation.level", "read_committed");
-        register("polled-stock", sink);
+        register("polled-stock", SampleConverters.addedTo(sink));
 
         awaitRows("select aggregate_id from reserved join outbox_event using (id)", "new");
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.localstack.connect.SampleConverters;
 import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -111,7 +112,7 @@ public final class EveryPlugin implements AutoCloseable {
     public Deployment sink(String plugin, Map<String, String> config) {
         config.put("topics", name);
         config.put("tasks.max", "2");
-        return new Deployment(plugin, name + "-" + plugin, config);
+        return new Deployment(plugin, name + "-" + plugin, SampleConverters.addedTo(config));
     }
 
     public Map<String, String> sinkConnection(String prefix) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.endtoend.support;
 
 import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.localstack.connect.SampleConverters;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,6 +31,6 @@ public final class LineSink {
         config.put("statements", "one");
         config.put("statements.one.sql", "insert into " + table + " values (:value)");
         config.put("value.converter", "org.apache.kafka.connect.storage.StringConverter");
-        return config;
+        return SampleConverters.addedTo(config);
     }
 }

@@ -14,6 +14,7 @@ import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.endtoend.support.RawTopic;
 import io.effectivelyonce.endtoend.support.SharedPipeline;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.connect.SampleConverters;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
@@ -288,7 +289,7 @@ class RestoreRunbookIT {
         config.put("statements", "invoice");
         config.put("dedupe.consumer", sink);
         config.put("statements.invoice.sql", "insert into invoices values (:n)");
-        pipeline.rest().put(sink, config);
+        pipeline.rest().put(sink, SampleConverters.addedTo(config));
     }
 
     /** Sends one event on each of the three ways. */
