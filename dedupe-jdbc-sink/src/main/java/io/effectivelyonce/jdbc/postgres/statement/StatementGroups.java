@@ -29,6 +29,9 @@ final class StatementGroups {
     /** The foreign keys that tie two statements together only in a batch where a child row precedes its parent. */
     private final List<ForeignKeyDependency> references = new ArrayList<>();
 
+    /** The groups of a batch that uses every statement. */
+    private final int[] allGroups;
+
     /** Names two statements whose executions must keep their order. */
     private record Dependency(StatementExecutor one, StatementExecutor other, String reason) {}
 
@@ -41,6 +44,7 @@ final class StatementGroups {
                 relate(earlier, later).ifPresent(reason -> dependencies.add(new Dependency(earlier, later, reason)));
             }
         }
+        this.allGroups = groups(each -> true, List.of());
     }
 
     /**
@@ -105,10 +109,13 @@ final class StatementGroups {
                 .forEach(each -> join(groups, each.parent(), each.child()));
         // Joining two groups may move the children of another foreign key before their parents, so the check is
         // repeated.
-        for (int round = 0; round < active.size(); round++) {
+        boolean joined = true;
+        while (joined) {
+            joined = false;
             for (ForeignKeyDependency each : active) {
                 if (groups[each.child().position()] < groups[each.parent().position()]) {
                     join(groups, each.parent(), each.child());
+                    joined = true;
                 }
             }
         }
@@ -118,7 +125,9 @@ final class StatementGroups {
     private static void join(int[] groups, StatementExecutor one, StatementExecutor other) {
         int kept = Math.min(groups[one.position()], groups[other.position()]);
         int dissolved = Math.max(groups[one.position()], groups[other.position()]);
-        Arrays.setAll(groups, i -> groups[i] == dissolved ? kept : groups[i]);
+        if (kept != dissolved) {
+            Arrays.setAll(groups, i -> groups[i] == dissolved ? kept : groups[i]);
+        }
     }
 
     /**
@@ -175,14 +184,12 @@ final class StatementGroups {
      * Returns a sentence that says why the executions of a statement can't be made consecutive, or empty if they can.
      */
     Optional<String> whyNotConsecutive(StatementExecutor statement) {
-        int[] groups = groups(each -> true, List.of());
-        int group = groups[statement.position()];
-        if (sharesKey(groups, group)) {
+        if (sharesKey(allGroups, allGroups[statement.position()])) {
             return statement.plan().sums().map(sums -> "A sum ends where another statement changes its row" + advice);
         }
         Stream<Dependency> joined = references.stream()
-                .filter(each ->
-                        groups[each.parent().position()] == groups[each.child().position()])
+                .filter(each -> allGroups[each.parent().position()]
+                        == allGroups[each.child().position()])
                 .map(each -> new Dependency(each.parent(), each.child(), "a foreign key connects their tables"));
         return Stream.concat(dependencies.stream(), joined)
                 .filter(each -> each.one() == statement || each.other() == statement)
