@@ -13,9 +13,6 @@ import java.util.stream.Collectors;
 
 /** Finds likely mistakes in a valid configuration. */
 final class ConfigWarnings {
-    /** Matches an SQL string literal that contains only a parameter name, or a LIKE pattern around a parameter name. */
-    private static final Pattern QUOTED_PARAMETER = Pattern.compile("'%?(:[\\p{L}_][\\p{L}\\p{N}_.]*)%?'");
-
     /** Matches a parameter as .NET writes it. MySQL reads it as a user variable, which is null unless it was set. */
     private static final Pattern AT_PARAMETER = Pattern.compile("[(,=]\\s*@(\\w+)");
 
@@ -30,12 +27,6 @@ final class ConfigWarnings {
         List<String> warnings = new ArrayList<>();
         aboutDefaultId(values).ifPresent(warnings::add);
         for (StatementConfig statement : config.allStatements()) {
-            String key = StatementOptions.sqlOf(statement.name());
-            QUOTED_PARAMETER
-                    .matcher(values.text(key))
-                    .results()
-                    .forEach(quoted -> warnings.add(key + " has " + quoted.group(1)
-                            + " in quotes, where it is plain text; remove them to use the record's value"));
             aboutForeignPlaceholders(statement, config).ifPresent(warnings::add);
         }
         if (ForeignPlaceholders.TEXT.occurIn(values.text(TableModeOptions.TABLE_NAME_FORMAT))) {

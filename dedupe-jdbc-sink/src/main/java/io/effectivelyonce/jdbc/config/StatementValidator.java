@@ -9,6 +9,8 @@ import io.effectivelyonce.jdbc.sql.IgnoredConflicts;
 import io.effectivelyonce.jdbc.sql.MissableRows;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
+import io.effectivelyonce.jdbc.sql.QuotedParameters;
+import io.effectivelyonce.jdbc.sql.UncountedWrites;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +116,32 @@ final class StatementValidator {
         }
         if (!values.isSet(rows)) {
             requireRowsIfAmbiguous(rows, sql, rules);
+        } else if (!values.is(rows, "any")) {
+            UncountedWrites.in(sql.expression())
+                    .ifPresent(query -> rules.refuse(
+                            rows,
+                            "can't be checked: " + howToCount(query) + ". If no row is a correct result, set " + rows
+                                    + "=any"));
+        }
+        checkQuotedParameters(key, sql, rules);
+    }
+
+    private static String howToCount(String query) {
+        return "the database counts only the rows of the outer statement, so it doesn't notice if the WITH query "
+                + query
+                + " finds no row. Make that query a separate statement with its own rows option, or give it a RETURNING"
+                + " clause and let the outer statement read from it, as in INSERT ... SELECT ... FROM " + query;
+    }
+
+    private static void checkQuotedParameters(String key, ParsedSql sql, OptionRules rules) {
+        List<String> quoted = QuotedParameters.in(sql);
+        if (!quoted.isEmpty()) {
+            rules.refuse(
+                    key,
+                    "has " + String.join(", ", quoted)
+                            + " in quotes, where it is plain text. To use the record's value,"
+                            + " move it out of the quotes. To keep the text, split it after the colon, as in concat(':', '"
+                            + quoted.get(0).substring(1) + "')");
         }
     }
 
@@ -137,7 +165,10 @@ final class StatementValidator {
                             + " is missing: the statement can find no row, as when a payment comes before its account, and the"
                             + " event would then count as applied. To reject such a record, set " + rows + "=one, or "
                             + rows + "=at-least-one. If no row is a right result, as with a guard of versions, set "
-                            + rows + "=any");
+                            + rows + "=any"
+                            + UncountedWrites.in(sql.expression())
+                                    .map(query -> ". Before you require a row, note that " + howToCount(query))
+                                    .orElse(""));
         }
     }
 

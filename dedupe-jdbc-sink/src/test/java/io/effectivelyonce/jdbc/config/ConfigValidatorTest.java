@@ -510,12 +510,73 @@ class ConfigValidatorTest {
     }
 
     @Test
-    void aParameterInQuotesAndKindsWithoutCommasCauseWarnings() {
+    void typesWithoutCommasCauseAWarning() {
         Map<String, String> config = right();
-        config.put("statements.one.sql", "INSERT INTO t VALUES (':orderId', 'a:b', '1'::int, to_char(:at, 'HH:MI'))");
         config.put("statements.one.when.in", "A|B");
-        assertThat(LogCapture.during(() -> validate(config)))
-                .containsOnlyOnce("in quotes, where")
-                .contains("statements.one.sql has :orderId", "statements.one.when.in is compared");
+        assertThat(LogCapture.during(() -> validate(config))).contains("statements.one.when.in is compared");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', commentCharacter = '!', quoteCharacter = '`', textBlock = """
+            :orderId, :value.a.b # insert into t values (':orderId', :a, ':value.a.b', ':orderId')
+            :name                # select 1 from t where name like '%:name%'
+            :name                # select 1 from t where name like '%' || ':name' || '%'
+            :days                # select now() + interval ':days days'
+            :id                  # select upper('Order :id is paid')
+            :id                  # select '{"id": ":id"}'::jsonb
+            :id                  # select concat(':id', 'x')
+                                 # select 'a:b', '1'::int, to_char(:at, 'HH:MI'), ':', ':heart:', '[[:alpha:]]', '(?:a)'
+                                 # select '{"a":true, "b" :null }'
+                                 # select :id::text || ':reply', concat(:id::text, ':lock')
+                                 # select concat(':', 'orderId')
+                                 # select 1 -- ':orderId'
+            """)
+    void rejectsParametersInQuotes(String quoted, String sql) {
+        Map<String, String> config = right();
+        config.put("statements.one.sql", sql);
+
+        assertThat(problems(config, "statements.one.sql"))
+                .hasSize(quoted == null ? 0 : 1)
+                .allMatch(problem -> problem.contains("has " + quoted + " in quotes"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            u | WITH_U insert into payments values (:id, :a)
+            u | WITH_U insert into payments values ((select id from u), :a)
+            u | WITH_U update accounts set a = a - :a where id = :other
+            u | WITH_U select coalesce(sum(id), 0) from u
+            u | WITH_U insert into payments select t.id from t left join u using (id)
+            u | WITH_U insert into payments select t.id from u right outer join t on true
+            u | WITH_U select id from u union all select 1
+            u | WITH_U, p as (insert into payments select id from u) select 1
+            p | WITH_U, p as (insert into payments select id from customers) select * from u
+            p | with p as (insert into payments values (:event.id) on conflict do nothing) select 1
+              | WITH_U insert into payments select id, :a from u
+              | WITH_U insert into payments (id) (select id from u)
+              | WITH_U insert into payments select :id where exists (select from u) on conflict do nothing
+              | WITH_U insert into payments select t.id from t left join v on true join u as w on w.id = t.id
+              | WITH_U update t set a = 1 from u where t.id = u.id
+              | WITH_U delete from t using u where t.id = u.id
+              | WITH_U select id, (select max(a) from t), count(*) over () from (select * from u) found
+              | WITH_U select id, count(*) from u group by id
+              | WITH_U, p (id) as materialized (insert into payments select id from u returning id) table p
+              | WITH_U, p as (insert into payments select id from u) insert into log select id from u
+              | with p as (insert into lines select * from unnest(:lines::int[])) update t set a = 1 where id = :id
+              | with p as (insert into payments values (:id)), d as (delete from t) update t set a = 1 where id = :id
+            """)
+    void rejectsRowCountThatIgnoresWithQuery(String uncounted, String sql) {
+        Map<String, String> config = right();
+        config.put(
+                "statements.one.sql",
+                sql.replace("WITH_U", "with u as (update accounts set a = a + :a where id = :id returning id)"));
+        for (String rows : List.of("one", "at-least-one")) {
+            config.put("statements.one.rows", rows);
+            assertThat(problems(config, "statements.one.rows"))
+                    .hasSize(uncounted == null ? 0 : 1)
+                    .allMatch(problem -> problem.contains("the WITH query " + uncounted + " finds no row"));
+        }
+        config.put("statements.one.rows", "any");
+        assertThat(problems(config, "statements.one.rows")).isEmpty();
     }
 }

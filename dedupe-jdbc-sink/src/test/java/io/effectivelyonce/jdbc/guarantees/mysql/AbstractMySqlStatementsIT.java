@@ -46,11 +46,11 @@ public abstract class AbstractMySqlStatementsIT extends SuitePart {
         db.run("CREATE TABLE `T:a` (`b?``:c` binary(16), d text, e text, v text)");
         write(
                 server.statement(
-                        "INSERT INTO `T:a` (`b?``:c`, d, e, v) # it's :no?\n VALUES (:event.id, 'x\\':y?', /* /* :z */ \":q\", :v); -- :end"),
+                        "INSERT INTO `T:a` (`b?``:c`, d, e, v) # it's :no?\n VALUES (:event.id, 'x\\':y?', /* /* :z */ \"(:q)\", :v); -- :end"),
                 "\\'); --",
                 "😀?");
 
-        assertThat(db.rows("SELECT d, e, v FROM `T:a`")).containsExactly("x':y? :q \\'); --", "x':y? :q 😀?");
+        assertThat(db.rows("SELECT d, e, v FROM `T:a`")).containsExactly("x':y? (:q) \\'); --", "x':y? (:q) 😀?");
         assertThat(db.count("`T:a` JOIN processed_events ON event_id = `b?``:c`"))
                 .isEqualTo(2);
     }

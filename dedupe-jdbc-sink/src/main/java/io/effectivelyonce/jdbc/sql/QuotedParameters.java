@@ -1,0 +1,53 @@
+package io.effectivelyonce.jdbc.sql;
+
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Finds parameter names inside string literals, where the database reads them as plain text. */
+public final class QuotedParameters {
+    private static final String NAME = ":(?!(?:true|false|null)\\b)[\\p{L}_][\\p{L}\\p{N}_]*(?:\\.[\\p{L}\\p{N}_]+)*";
+
+    /** Matches a parameter that is a whole word of a string or a LIKE pattern, or a whole string within JSON. */
+    private static final Pattern WORD = Pattern.compile("(?<=['% ])" + NAME + "(?=['% ,])|(?<=\")" + NAME + "(?=\")");
+
+    private QuotedParameters() {}
+
+    /** Returns each such name once, with its colon. */
+    public static List<String> in(ParsedSql sql) {
+        List<String> names = new ArrayList<>();
+        collect(sql.expression(), /* inConcat= */ false, names);
+        return names.stream().distinct().toList();
+    }
+
+    private static void collect(Expression part, boolean inConcat, List<String> names) {
+        int at = 0;
+        while (at < part.size()) {
+            if (part.has(at, "(")) {
+                collect(part.part(at + 1, part.after(at) - 1), part.has(at - 1, "CONCAT"), names);
+                at = part.after(at);
+                continue;
+            }
+            Token token = part.tokens().get(at);
+            if (isString(token) && !isSuffix(part, at, inConcat)) {
+                WORD.matcher(token.source()).results().forEach(name -> names.add(name.group()));
+            }
+            at++;
+        }
+    }
+
+    /** Returns whether a literal is appended to a value, as in {@code :id || ':reply'}, so that its colon separates. */
+    private static boolean isSuffix(Expression part, int at, boolean inConcat) {
+        int previous = inConcat && part.has(at - 1, ",") ? at - 2 : part.has(at - 1, "|") ? at - 3 : -1;
+        return previous >= 0
+                && !isString(part.tokens().get(previous))
+                && part.tokens().get(at).source().startsWith(":", 1);
+    }
+
+    /** Double quotes enclose a string on MySQL, and no real name on PostgreSQL looks like a parameter. */
+    private static boolean isString(Token token) {
+        return token.source().endsWith("'") || token.source().endsWith("\"");
+    }
+}
