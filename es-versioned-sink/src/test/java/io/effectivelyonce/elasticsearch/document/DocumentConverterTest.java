@@ -153,11 +153,11 @@ class DocumentConverterTest {
     }
 
     @Test
-    void aMisspeltTypeOfDeletesCausesAWarning() {
-        Map<String, String> misspelt = Map.of("delete.when.from", "value.type", "delete.when.in", "Removd");
+    void failsForAnotherSpellingOfTheTypeOfDeletes() {
+        Map<String, String> misspelt = Map.of("delete.when.from", "value.type", "delete.when.in", "REMOVED");
 
-        assertThat(LogCapture.during(() -> read(misspelt, "p1", Map.of("type", "Removed"))))
-                .contains("delete.when.in lists the type 'Removd'", "similar type 'Removed'");
+        assertThatThrownBy(() -> read(misspelt, "p1", Map.of("type", "Removed")))
+                .hasMessageContainingAll("delete.when.in lists 'REMOVED'", "the type 'Removed'");
     }
 
     @Test

@@ -152,16 +152,6 @@ public final class Misspellings {
     }
 
     /**
-     * Returns whether two types of event differ only in case and punctuation, and by at most two letters that are at
-     * most half of the shorter type.
-     */
-    public static boolean areSimilarEventTypes(String word, String other) {
-        String a = word.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
-        String b = other.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
-        return distance(a, b) <= Math.min(NEAR, Math.min(a.length(), b.length()) / 2);
-    }
-
-    /**
      * Returns whether two names of fields differ only in case, underscores and hyphens, or, if they aren't short, also
      * by one letter.
      */

@@ -19,6 +19,8 @@ public enum Risk {
     REPLACED_NULLS("a converter or a transform may have replaced a null by its field's default"),
 
     UNTYPED_RECORDS("a record without a type is in no list of types, instead of being invalid"),
+    SIMILAR_TYPES(
+            "a type may be skipped although it differs from a listed one only in case, punctuation or its package"),
     SHADOWED_FIELDS("a name such as timestamp means that part of the Kafka record, even beside a field of that name"),
     CLAIM_CHECK_MARKERS("a marker of Debezium's EnforceRecordSize is written in place of the value that it refers to"),
     COMPACTED_TOPICS("compaction may remove events before the sink has read them"),

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs each type of record that is filtered once. That is no warning, because most sinks want only some types;
- * {@link TypeMatcher} warns of a misspelt type. Only the task thread uses this class.
+ * {@link TypeMatcher} detects another spelling of a listed type. Only the task thread uses this class.
  */
 public final class FilteredTypeLog {
     private static final Logger LOG = LoggerFactory.getLogger(FilteredTypeLog.class);

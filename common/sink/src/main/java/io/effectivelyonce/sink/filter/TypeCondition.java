@@ -17,14 +17,22 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param fallback where a record carries its type if it has none at {@code from}
  * @param in the types for which the condition holds; empty for all records
  * @param acceptsUntyped whether a record without a type is merely not chosen, instead of being invalid
+ * @param listedAnywhere the types that any option of the connector lists
+ * @param acceptsSimilar whether an unlisted type may resemble one of {@code in}
  */
-public record TypeCondition(Selector from, Optional<Selector> fallback, Set<String> in, boolean acceptsUntyped) {
+public record TypeCondition(
+        Selector from,
+        Optional<Selector> fallback,
+        Set<String> in,
+        boolean acceptsUntyped,
+        Set<String> listedAnywhere,
+        boolean acceptsSimilar) {
     /** Ends the documentation of a selector that {@link #of} reads. */
     public static final String INHERITED_SELECTOR =
             " By default it is the header eventType or, without that header, what the connector's when.from selects.";
 
     public TypeCondition(Selector from, Set<String> in) {
-        this(from, Optional.empty(), in, /* acceptsUntyped= */ false);
+        this(from, Optional.empty(), in, /* acceptsUntyped= */ false, in, /* acceptsSimilar= */ false);
     }
 
     /**
@@ -38,7 +46,9 @@ public record TypeCondition(Selector from, Optional<Selector> fallback, Set<Stri
                 Selector.parse(values.optional(fromKey).orElse(EventFilter.DEFAULT_FROM)),
                 inherits ? Optional.of(Selector.parse(values.text(EventFilter.FROM))) : Optional.empty(),
                 Set.copyOf(TypeLists.of(values, inKey)),
-                Risk.UNTYPED_RECORDS.isAcceptedIn(values.configured()));
+                Risk.UNTYPED_RECORDS.isAcceptedIn(values.configured()),
+                TypeLists.all(values),
+                Risk.SIMILAR_TYPES.isAcceptedIn(values.configured()));
     }
 
     Selector selectorFor(SinkRecord record) {

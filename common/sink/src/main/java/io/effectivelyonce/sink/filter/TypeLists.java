@@ -8,8 +8,10 @@ import io.effectivelyonce.core.config.RawOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,14 @@ public final class TypeLists {
             types.add(entry.group("quoted") == null ? entry.group("plain").trim() : entry.group("quoted"));
         }
         return types;
+    }
+
+    /** Returns the types that any of the options lists. */
+    static Set<String> all(OptionValues values) {
+        return values.configured().keySet().stream()
+                .filter(key -> key.endsWith(IN))
+                .flatMap(key -> of(values, key).stream())
+                .collect(Collectors.toSet());
     }
 
     public static List<String> warnings(OptionValues values) {

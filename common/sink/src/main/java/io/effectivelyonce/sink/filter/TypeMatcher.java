@@ -1,30 +1,23 @@
 package io.effectivelyonce.sink.filter;
 
-import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.core.config.Risk;
-import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
-import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.Selector;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Matches the types of records against the list in one option, and warns when the records suggest that the option is
- * misspelt. Nothing else would show that, because a record that one statement skips still counts as applied. Only the
- * task thread uses this class.
+ * Matches the types of records against the list in one option. It fails the task if the list has another spelling of a
+ * record's type, because all such records would be skipped unnoticed. Only the task thread uses this class.
  */
 public final class TypeMatcher {
-    private static final Logger LOG = LoggerFactory.getLogger(TypeMatcher.class);
-    private static final int MAX_COMPARED_TYPES = 1_000;
+    private static final int MAX_CACHED_TYPES = 1_000;
 
     /** So many records of a topic in a row without a type show that the connector is at fault, and not the records. */
     private static final int UNTYPED_TO_STOP = 100;
@@ -32,11 +25,8 @@ public final class TypeMatcher {
     private final String option;
     private final TypeCondition condition;
 
-    /** This set has the listed types that no record has had so far, and about which no warning was logged. */
-    private final Set<String> unseen;
-
-    /** The unlisted types that have been compared with the unseen ones already. */
-    private final Set<String> compared = new HashSet<>();
+    /** Caches the unlisted types that resemble no listed one. */
+    private final Set<String> dissimilar = new HashSet<>();
 
     private final Reaction onUntyped;
     private final Map<String, Integer> untypedInARowByTopic = new HashMap<>();
@@ -50,13 +40,12 @@ public final class TypeMatcher {
         this.option = option;
         this.condition = condition;
         this.onUntyped = onUntyped;
-        this.unseen = new TreeSet<>(condition.in());
     }
 
     /**
      * Returns whether the option lists the record's type. An empty list matches every record.
      *
-     * @throws RecordException if the record needs a type and has none
+     * @throws RecordException if the record needs a type and has none, or if the option spells its type differently
      */
     public boolean matches(SinkRecord record) {
         if (condition.in().isEmpty()) {
@@ -71,11 +60,10 @@ public final class TypeMatcher {
         }
         untypedInARowByTopic.remove(record.originalTopic());
         if (condition.in().contains(type.get())) {
-            unseen.remove(type.get());
             return true;
         }
-        if (!unseen.isEmpty() && compared.size() < MAX_COMPARED_TYPES) {
-            warnOfSimilarTypes(type.get(), record);
+        if (!condition.acceptsSimilar() && !condition.listedAnywhere().contains(type.get())) {
+            failIfSimilar(type.get(), record);
         }
         return false;
     }
@@ -91,40 +79,23 @@ public final class TypeMatcher {
                         + " topic has records without a type on purpose, " + Risk.UNTYPED_RECORDS.howToAccept());
     }
 
-    private void warnOfSimilarTypes(String type, SinkRecord record) {
-        if (!FilteredTypeLog.isTypeName(type) || !compared.add(type)) {
+    private void failIfSimilar(String type, SinkRecord record) {
+        if (dissimilar.contains(type)) {
             return;
         }
-        for (String listed : unseen.stream()
-                .filter(each -> areSimilar(each, QuotedText.unquoted(type)))
-                .toList()) {
-            unseen.remove(listed);
-            LOG.warn(
-                    "{}: {} lists the type '{}', which this task has not seen, but not the similar type '{}' of this record{}."
-                            + " If that is a typing error, correct the option. The runbook says how to give past events their effect.",
-                    Coordinates.of(record),
-                    option,
-                    listed,
-                    type,
-                    type.contains(",")
-                            ? " (put backticks around a type that contains a comma)"
-                            : QuotedText.hint(type));
+        Optional<String> similar = condition.in().stream()
+                .filter(listed -> SimilarTypes.areSimilar(listed, type))
+                .min(Comparator.naturalOrder());
+        if (similar.isPresent()) {
+            throw new RecordException(
+                    Reaction.FAIL,
+                    option + " lists '" + similar.get() + "', but the record has " + condition.describe(record)
+                            + ", so it would be skipped. Add the record's type to " + option
+                            + (type.contains(",") ? ", with backticks around it" : "")
+                            + ". If it is another type that you want to skip, " + Risk.SIMILAR_TYPES.howToAccept());
         }
-    }
-
-    /**
-     * Types are also similar if only one has a package or a namespace, as com.shop.OrderPaid and OrderPaid, or if the
-     * list has ended the type at a comma.
-     */
-    private static boolean areSimilar(String listed, String type) {
-        return Misspellings.areSimilarEventTypes(listed, type)
-                || type.startsWith(listed + ",")
-                || isQualified(listed, type)
-                || isQualified(type, listed);
-    }
-
-    private static boolean isQualified(String name, String simpleName) {
-        return name.endsWith(simpleName)
-                && name.substring(0, name.length() - simpleName.length()).matches(".*[.:/$]");
+        if (dissimilar.size() < MAX_CACHED_TYPES) {
+            dissimilar.add(type);
+        }
     }
 }

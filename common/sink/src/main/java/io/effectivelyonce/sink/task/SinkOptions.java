@@ -48,6 +48,7 @@ public abstract class SinkOptions extends ConnectorOptions {
                 Risk.WORKER_ISOLATION_LEVEL,
                 Risk.REPLACED_NULLS,
                 Risk.UNTYPED_RECORDS,
+                Risk.SIMILAR_TYPES,
                 Risk.SHADOWED_FIELDS,
                 Risk.CLAIM_CHECK_MARKERS,
                 Risk.COMPACTED_TOPICS,

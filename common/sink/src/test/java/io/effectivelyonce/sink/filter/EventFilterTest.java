@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.effectivelyonce.sink.RecordConverter;
@@ -66,7 +67,7 @@ class EventFilterTest {
 
     @Test
     void advisesBackticks() {
-        assertThat(logOf(Stream.of("Paid, Shop"))).contains("put backticks around");
+        assertThatThrownBy(() -> passes(Map.of("type", "Paid, Shop"))).hasMessageContaining("with backticks around");
     }
 
     @Test
@@ -78,11 +79,6 @@ class EventFilterTest {
                 .containsOnlyOnce("'Cancelled' at value.type")
                 .containsOnlyOnce("'Shipped'")
                 .doesNotContain("Paid", "ann@");
-    }
-
-    @Test
-    void aListedTypeThatNeverComesIsNamedWithTheSimilarOne() {
-        assertThat(logOf(Stream.of("PLACED"))).contains("when.in lists the type 'Placed'", "similar type 'PLACED'");
     }
 
     @Test
@@ -105,7 +101,7 @@ class EventFilterTest {
 
     @Test
     void namesQuotesAroundType() {
-        assertThat(logOf(Stream.of("\"Paid\"")))
-                .contains("'\"Paid\"' at value.type (the text has quotes", "of this record (the text has quotes");
+        assertThatThrownBy(() -> passes(Map.of("type", "\"Paid\"")))
+                .hasMessageContaining("'\"Paid\"' at value.type (the text has quotes");
     }
 }

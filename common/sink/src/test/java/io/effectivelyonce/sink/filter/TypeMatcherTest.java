@@ -1,12 +1,13 @@
 package io.effectivelyonce.sink.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.testing.LogCapture;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,56 +15,70 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TypeMatcherTest {
     @ParameterizedTest
-    @CsvSource({
-        "OrderPayed, OrderPaid",
-        "OrdrePaid, OrderPaid",
-        "ORDER_PAID, OrderPaid",
-        "order.paid, order-paid",
-        "OrderPaid, com.shop.OrderPaid",
-        "shop:OrderPaid, OrderPaid",
-        "delete, deleted",
-        "Piad, Paid",
-        "D, d"
-    })
-    void aTypeThatNeverComesIsNamedOnceWithTheSimilarOneThatDoes(String listed, String sent) {
-        String log = logOf(matcher(listed, "Other"), "Other", sent, sent);
+    @CsvSource(delimiter = '|', textBlock = """
+            ORDER_PAID         | OrderPaid
+            order.paid         | order-paid
+            OrderPaid          | com.shop.OrderPaid
+            order_paid         | com.shop.Events$OrderPaid
+            OrderPaid          | App\\Events\\OrderPaid
+            OrderPaid          | "com.shop.OrderPaid"
+            SeatHeld           | Seats.SeatHeld, Seats
+            shop:OrderPaid     | OrderPaid
+            D                  | d
+            """)
+    void failsForAnotherSpellingOfListedType(String listed, String sent) {
+        TypeMatcher matcher = matcher(Map.of("when.in", listed + ",Other"));
+        assertThat(matcher.matches(record(listed))).isTrue();
 
-        assertThat(log)
-                .containsOnlyOnce("WARN")
-                .contains("when.in lists the type '" + listed + "'", "the similar type '" + sent + "'");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> matcher.matches(record(sent)))
+                    .hasMessageContainingAll("when.in lists '" + listed + "'", "add similar-types to accept.risks")
+                    .isInstanceOfSatisfying(
+                            RecordException.class, e -> assertThat(e.reaction()).isEqualTo(Reaction.FAIL));
+        }
+        assertThat(matcher(Map.of("when.in", listed + ",`" + sent + "`")).matches(record(sent)))
+                .isTrue();
+        assertThat(matcher(Map.of("when.in", listed, "accept.risks", "similar-types"))
+                        .matches(record(sent)))
+                .isFalse();
     }
 
     @ParameterizedTest
-    @CsvSource({"OrderPaid, OrderPlaced", "OrderCreated, OrderUpdated", "d, c", "true, false", "Paid, OrderPaid"})
-    void otherTypesCauseNoWarning(String listed, String sent) {
-        assertThat(logOf(matcher(listed), sent)).isEmpty();
-    }
+    @CsvSource({
+        "OrderPaid, OrderPlaced",
+        "Paid, OrderPaid",
+        "order.v1, order.v2",
+        "created, order.created",
+        "com.shop.Paid, com.bank.Paid",
+        "1.5, 15",
+        "1, -1",
+        "A+, A-",
+        "C, C#",
+        "$, %",
+        "OrderPaid, ann@example.OrderPaid"
+    })
+    void skipsOtherTypesSilently(String listed, String sent) {
+        TypeMatcher matcher = matcher(Map.of("when.in", listed));
 
-    @Test
-    void aTypeThatHasComeIsNotMisspelt() {
-        assertThat(logOf(matcher("order.v1"), "order.v1", "order.v2")).isEmpty();
-    }
-
-    @Test
-    void aSimilarTypeThatIsListedTooCausesNoWarning() {
-        assertThat(logOf(matcher("order.v1", "order.v2"), "order.v2")).isEmpty();
-    }
-
-    @Test
-    void textThatIsNoNameOfATypeIsNotLogged() {
-        assertThat(logOf(matcher("OrderPaid"), "Order\nPaid", "ann@example.OrderPaid"))
+        assertThat(LogCapture.during(
+                        () -> assertThat(matcher.matches(record(sent))).isFalse()))
                 .isEmpty();
     }
 
-    private static TypeMatcher matcher(String... listed) {
-        return new TypeMatcher("when.in", new TypeCondition(Selector.parse("value.type"), Set.of(listed)));
+    @Test
+    void skipsSimilarTypeThatAnotherOptionLists() {
+        TypeMatcher matcher = matcher(Map.of("when.in", "Paid", "statements.refund.when.in", "Refund.Paid"));
+
+        assertThat(matcher.matches(record("Refund.Paid"))).isFalse();
     }
 
-    private static String logOf(TypeMatcher matcher, String... types) {
-        return LogCapture.during(() -> Stream.of(types).forEach(type -> matcher.matches(record(Map.of("type", type)))));
+    private static TypeMatcher matcher(Map<String, String> options) {
+        Map<String, String> props = new HashMap<>(options);
+        props.put("when.from", "value.type");
+        return new TypeMatcher("when.in", EventFilter.condition(props));
     }
 
-    private static SinkRecord record(Object value) {
-        return new SinkRecord("orders", 0, null, "key", null, value, 0);
+    private static SinkRecord record(String type) {
+        return new SinkRecord("orders", 0, null, "key", null, Map.of("type", type), 0);
     }
 }

@@ -109,26 +109,15 @@ class ConnectorTesterIT extends AbstractCommandIT {
     }
 
     @Test
-    void anEventThatIsRejectedForItsIdFailsAndAMisspeltTypeIsWarnedOf() throws Exception {
+    void anEventThatIsRejectedForItsIdFails() throws Exception {
         jdbcSink();
-        set("event.id.from=key", "event.id.type=text", "statements=pay,invoice");
-        set("dedupe.table.name=NAME_claims");
-        set("statements.invoice.sql=insert into NAME values (0)", "statements.invoice.when.in=OrderPayed");
-        String records = stack.file("""
-                {"key": "order-1", "headers": {"eventType": "OrderPaid"}, "value": {"amount": 5}}
-                {"key": "order-1", "headers": {"eventType": "OrderPaid"}, "value": {"amount": 6}}
-                """);
+        set("event.id.from=key", "event.id.type=text", "dedupe.table.name=NAME_claims");
+        String records = """
+                {"key": "order-1", "value": {"amount": 5}}
+                {"key": "order-1", "value": {"amount": 6}}
+                """;
 
-        // The warning is logged, so only a process of its own shows it.
-        ProcessBuilder cli =
-                stack.unpacked("test " + configFile() + " --records " + records + " " + database("--target"));
-        cli.command().removeIf(argument -> argument.startsWith("--connect"));
-        Process process = cli.redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-
-        new Run(process.waitFor(), output, "")
-                .exits(1)
-                .prints("the same event id", "'OrderPayed'", "similar type 'OrderPaid'");
+        test(records, database("--target")).exits(1).prints("the same event id");
     }
 
     @Test
@@ -149,8 +138,6 @@ class ConnectorTesterIT extends AbstractCommandIT {
     void printsEachWarningOnceAsPreviewDoes() throws Exception {
         jdbcSink();
         set("statements.pay.sql=insert into NAME values (length('${key}'))");
-        set("statements=pay,invoice", "when.from=value.type");
-        set("statements.invoice.sql=insert into NAME values (0)", "statements.invoice.when.in=OrderPayed");
         String value = "{\"type\": \"OrderPaid\"}";
         String records = stack.file("{\"value\": " + value + "}");
 
@@ -163,7 +150,7 @@ class ConnectorTesterIT extends AbstractCommandIT {
             String output = new String(process.getInputStream().readAllBytes(), UTF_8);
 
             assertThat(process.waitFor()).as(output).isZero();
-            assertThat(output).containsOnlyOnce("similar type 'OrderPaid'").containsOnlyOnce("write :key");
+            assertThat(output).containsOnlyOnce("write :key");
         }
     }
 

@@ -77,9 +77,6 @@ class PageConfigsIT {
         send(topic, "o-1", order.formatted("o-1"), paid, repeated);
         orders.awaitReadBy(register(sink));
         assertThat(business.rows("select order_id from invoices")).isEmpty();
-        assertThat(Files.readString(pipeline.stack().connect().log()))
-                .containsIgnoringWhitespaces("statements.invoice.when.in lists the type 'OrderPayed',"
-                        + " which this task has not seen, but not the similar type 'OrderPaid'");
 
         pipeline.rest().stop(sink.name());
         send(topic, "o-2", order.formatted("o-2"), paid, id());
