@@ -466,6 +466,7 @@ class DocumentConverterTest {
         Map<String, String> props =
                 new HashMap<>(Map.of("connection.url", "http://localhost", "version.from", "header.version"));
         props.put(option, text);
+        props.put("value.converter", "JsonConverter");
         DocumentConverter converter = new DocumentConverter(new ElasticsearchSinkConfig(props), TestConfigs.INDICES);
         return ((RecordConverter.Converted<BulkOperation>)
                         DefaultedRecord.markingFor(props, converter).convert(record))

@@ -88,6 +88,7 @@ class TemplateWarningsTest {
                 .field("stock", SchemaBuilder.int32().optional().defaultValue(7).build());
         SinkRecord record = Records.of(new Struct(schema).put("sku", "a").put("stock", 7));
         Map<String, String> props = props(option, text);
+        props.put("value.converter", "JsonConverter");
         RequestConverter converter = new RequestConverter(new HttpSinkConfig(props));
 
         Throwable error = catchThrowable(

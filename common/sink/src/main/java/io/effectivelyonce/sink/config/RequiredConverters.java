@@ -5,6 +5,7 @@ import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -21,14 +22,14 @@ public final class RequiredConverters {
     private RequiredConverters() {}
 
     /** Returns the converter options that the sink requires and the configuration lacks. */
-    public static List<String> missing(Map<String, String> props, SinkTraits traits) {
+    public static List<String> missing(Map<String, String> props, Supplier<SinkTraits> traits) {
         return Stream.of(KEY, VALUE, HEADER)
                 .filter(option -> RawOptions.text(props, option).isEmpty())
-                .filter(option -> !option.equals(HEADER) || traits.readsHeaders())
+                .filter(option -> !option.equals(HEADER) || traits.get().readsHeaders())
                 .toList();
     }
 
-    public static void check(Map<String, String> props, SinkTraits traits, OptionRules rules) {
+    public static void check(Map<String, String> props, Supplier<SinkTraits> traits, OptionRules rules) {
         for (String option : missing(props, traits)) {
             rules.report(option, option + " is required, because " + reasonAndExample(option));
         }

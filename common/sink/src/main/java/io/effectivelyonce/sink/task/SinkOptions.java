@@ -125,7 +125,7 @@ public abstract class SinkOptions extends ConnectorOptions {
     @Override
     protected final void checkConnectOptions(Map<String, String> props, OptionRules rules) {
         IsolationLevel.check(props, rules);
-        RequiredConverters.check(props, traits(props), rules);
+        RequiredConverters.check(props, () -> traits(props), rules);
         ErrorTolerance.check(props, rules);
         if (ErrorTolerance.tolerates(props)) {
             checkSinkOptionsWithQueue(unchecked(props), rules);

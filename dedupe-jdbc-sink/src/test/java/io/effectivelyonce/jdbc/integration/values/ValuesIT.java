@@ -199,11 +199,15 @@ class ValuesIT {
         postgres.run("CREATE TABLE states (id text PRIMARY KEY, v text, n int)");
 
         for (JdbcSinkProperties sink : List.of(rows("states"), setup("INSERT INTO states VALUES ('statement', :v)"))) {
+            sink.set("value.converter", "JsonConverter");
             try (SinkTaskHarness task = sink.start()) {
                 assertThatThrownBy(() -> task.write(record)).hasMessageContaining("equals its schema's default");
             }
         }
-        try (SinkTaskHarness task = rows("states").set("fields.whitelist", "n").start()) {
+        try (SinkTaskHarness task = rows("states")
+                .set("value.converter", "JsonConverter")
+                .set("fields.whitelist", "n")
+                .start()) {
             task.write(record);
         }
 
