@@ -22,6 +22,9 @@ public final class MessageParts {
     /** The JDBC sink's error has this text when too many records wait behind blocked keys. */
     public static final String HOLD_LIMIT = "the limit of holds.max.records";
 
+    /** The task has failed at a record that it has never tried, because it cannot write the record to the DLQ. */
+    public static final String ONLY_WAITS = "the record only waits behind an earlier dead letter of its key";
+
     /** The class name of the transform's exception for an invalid outbox row ends with this text. */
     public static final String INVALID_ROW = ".InvalidRowException";
 

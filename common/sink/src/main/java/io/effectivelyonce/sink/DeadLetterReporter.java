@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink;
 
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.sink.limit.LogRateLimiter;
 import java.time.Duration;
@@ -97,7 +98,7 @@ final class DeadLetterReporter<E> {
         try {
             return tolerance.reporter().report(entry.record(), tolerance.logsReports() ? error : error.showingDetail());
         } catch (RuntimeException e) {
-            throw failed(entry, e);
+            throw failed(entry, error, e);
         }
     }
 
@@ -133,7 +134,7 @@ final class DeadLetterReporter<E> {
 
     private Report<E> repeatAfterPause(Report<E> report) {
         if (report.attempt() == ATTEMPTS) {
-            throw failed(report.entry(), null);
+            throw failed(report, null);
         }
         boolean due = clock.nanoTime() - report.sentAt() >= PAUSE.toNanos();
         return due ? send(report.entry(), report.error(), report.attempt() + 1) : report;
@@ -144,18 +145,23 @@ final class DeadLetterReporter<E> {
             report.future().get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw failed(report.entry(), e);
+            throw failed(report, e);
         } catch (ExecutionException e) {
-            throw failed(report.entry(), e.getCause());
+            throw failed(report, e.getCause());
         } catch (CancellationException e) {
-            throw failed(report.entry(), e);
+            throw failed(report, e);
         }
     }
 
-    private static ConnectException failed(PendingRecord<?> entry, Throwable cause) {
+    private static ConnectException failed(Report<?> report, Throwable cause) {
+        return failed(report.entry(), report.error(), cause);
+    }
+
+    private static ConnectException failed(PendingRecord<?> entry, RecordException error, Throwable cause) {
+        String found = error.getMessage().contains(RecordException.FOLLOWS) ? MessageParts.ONLY_WAITS : "the record was rejected";
         return new ConnectException(
                 Coordinates.of(entry.record())
-                        + ": the record is invalid and could not be written to the dead letter queue; the worker's log says why"
+                        + ": " + found + ", but could not be written to the dead letter queue; the worker's log says why"
                         + " (\"Could not produce message to dead letter queue\"). For a record that is too large raise"
                         + " producer.override.max.request.size of the connector and max.message.bytes of the queue's topic;"
                         + " otherwise check that the topic named by errors.deadletterqueue.topic.name exists and that the worker"

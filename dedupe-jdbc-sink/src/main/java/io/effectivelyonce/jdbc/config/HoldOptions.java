@@ -17,6 +17,8 @@ public final class HoldOptions {
     public static final String TABLE = "holds.table.name";
     public static final String LIMIT = "holds.max.records";
 
+    private static final int DEFAULT_MAX_KEYS = 10_000;
+
     private HoldOptions() {}
 
     static void define(OptionGroup group) {
@@ -41,11 +43,12 @@ public final class HoldOptions {
         group.add(
                 LIMIT,
                 ConfigDef.Type.INT,
-                10_000,
+                100_000,
                 atLeast(1),
                 Importance.LOW,
-                "The number of held records at which a task stops, so that a fault of many records is repaired before"
-                        + " their dead letters expire.");
+                "The number of blocking and waiting records at which a task fails, so that they are repaired before"
+                        + " their dead letters expire. Unless you set this option, a task also fails at 10,000 blocked"
+                        + " keys. A higher value requires more heap in the worker and in the CLI.");
     }
 
     /** Returns empty if the sink has no claims, without which it has no holds. */
@@ -56,7 +59,8 @@ public final class HoldOptions {
         return Optional.of(new HoldsConfig(
                 values.getBoolean(PRESERVE_KEY_ORDER),
                 TableName.parse(values.text(TABLE), StatementOptions.syntax(values.configured())),
-                values.getInt(LIMIT)));
+                values.getInt(LIMIT),
+ values.isSet(LIMIT) ? values.getInt(LIMIT) : DEFAULT_MAX_KEYS));
     }
 
     /** Only the user knows whether a later event may overtake a dead letter, or another key may overtake a held one. */

@@ -8,6 +8,7 @@ import io.effectivelyonce.database.TableName;
  *
  * @param preservesKeyOrder whether a rejected record holds its key
  * @param table the table of held records
- * @param limit the number of held records at which a task stops
+ * @param maxRecords the number of held records at which a task fails
+ * @param maxKeys the number of blocked keys at which a task fails
  */
-public record HoldsConfig(boolean preservesKeyOrder, TableName table, int limit) {}
+public record HoldsConfig(boolean preservesKeyOrder, TableName table, int maxRecords, int maxKeys) {}

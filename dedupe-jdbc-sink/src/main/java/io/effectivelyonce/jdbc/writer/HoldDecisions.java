@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.jdbc.config.HoldOptions;
+import io.effectivelyonce.jdbc.config.HoldsConfig;
 import io.effectivelyonce.jdbc.holds.HeldRow;
 import io.effectivelyonce.jdbc.holds.HeldRow.State;
 import io.effectivelyonce.jdbc.holds.HeldRows;
@@ -49,10 +50,13 @@ final class HoldDecisions {
     /** A follower whose dead letter is about to be sent. */
     record Follower(PendingRecord<JdbcEvent> record, HeldRow row) {}
 
+    /** A number of held records, and of the keys that they block. */
+    record Count(int records, int keys) {}
+
     private final HeldRows table;
     private final WriterContext context;
-    private final int limit;
-    private final int heldBefore;
+    private final HoldsConfig config;
+    private final Count heldBefore;
     private final Map<HeldKey, KeyRows> keys;
     private final Set<String> claimed;
 
@@ -67,13 +71,14 @@ final class HoldDecisions {
     private final List<HeldRow> added = new ArrayList<>();
     private final List<Follower> followers = new ArrayList<>();
     private List<PendingRecord<JdbcEvent>> undecided = List.of();
+    private int addedKeys;
     private boolean hasReachedLimit;
 
-    private HoldDecisions(HeldRows table, List<Candidate> candidates, WriterContext context, int heldBefore)
+    private HoldDecisions(HeldRows table, List<Candidate> candidates, WriterContext context, Count heldBefore)
             throws SQLException {
         this.table = table;
         this.context = context;
-        this.limit = context.config().holds().orElseThrow().limit();
+        this.config = context.config().holds().orElseThrow();
         this.heldBefore = heldBefore;
         this.keys = KeyRows.read(table, lookups(candidates));
         this.claimed = table.claimed(
@@ -85,14 +90,14 @@ final class HoldDecisions {
      * Decides for the leading records of a part, and for at least one.
      *
      * @param candidates those of the records that need a decision. All others are written.
-     * @param heldBefore how many records the consumer holds
+     * @param heldBefore how many records and keys the consumer holds
      */
     static HoldDecisions make(
             HeldRows table,
             List<PendingRecord<JdbcEvent>> part,
             List<Candidate> candidates,
             WriterContext context,
-            int heldBefore)
+            Count heldBefore)
             throws SQLException {
         HoldDecisions decisions = new HoldDecisions(table, candidates, context, heldBefore);
         Map<PendingRecord<JdbcEvent>, Candidate> byRecord =
@@ -126,6 +131,11 @@ final class HoldDecisions {
     /** Returns the new rows, which the caller inserts. */
     List<HeldRow> added() {
         return added;
+    }
+
+    /** Returns how many keys the new rows block that were free before. */
+    int addedKeys() {
+        return addedKeys;
     }
 
     List<Follower> followers() {
@@ -215,7 +225,9 @@ final class HoldDecisions {
         if (own.isPresent()) {
             table.setState(own.get(), State.REJECTED);
         } else if (isFull()) {
-            return stopAtLimit(candidate);
+            return stopAtRecordLimit(candidate);
+        } else if (heldBefore.keys() + addedKeys >= config.maxKeys()) {
+            return stopAtLimit(candidate, config.maxKeys() + " keys are blocked already, which by default is ");
         } else {
             add(candidate, key, State.REJECTED);
         }
@@ -237,7 +249,7 @@ final class HoldDecisions {
         } else if (context.tolerance().stopsAt(error)) {
             return stopAt(candidate, error);
         } else if (own.isEmpty() && isFull()) {
-            return stopAtLimit(candidate);
+            return stopAtRecordLimit(candidate);
         } else {
             followers.add(new Follower(candidate.record(), own.orElseGet(() -> add(candidate, key, State.WAITING))));
             reject(candidate, error);
@@ -246,7 +258,7 @@ final class HoldDecisions {
     }
 
     private boolean isFull() {
-        return heldBefore + added.size() >= limit;
+        return heldBefore.records() + added.size() >= config.maxRecords();
     }
 
     private HeldRow add(Candidate candidate, KeyRows key, State state) {
@@ -257,7 +269,7 @@ final class HoldDecisions {
                 state,
                 context.scheduler().millis());
         added.add(row);
-        freeKeys.remove(candidate.key());
+        addedKeys += freeKeys.remove(candidate.key()) ? 1 : 0;
         return row;
     }
 
@@ -265,13 +277,17 @@ final class HoldDecisions {
         rejections.add(new WriteResult.Rejected<>(candidate.record(), error));
     }
 
-    private boolean stopAtLimit(Candidate candidate) {
+    private boolean stopAtRecordLimit(Candidate candidate) {
+        return stopAtLimit(candidate, config.maxRecords() + " records are held already, which is ");
+    }
+
+    private boolean stopAtLimit(Candidate candidate, String found) {
         hasReachedLimit = true;
         return stopAt(
                 candidate,
                 new RecordException(
                         RecordException.Reaction.FAIL,
-                        "the record would be held, but " + limit + " records are held already, which is "
+                        "the record would be held, but " + found
                                 + MessageParts.HOLD_LIMIT
                                 + "; re-drive or dismiss their dead letters, or raise that option,"
                                 + " and restart the task"));

@@ -14,6 +14,7 @@ import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.writer.HoldDecisions.Candidate;
+import io.effectivelyonce.jdbc.writer.HoldDecisions.Count;
 import io.effectivelyonce.jdbc.writer.HoldDecisions.Follower;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
@@ -82,6 +83,9 @@ final class KeyHolds {
 
     /** When the oldest of them was held, in milliseconds since 1970. It has a meaning only if there is one. */
     private volatile long oldest;
+
+    /** The number of keys that the counted records block. */
+    private int blockedKeys;
 
     KeyHolds(WriterContext context) {
         this.context = context;
@@ -177,11 +181,11 @@ final class KeyHolds {
                 read(table, part);
             }
             List<Candidate> candidates = candidates(part, offsets);
-            HoldDecisions decisions = HoldDecisions.make(table, part, candidates, context, count);
+            HoldDecisions decisions = HoldDecisions.make(table, part, candidates, context, new Count(count, blockedKeys));
             if (decisions.hasReachedLimit()) {
                 // The count has left out the repairs since the last read.
                 read(table, part);
-                decisions = HoldDecisions.make(table, part, candidates, context, count);
+                decisions = HoldDecisions.make(table, part, candidates, context, new Count(count, blockedKeys));
             }
             table.insert(decisions.added());
             // A key can be held without a new row, if a previous owner has committed its row late.
@@ -208,6 +212,7 @@ final class KeyHolds {
             table.delete(released);
             oldest = rows.stream().mapToLong(HeldRow::heldAt).min().orElse(0);
             count = rows.size();
+            blockedKeys = (int) rows.stream().map(HeldRow::key).distinct().count();
         } else if (!config.purpose().isDetached()) {
             refuseIfHeld(rows, part);
             return;
@@ -267,5 +272,6 @@ final class KeyHolds {
         }
         // A row that this writer has neither read nor seen committed counts too, until the next read has the number.
         count = Math.max(count + decisions.added().size(), decisions.heldKeys());
+        blockedKeys += decisions.addedKeys();
     }
 }

@@ -350,6 +350,30 @@ public abstract class AbstractKeyOrderIT extends SuitePart {
     }
 
     @Test
+    void limitsBlockedKeysButNotBusyKeyToTenThousand() {
+        int limit = 10_000;
+        try (SinkTaskHarness task = wallets().start()) {
+            task.write(IntStream.range(0, limit + 2)
+                    .mapToObj(n -> paid(n, 1, n == 0 ? BAD : 1))
+                    .toList());
+            task.write(paid(limit + 2, 2, 5));
+            assertThat(task.deadLetters()).hasSize(limit + 2);
+        }
+        assertThat(trails()).containsExactly("", "5");
+
+        // Each waiting record gets a key of its own, so that one more key reaches the limit.
+        db.run("UPDATE held_records SET key_hash = record_offset WHERE record_offset > 3");
+        try (SinkTaskHarness task = wallets().start()) {
+            task.write(withoutAmount(limit + 3, 3), paid(limit + 4, 1, 1));
+            assertThat(task.awaitFailureAt(withoutAmount(limit + 5, 4)))
+                    .hasMessageContainingAll("10000 keys are blocked", "holds.max.records");
+        }
+        try (SinkTaskHarness task = wallets().set("holds.max.records", "100000").start()) {
+            assertThat(task.write(withoutAmount(limit + 5, 4)).deadLetters()).hasSize(1);
+        }
+    }
+
+    @Test
     void refusesToOvertakeAHoldWithoutTheOption() {
         try (SinkTaskHarness task = wallets().start()) {
             task.write(paid(0, 1, BAD));

@@ -29,7 +29,7 @@ class OptionsIT {
     private static final Map<Plugin, ConfigDef> DEFINITIONS = new EnumMap<>(Plugin.class);
 
     /** The defaults whose change the changelog names as a break, each as JSON after its plugin and option. */
-    private static final Map<String, String> CHANGED_DEFAULTS = Map.of();
+    private static final Map<String, String> CHANGED_DEFAULTS = Map.of("dedupe-jdbc-sink holds.max.records", "100000");
 
     @BeforeAll
     static void readOptionsOfThePackagedPlugins() throws Exception {
