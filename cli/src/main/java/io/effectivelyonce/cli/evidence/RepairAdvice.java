@@ -46,7 +46,8 @@ public record RepairAdvice(Assessment record) {
             return Step.LIST_UNKNOWN;
         }
         if (record.state() == RecordState.FAILED) {
-            boolean waits = record.why().contains(MessageParts.HOLD_LIMIT) || record.why().contains(MessageParts.ONLY_WAITS);
+            boolean waits = record.why().contains(MessageParts.HOLD_LIMIT)
+                    || record.why().contains(MessageParts.ONLY_WAITS);
             return waits ? Step.LIST_BLOCKED_KEYS : Step.SKIP;
         }
         if (record.state() == RecordState.CONFLICTING) {

@@ -113,6 +113,8 @@ final class ConnectHealth {
                     + ". Only if they read the other records, see: " + PrintedCommand.of("skip", connector.name());
         }
         return "repair the cause and " + restart
-                + (isSink && atRecord && !connector.failedWith(MessageParts.ONLY_WAITS) ? ", or see: " + PrintedCommand.of("skip", connector.name()) : "");
+                + (isSink && atRecord && !connector.failedWith(MessageParts.ONLY_WAITS)
+                        ? ", or see: " + PrintedCommand.of("skip", connector.name())
+                        : "");
     }
 }

@@ -158,10 +158,13 @@ final class DeadLetterReporter<E> {
     }
 
     private static ConnectException failed(PendingRecord<?> entry, RecordException error, Throwable cause) {
-        String found = error.getMessage().contains(RecordException.FOLLOWS) ? MessageParts.ONLY_WAITS : "the record was rejected";
+        String found = error.getMessage().contains(RecordException.FOLLOWS)
+                ? MessageParts.ONLY_WAITS
+                : "the record was rejected";
         return new ConnectException(
                 Coordinates.of(entry.record())
-                        + ": " + found + ", but could not be written to the dead letter queue; the worker's log says why"
+                        + ": " + found
+                        + ", but could not be written to the dead letter queue; the worker's log says why"
                         + " (\"Could not produce message to dead letter queue\"). For a record that is too large raise"
                         + " producer.override.max.request.size of the connector and max.message.bytes of the queue's topic;"
                         + " otherwise check that the topic named by errors.deadletterqueue.topic.name exists and that the worker"

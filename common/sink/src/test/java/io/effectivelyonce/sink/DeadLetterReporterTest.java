@@ -187,6 +187,20 @@ class DeadLetterReporterTest {
     }
 
     @Test
+    void doesNotBlameWaitingRecordThatQueueRefuses() {
+        scenario.reporter.failsAtOnceWith(new RecordTooLargeException("2 MB"));
+        scenario.cluster.append(P0, OK);
+        scenario.worker.assign(P0);
+        scenario.worker.poll();
+        scenario.writer.findsFault(
+                scenario.writer.entry(P0, 0), new RecordException(RecordException.FOLLOWS + "orders:1:7"));
+
+        assertThatThrownBy(() -> scenario.worker.poll())
+                .hasMessageContainingAll("the record only waits", "producer.override.max.request.size")
+                .hasMessageNotContaining("invalid");
+    }
+
+    @Test
     void reportsThatCompleteAtOnceAreSentAgainWithoutStoppingTheTask() {
         TaskScenario queued = TaskScenario.withDeadLetterQueue();
         queued.reporter.sendsAtOnce(4);

@@ -24,6 +24,12 @@ public final class StatementChangeWriter implements ChangeWriter {
 
     @Override
     public Optional<BatchRestriction> restriction(Change change) {
+        for (StatementRun run : Change.Executions.in(change)) {
+            Optional<BatchRestriction> sharedTimestamp = statements.sharedTimestamp(run.statement());
+            if (sharedTimestamp.isPresent()) {
+                return sharedTimestamp;
+            }
+        }
         return statements.batchRestriction();
     }
 

@@ -60,7 +60,7 @@ public final class HoldOptions {
                 values.getBoolean(PRESERVE_KEY_ORDER),
                 TableName.parse(values.text(TABLE), StatementOptions.syntax(values.configured())),
                 values.getInt(LIMIT),
- values.isSet(LIMIT) ? values.getInt(LIMIT) : DEFAULT_MAX_KEYS));
+                values.isSet(LIMIT) ? values.getInt(LIMIT) : DEFAULT_MAX_KEYS));
     }
 
     /** Only the user knows whether a later event may overtake a dead letter, or another key may overtake a held one. */

@@ -65,6 +65,11 @@ public record TableConfig(
         boolean statedOrigin,
         TransactionPerEvent transactionPerEvent) {
 
+    /** Returns whether records with the same Kafka key can insert different rows. */
+    public boolean mayAppendRowsOfKey() {
+        return mode != InsertMode.UPDATE && keyMode != KeyMode.RECORD_KEY;
+    }
+
     /** The way in which a record that isn't a deletion changes its row. */
     public enum InsertMode {
         /** The row must be new. */

@@ -59,7 +59,9 @@ public interface CommitLoop {
      *
      * @param takesTurns whether an event with several executions first waits for its turn, because such events can
      *     deadlock with each other
+     * @param flushesEach whether each event is durable before other sessions see it or receive its notifications
      * @return how many of the events were committed
      */
-    int commitEach(List<Event> events, List<OffsetUpdates.Bound> offsets, boolean takesTurns) throws DatabaseException;
+    int commitEach(List<Event> events, List<OffsetUpdates.Bound> offsets, boolean takesTurns, boolean flushesEach)
+            throws DatabaseException;
 }

@@ -70,7 +70,7 @@ import org.postgresql.PGStatement;
  *
  * <p>The end of the message commits the last transaction. That commit flushes the write-ahead log, with all earlier
  * commits, and waits for a synchronous standby. Even an offset that doesn't rise locks its row, and that lock causes
- * the flush too.
+ * the flush too. If the events may send notifications, each event's own commit waits for the flush instead.
  *
  * <p>After a failure, the sink has to find out which events were committed. Their claims show that. A sink without
  * claims instead raises a loop counter (see {@code LoopCounters}) with each event. {@link CommitLoopClaims} supplies
@@ -145,7 +145,8 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     @Override
-    public int commitEach(List<Event> events, List<OffsetUpdates.Bound> offsets, boolean takesTurns)
+    public int commitEach(
+            List<Event> events, List<OffsetUpdates.Bound> offsets, boolean takesTurns, boolean flushesEach)
             throws DatabaseException {
         Map<StatementBranch, Integer> labels = new LinkedHashMap<>();
         Optional<CommitLoopRowStatements> rows = config.table().map(CommitLoopRowStatements::new);
@@ -163,7 +164,7 @@ final class PostgresCommitLoop implements CommitLoop {
             // The message ends before this event. The error occurs again when the event is written alone, and is
             // reported then.
         }
-        try (PreparedStatement message = connection.prepareStatement(sql(labels))) {
+        try (PreparedStatement message = connection.prepareStatement(sql(labels, flushesEach))) {
             // With a statement prepared on the server whose result size is unknown, the driver would split the message
             // in two.
             message.unwrap(PGStatement.class).setPrepareThreshold(0);
@@ -258,12 +259,12 @@ final class PostgresCommitLoop implements CommitLoop {
      * timeout only when the block begins, so such a session gets it just before the block, and the block's first
      * transaction resets it for later statements.
      */
-    private String sql(Map<StatementBranch, Integer> labels) {
+    private String sql(Map<StatementBranch, Integer> labels, boolean flushesEach) {
         Map<String, String> usualSettings = starter.settings().byName();
         boolean setsSessionTimeout = usualSettings.containsKey(TIMEOUT);
         String block = StatementBranch.DECLARATIONS
                 + firstTransaction(setsSessionTimeout)
-                + transactionPerEvent(labels, usualSettings)
+                + transactionPerEvent(labels, usualSettings, flushesEach)
                 + lastTransaction(usualSettings);
         return "SELECT set_config('effectively_once.loop', ?, false) IS NULL, "
                 + set("synchronous_commit", "off", /* local= */ true)
@@ -289,13 +290,17 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     /**
-     * Commits each event with the usual settings, but without two timeouts and with {@code synchronous_commit} off. The
-     * final ROLLBACK undoes the part of an event after which a branch has exited, or else ends an empty transaction.
+     * Commits each event with the usual settings, but without two timeouts, and normally with
+     * {@code synchronous_commit} off. The final ROLLBACK undoes the part of an event after which a branch has exited,
+     * or else ends an empty transaction.
      */
-    private static String transactionPerEvent(Map<StatementBranch, Integer> labels, Map<String, String> usualSettings) {
+    private static String transactionPerEvent(
+            Map<StatementBranch, Integer> labels, Map<String, String> usualSettings, boolean flushesEach) {
         Map<String, String> settings = new LinkedHashMap<>(usualSettings);
         settings.keySet().removeAll(List.of(TIMEOUT, "idle_in_transaction_session_timeout"));
-        settings.put("synchronous_commit", "off");
+        if (!flushesEach) {
+            settings.put("synchronous_commit", "off");
+        }
         return """
                     SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
                     "loop at" := 7;

@@ -12,16 +12,22 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
             + " notifications are merged, so a trigger that keeps a history can lose rows.";
 
     /**
-     * Tells how far events must be kept apart to get the same result as one by one. Each constant includes the
-     * restrictions of the later constants.
+     * Tells how far events must be kept apart to get the same result as one by one. The strictest constant comes first.
      */
     public enum Need {
         /** Each event gets a transaction that the sink begins and commits, and the sink waits for the flush of each. */
         SEPARATE_TRANSACTION,
+        /** Each event gets a transaction that the commit loop commits, and the loop waits for the flush of each. */
+        SEPARATE_FLUSH,
         /**
          * Each event gets a transaction that the commit loop commits, and the sink waits for one flush for many events.
          */
         SEPARATE_COMMIT,
+        /**
+         * Only events with different Kafka keys share a transaction, because the rows of one key would get the same
+         * timestamp, and nothing else would show their order. The writes of such a transaction may be combined.
+         */
+        DISTINCT_KEYS,
         /** Events share a transaction, but several executions are never combined into one SQL statement. */
         SEPARATE_STATEMENTS,
         /**
@@ -42,18 +48,30 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
         this(need, Cause.OTHER, reason);
     }
 
+    /**
+     * Returns the restriction for a table without a sequence whose new rows get the current time in this column.
+     *
+     * @param remedy an imperative clause that says how to regain the speed
+     */
+    public static BatchRestriction distinctKeys(String table, String column, String remedy) {
+        return new BatchRestriction(
+                Need.DISTINCT_KEYS,
+                "the key's rows would share one timestamp in column " + column + " of " + table
+                        + ", which has no sequence. If keys recur often, " + remedy);
+    }
+
     /** Returns the kind of commit that the events need. */
     public Attempt.CommitKind commit() {
         return switch (need) {
             case SEPARATE_TRANSACTION -> Attempt.CommitKind.ALONE;
-            case SEPARATE_COMMIT -> Attempt.CommitKind.LOOP;
-            case SEPARATE_STATEMENTS, EVENT_ORDER -> Attempt.CommitKind.SHARED;
+            case SEPARATE_FLUSH, SEPARATE_COMMIT -> Attempt.CommitKind.LOOP;
+            case DISTINCT_KEYS, SEPARATE_STATEMENTS, EVENT_ORDER -> Attempt.CommitKind.SHARED;
         };
     }
 
-    /** Returns whether the events can still share one transaction. */
+    /** Returns whether any events can still share one transaction. */
     public boolean sharesTransaction() {
-        return commit() == Attempt.CommitKind.SHARED;
+        return need == Need.SEPARATE_STATEMENTS || need == Need.EVENT_ORDER;
     }
 
     /** Returns a sentence for the log that says how the sink writes events, and why. */
@@ -63,6 +81,10 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
         return switch (need) {
             case SEPARATE_TRANSACTION ->
                 "Each event gets a transaction of its own, which is slow, because " + reason + "." + advice;
+            case SEPARATE_FLUSH ->
+                "Each event commits separately in a loop on the server, with a flush for each event, because " + reason
+                        + "." + advice;
+            case DISTINCT_KEYS -> "Events share a transaction only until a key recurs, because " + reason + ".";
             case SEPARATE_COMMIT ->
                 "Each event commits separately in a loop on the server, with one flush for many events, because "
                         + reason + "." + advice;

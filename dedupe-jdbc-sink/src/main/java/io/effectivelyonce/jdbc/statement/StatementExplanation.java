@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.statement;
 
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +32,10 @@ public record StatementExplanation(String statement, Method method, boolean summ
     /** Returns the explanation that applies when a restriction forbids combining any executions. */
     public StatementExplanation separated(BatchRestriction restriction) {
         return new StatementExplanation(statement, Method.ROW_BY_ROW, false, List.of(restriction.toString()));
+    }
+
+    public StatementExplanation with(Optional<BatchRestriction> restriction) {
+        return with(restriction.map(BatchRestriction::toString).stream().toList());
     }
 
     public StatementExplanation with(List<String> moreLimits) {

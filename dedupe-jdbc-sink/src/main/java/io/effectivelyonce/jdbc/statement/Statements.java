@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.statement;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,11 @@ public interface Statements {
 
     /** Returns the restriction on writing events together, or empty if none was found. */
     default Optional<BatchRestriction> batchRestriction() {
+        return Optional.empty();
+    }
+
+    /** Returns the restriction on events that run this statement, if its new rows would share a timestamp. */
+    default Optional<BatchRestriction> sharedTimestamp(StatementConfig statement) {
         return Optional.empty();
     }
 

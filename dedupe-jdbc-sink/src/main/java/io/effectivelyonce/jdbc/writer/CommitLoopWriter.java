@@ -9,6 +9,7 @@ import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.sharing.Attempt;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
 import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Repeat;
@@ -356,12 +357,16 @@ final class CommitLoopWriter {
             int[] needed,
             Attempt attempt)
             throws DatabaseException {
+        boolean flushesEach = message.fresh().stream()
+                .flatMap(record -> session.changes().restriction(record.event().change()).stream())
+                .anyMatch(restriction -> restriction.need() == BatchRestriction.Need.SEPARATE_FLUSH);
         return transactions.fenced(
                 session,
                 records,
                 () -> session.loop()
                         .orElseThrow()
-                        .commitEach(message.events(), offsets.bounds(records, needed), attempt.takesTurn()));
+                        .commitEach(
+                                message.events(), offsets.bounds(records, needed), attempt.takesTurn(), flushesEach));
     }
 
     /** Without claims, a tie can't be distinguished from a redelivery, so none is counted. */

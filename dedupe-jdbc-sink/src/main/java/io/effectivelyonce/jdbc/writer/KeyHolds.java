@@ -181,7 +181,8 @@ final class KeyHolds {
                 read(table, part);
             }
             List<Candidate> candidates = candidates(part, offsets);
-            HoldDecisions decisions = HoldDecisions.make(table, part, candidates, context, new Count(count, blockedKeys));
+            HoldDecisions decisions =
+                    HoldDecisions.make(table, part, candidates, context, new Count(count, blockedKeys));
             if (decisions.hasReachedLimit()) {
                 // The count has left out the repairs since the last read.
                 read(table, part);

@@ -88,7 +88,8 @@ final class MemoryLoop implements CommitLoop {
     }
 
     @Override
-    public int commitEach(List<CommitLoop.Event> events, List<OffsetUpdates.Bound> offsets, boolean takesTurns)
+    public int commitEach(
+            List<CommitLoop.Event> events, List<OffsetUpdates.Bound> offsets, boolean takesTurns, boolean flushesEach)
             throws DatabaseException {
         try {
             return client.sendBlock(server -> {

@@ -11,6 +11,7 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
+import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
@@ -51,6 +52,9 @@ public final class MySqlStatements implements Statements {
 
     /** Is present if executions may be neither combined nor reordered, such as because of a trigger. */
     private final Optional<BatchRestriction> restriction;
+
+    /** Holds the results of {@link #sharedTimestamp} by the positions of the statements. */
+    private final Map<Integer, BatchRestriction> sharedTimestamps = new HashMap<>();
 
     private final IndependentStatementGroups groups;
     private final String batchOrderAdvice;
@@ -93,6 +97,11 @@ public final class MySqlStatements implements Statements {
                             SharedTimestampCheck.restriction(footprints).stream())
                     .toList();
             this.restriction = config.transactionPerEvent().forStatements(found);
+            if (restriction.isEmpty() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
+                footprints.forEach(footprint -> SharedTimestampCheck.ofAppendedRows(footprint)
+                        .ifPresent(shared ->
+                                sharedTimestamps.put(footprint.config().position(), shared)));
+            }
             this.groups = new IndependentStatementGroups(footprints);
             List<TableCatalogEntry> written = footprints.stream()
                     .filter(footprint -> footprint.plain().isPresent())
@@ -202,6 +211,11 @@ public final class MySqlStatements implements Statements {
     }
 
     @Override
+    public Optional<BatchRestriction> sharedTimestamp(StatementConfig statement) {
+        return Optional.ofNullable(sharedTimestamps.get(statement.position()));
+    }
+
+    @Override
     public boolean isCurrent() throws DatabaseException {
         try {
             for (Map.Entry<TableName, String> table : definitionDigests.entrySet()) {
@@ -247,7 +261,8 @@ public final class MySqlStatements implements Statements {
                 : List.of();
         return ordinary.stream()
                 .map(each -> each.explanation()
-                        .with(each.isCombinable() && groups.isShared(each.position()) ? takesTurns : List.of()))
+                        .with(each.isCombinable() && groups.isShared(each.position()) ? takesTurns : List.of())
+                        .with(Optional.ofNullable(sharedTimestamps.get(each.position()))))
                 .map(each -> restriction.map(each::separated).orElse(each))
                 .toList();
     }

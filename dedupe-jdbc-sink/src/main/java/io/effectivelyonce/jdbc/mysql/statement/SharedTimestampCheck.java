@@ -4,7 +4,9 @@ import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.sql.Expression;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -47,6 +49,25 @@ final class SharedTimestampCheck {
                                 .map(column -> reader + " reads the time in " + column))
                         .findFirst()
                         .map(TableCatalogEntry::separateStatements));
+    }
+
+    /** Returns a restriction if the statement can insert many rows at once, whose order only their time would show. */
+    static Optional<BatchRestriction> ofAppendedRows(MySqlStatementFootprint writer) {
+        if (writer.plain()
+                .filter(plain -> plain.insert().isPresent() && !plain.upserts())
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        TableCatalogEntry table = writer.tables().get(0);
+        Map<String, Expression> inserted = new HashMap<>(writer.plain().get().inserted(table.visibleColumns()));
+        inserted.values().removeIf(value -> value.has(0, "DEFAULT"));
+        Set<String> timed = table.timedByDefault(inserted.keySet());
+        inserted.forEach((column, value) -> {
+            if (MySqlStatementFootprint.readsClock(value)) {
+                timed.add(MySqlStatementFootprint.folded(column));
+            }
+        });
+        return table.sharedTimestamp(timed);
     }
 
     private static Set<String> timedColumns(TableStatement statement, TableCatalogEntry table) {

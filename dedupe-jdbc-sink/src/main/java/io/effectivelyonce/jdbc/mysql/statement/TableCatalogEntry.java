@@ -10,6 +10,7 @@ import io.effectivelyonce.mysql.MySqlTableDescription;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -48,6 +49,8 @@ public record TableCatalogEntry(
 
     /** Matches the beginning of a line that defines a column. The group is the column's name. */
     private static final Pattern COLUMN = Pattern.compile("  `((?:[^`]|``)+)` ");
+
+    private static final Pattern MICROSECONDS = Pattern.compile("` (datetime|timestamp)\\(6\\)");
 
     private static final Pattern QUOTED = Pattern.compile("`[^`]*+`|'(?:[^'\\\\]|\\\\.)*+'");
 
@@ -126,6 +129,29 @@ public record TableCatalogEntry(
     /** Returns the columns that the server fills with the current time in fractions of a second. */
     Set<String> timedColumns() {
         return new TreeSet<>(columns(line -> CLOCK.matcher(line).find()));
+    }
+
+    /**
+     * Returns a restriction if only the time of the statement shows the order of the rows that it inserts.
+     *
+     * @param timed the columns that get the current time, in lower case
+     */
+    public Optional<BatchRestriction> sharedTimestamp(Set<String> timed) {
+        Predicate<String> isSequence =
+                line -> QUOTED.matcher(line).replaceAll("").contains(" auto_increment");
+        return columns(MICROSECONDS.asPredicate()).stream()
+                .filter(column -> timed.contains(column) && columns(isSequence).isEmpty())
+                .findFirst()
+                .map(column -> BatchRestriction.distinctKeys(
+                        name.toString(), column, "add an AUTO_INCREMENT column and sort by it to regain the speed"));
+    }
+
+    /** Returns the columns that get the current time in fractions of a second unless an INSERT supplies them. */
+    public Set<String> timedByDefault(Collection<String> supplied) {
+        Set<String> timed = new TreeSet<>(columns(
+                line -> CLOCK.matcher(line.replaceFirst(" on update .*", "")).find()));
+        supplied.forEach(column -> timed.remove(column.toLowerCase(Locale.ROOT)));
+        return timed;
     }
 
     /** Returns the columns that an INSERT without a list of columns fills, in order. */

@@ -186,7 +186,16 @@ final class MySqlTableCatalog implements TableCatalog {
             sharesStatements.put(definition.sql(), restrictions.isEmpty());
             found.forEach(entry -> batching.put(definition.sql(), LockedRowBatching.of(entry)));
         });
-        return restrictions;
+        if (!restrictions.isEmpty()
+                || !config.mayAppendRowsOfKey()
+                || columns.supplied().isEmpty()) {
+            return restrictions;
+        }
+        return found.stream()
+                .flatMap(entry -> entry
+                        .sharedTimestamp(entry.timedByDefault(columns.supplied().get()))
+                        .stream())
+                .toList();
     }
 
     /** Returns the name of a table that this catalog has read. */

@@ -197,6 +197,11 @@ public final class CalledFunctions {
         }
     }
 
+    /** Returns whether the SQL takes a value from a sequence or the clock. */
+    static boolean revealsOrder(Expression sql) {
+        return sql.calls().stream().anyMatch(name -> RISING.contains(name) || name.equals("nextval"));
+    }
+
     /** Returns the functions that the statement's SQL calls. */
     static Set<String> calledBy(TableStatement statement) {
         return collect(statement, Expression::calls);

@@ -145,16 +145,23 @@ public final class DoBlockCheck {
      * @param separateCommit the restriction that lets the loop commit each event, with the reason why events can't
      *     share a transaction
      * @param storesOffsets whether there is an offsets table, whose write makes the events of a loop durable
-     * @return {@code separateCommit} if the loop is possible, and otherwise the result of {@link #withoutLoop}
+     * @param sql the text of the statements, or the name of the table in SQL
+     * @return a restriction that uses the loop if that is possible, and otherwise the result of {@link #withoutLoop}
      */
     public static BatchRestriction separateCommits(
-            Connection connection, BatchRestriction separateCommit, boolean storesOffsets) throws SQLException {
+            Connection connection, BatchRestriction separateCommit, boolean storesOffsets, String sql)
+            throws SQLException {
         try {
             refuseIf(!storesOffsets, OffsetOptions.MODE + " is none");
             refuseIfCodeCouldNotice(connection);
             String begin = connection.getAutoCommit() ? "BEGIN; " : "";
             refuseIfFails(() -> Sql.execute(connection, begin + TRIAL_COMMIT));
-            return separateCommit;
+            return Notifications.senderReachedBy(connection, sql)
+                    .map(sender -> new BatchRestriction(
+                            Need.SEPARATE_FLUSH,
+                            separateCommit.cause(),
+                            sender + " may send a notification, and " + separateCommit.reason()))
+                    .orElse(separateCommit);
         } catch (NotCombinableException e) {
             return withoutLoop(separateCommit, e.getMessage());
         }

@@ -21,7 +21,9 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -61,6 +63,9 @@ public final class PostgresStatements implements Statements {
 
     private final DoBlocks doBlocks;
 
+    /** Holds the results of {@link #sharedTimestamp} by the positions of the statements. */
+    private final Map<Integer, BatchRestriction> sharedTimestamps = new HashMap<>();
+
     /**
      * @param block is empty if there is an obstacle or no statement
      * @param obstacle why the statements can run neither in a block nor in the commit loop, if they can't
@@ -83,10 +88,14 @@ public final class PostgresStatements implements Statements {
             }
             this.ordinary = List.copyOf(executors.subList(0, config.statements().size()));
             doing = "looking at the tables of the statements";
-            Optional<BatchRestriction> sharingObstacle = SharedTransactionProof.obstacle(
+            SharedTransactionProof proof = new SharedTransactionProof();
+            Optional<BatchRestriction> sharingObstacle = proof.obstacle(
                     connection,
                     config,
                     ordinary.stream().map(StatementExecutor::plan).toList());
+            if (sharingObstacle.isEmpty() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
+                sharedTimestamps.putAll(proof.sharedTimestamps());
+            }
             this.isSharingProvedSafe = sharingObstacle.isEmpty();
             doing = "preparing the loop of statements";
             this.doBlocks = prepareDoBlocks(/* runsOtherCode= */ sharingObstacle.isPresent());
@@ -145,8 +154,9 @@ public final class PostgresStatements implements Statements {
             return DoBlockCheck.withoutLoop(sharingObstacle, loopObstacle.get());
         }
         // This still falls back to the sink if there is no offsets table, or if a trial commit in a loop fails.
+        String sql = ordinary.stream().map(StatementExecutor::sql).collect(Collectors.joining("\n"));
         return DoBlockCheck.separateCommits(
-                connection, sharingObstacle, config.offsets().isPresent());
+                connection, sharingObstacle, config.offsets().isPresent(), sql);
     }
 
     /** Statements that read a sequence's last value must keep their order, even in a shared transaction. */
@@ -177,8 +187,16 @@ public final class PostgresStatements implements Statements {
     }
 
     @Override
+    public Optional<BatchRestriction> sharedTimestamp(StatementConfig statement) {
+        return Optional.ofNullable(sharedTimestamps.get(statement.position()));
+    }
+
+    @Override
     public List<StatementExplanation> explain(BatchOrder order) {
-        return ordinary.stream().map(each -> explain(each, order)).toList();
+        return ordinary.stream()
+                .map(each ->
+                        explain(each, order).with(sharedTimestamp(each.plan().config())))
+                .toList();
     }
 
     private StatementExplanation explain(StatementExecutor executor, BatchOrder order) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.sql.AppendedTables;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.sql.Expression;
@@ -16,8 +17,9 @@ import java.util.Set;
  * takes to parse the statement. A plan would omit the parts that the server has pruned or folded into constants.
  *
  * @param names the names of the tables without their schemas
+ * @param appended the names in SQL of the {@link AppendedTables}
  */
-record QueryTables(List<ReachedTables> reached, Set<String> names) {
+record QueryTables(List<ReachedTables> reached, Set<String> names, Set<String> appended) {
     /** This query must lock nothing itself, as the view pg_locks or a join with pg_class would. */
     private static final String LOCKS = """
             SELECT relation, bool_or(mode NOT IN ('AccessShareLock', 'RowShareLock')) FROM pg_lock_status()
@@ -37,13 +39,16 @@ record QueryTables(List<ReachedTables> reached, Set<String> names) {
             Sql.RowUser add = row -> locks.add(new Lock(row.getLong(1), row.getBoolean(2)));
             StatementExecutor.returnsRows(connection, sql.bareDriverText(), () -> Sql.forEach(connection, LOCKS, add));
         }
-        QueryTables found = new QueryTables(new ArrayList<>(), new HashSet<>());
+        QueryTables found = new QueryTables(new ArrayList<>(), new HashSet<>(), new HashSet<>());
         for (Lock lock : locks) {
             Sql.RowUser add = row -> {
                 TableWrite write =
                         TableWrite.atMost(row.getString(1), lock.writes() ? sql.expression() : Expression.NONE);
                 found.reached().add(new ReachedTables(connection, write, /* sharesTransaction= */ false));
                 found.names().add(row.getString(2));
+                if (lock.writes() && AppendedTables.in(sql.expression()).contains(row.getString(2))) {
+                    found.appended().add(write.table());
+                }
             };
             Sql.forEach(connection, NAMES, add, lock.table());
         }

@@ -48,6 +48,8 @@ public final class ReachedTables {
      * @param table the OID of the column's table
      * @param cascaded whether the write reaches that table only through a foreign key
      * @param timeByDefault whether the write may use a default that gives the column the time of the transaction
+     * @param microseconds whether the column is a timestamp with a precision of microseconds
+     * @param revealsOrder whether the write may use a default that takes a value from a sequence or the clock
      * @param checked whether a check, a foreign key or a generated column reads the column
      * @param keyed whether a unique or exclusion constraint reads the column
      * @param partitions whether the column decides the partition, and therefore has to be part of each key
@@ -61,6 +63,8 @@ public final class ReachedTables {
             boolean cascaded,
             boolean generated,
             boolean timeByDefault,
+            boolean microseconds,
+            boolean revealsOrder,
             boolean checked,
             boolean keyed,
             boolean partitions,
@@ -162,6 +166,8 @@ public final class ReachedTables {
                 row.getBoolean("cascaded"),
                 row.getBoolean("generated"),
                 row.getBoolean("time_by_default"),
+                row.getBoolean("microseconds"),
+                row.getBoolean("reveals_order"),
                 row.getBoolean("checked"),
                 row.getBoolean("keyed"),
                 row.getBoolean("partitions"),
@@ -215,6 +221,31 @@ public final class ReachedTables {
         return obstacles.stream()
                 .findFirst()
                 .map(first -> new BatchRestriction(Need.SEPARATE_COMMIT, first.cause(), first.reason()));
+    }
+
+    /**
+     * Returns a restriction if only the time of the transaction shows the order of the inserted rows. A coarser
+     * timestamp does not count, because events that are written one by one can share it too.
+     *
+     * @param assigned the columns to which the write itself gives that time
+     */
+    public Optional<BatchRestriction> sharedTimestamp(Set<String> assigned) {
+        if (!write.inserts() || triggerReadsClock || columns().stream().anyMatch(Column::revealsOrder)) {
+            return Optional.empty();
+        }
+        return columns().stream()
+                .filter(column -> column.microseconds()
+                        && (column.timeByDefault()
+                                || assigned.contains(column.name())
+                                || (!write.updates() && timedByTrigger.contains(column.name()))))
+                .findFirst()
+                .map(column -> BatchRestriction.distinctKeys(
+                        write.table(),
+                        column.name(),
+                        (column.timeByDefault()
+                                        ? "change the column to default clock_timestamp()"
+                                        : "store clock_timestamp() instead")
+                                + " to regain the speed"));
     }
 
     /** Returns a clause that says why even the rows of a shared transaction need a statement each, if they do. */

@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,21 +47,19 @@ public final class SharedTransactionProof {
     /** Holds the names of the columns, in any table, that a statement or a constraint reads. */
     private final Set<String> columnsRead = new HashSet<>();
 
-    private SharedTransactionProof() {}
+    private final Map<Integer, BatchRestriction> sharedTimestamps = new HashMap<>();
+
+    SharedTransactionProof() {}
 
     /** Returns why the events of these statements may not share a transaction, or empty if they may. */
-    static Optional<BatchRestriction> obstacle(Connection connection, JdbcSinkConfig config, List<StatementPlan> plans)
+    Optional<BatchRestriction> obstacle(Connection connection, JdbcSinkConfig config, List<StatementPlan> plans)
             throws SQLException {
-        SharedTransactionProof proof = new SharedTransactionProof();
         for (StatementPlan plan : plans) {
             String notPlain = "statement '" + plan.config() + "' is not plain: ";
             try {
                 Optional<BatchRestriction> inTables = plan.target().isPresent()
-                        ? proof.add(
-                                connection,
-                                TableStatement.of(plan.config().sql()),
-                                plan.target().get())
-                        : proof.addQuery(connection, config, plan.config().sql());
+                        ? add(connection, plan.config(), plan.target().get())
+                        : addQuery(connection, config, plan.config());
                 if (inTables.isPresent()) {
                     return inTables.map(
                             found -> new BatchRestriction(found.need(), found.cause(), notPlain + found.reason()));
@@ -69,7 +68,22 @@ public final class SharedTransactionProof {
                 return Optional.of(new BatchRestriction(Need.SEPARATE_COMMIT, notPlain + e.getMessage()));
             }
         }
-        return proof.timeObstacle();
+        return timeObstacle();
+    }
+
+    /**
+     * Returns a restriction for the position of each statement whose new rows would share a timestamp. The result is
+     * complete only if there is no obstacle.
+     */
+    Map<Integer, BatchRestriction> sharedTimestamps() {
+        return sharedTimestamps;
+    }
+
+    /** @param assigned the columns to which the statement itself gives the time of the transaction */
+    private void addSharedTimestamp(StatementConfig statement, ReachedTables reached, Set<String> assigned) {
+        if (!CalledFunctions.revealsOrder(statement.sql().expression())) {
+            reached.sharedTimestamp(assigned).ifPresent(found -> sharedTimestamps.put(statement.position(), found));
+        }
     }
 
     /**
@@ -84,8 +98,9 @@ public final class SharedTransactionProof {
     }
 
     /** Adds a simple statement on one table, unless it returns the obstacle that this table has. */
-    private Optional<BatchRestriction> add(Connection connection, TableStatement statement, TargetTable table)
+    private Optional<BatchRestriction> add(Connection connection, StatementConfig config, TargetTable table)
             throws SQLException, NotCombinableException {
+        TableStatement statement = TableStatement.of(config.sql());
         ReachedTables reached = table.reached();
         if (reached.obstacle().isPresent()) {
             return reached.obstacle();
@@ -93,7 +108,13 @@ public final class SharedTransactionProof {
         CalledFunctions.refuseUnknown(connection, statement, table, List.of(ALSO_ALLOWED.split(",")));
         refuseIf(usesTime(statement.condition()), "its condition uses the time of the transaction");
         addColumnsWithTime(statement.assignments(), table);
-        addColumnsWithTime(statement.inserted(table.columns().keySet()), table);
+        Map<String, Expression> inserted = statement.inserted(table.columns().keySet());
+        addColumnsWithTime(inserted, table);
+        if (statement.insert().isPresent() && !statement.upserts()) {
+            Set<String> assigned = new HashSet<>(inserted.keySet());
+            assigned.removeIf(column -> !usesTime(inserted.get(column)));
+            addSharedTimestamp(config, reached, assigned);
+        }
         refuseSystemColumns(CalledFunctions.collect(statement, Expression::names));
         boolean handlesConflicts =
                 statement.insert().filter(row -> !row.onConflict().isEmpty()).isPresent();
@@ -103,8 +124,9 @@ public final class SharedTransactionProof {
     }
 
     /** Does the same for a statement of any other form, in which each word may be a column that is read or changed. */
-    private Optional<BatchRestriction> addQuery(Connection connection, JdbcSinkConfig config, ParsedSql sql)
+    private Optional<BatchRestriction> addQuery(Connection connection, JdbcSinkConfig config, StatementConfig statement)
             throws SQLException, NotCombinableException {
+        ParsedSql sql = statement.sql();
         Expression all = sql.expression();
         QueryTables tables = QueryTables.of(connection, sql);
         Set<String> columns = new HashSet<>();
@@ -117,6 +139,9 @@ public final class SharedTransactionProof {
             addColumns(reached, all.names().contains("conflict"));
             reached.columns().forEach(column -> columns.add(column.name()));
             types.addAll(reached.types());
+            if (tables.appended().contains(reached.table())) {
+                addSharedTimestamp(statement, reached, Set.of());
+            }
         }
         // In t.f, the column f of one table can be a user's function of another table's row.
         Set<String> functions = new HashSet<>(all.calls());

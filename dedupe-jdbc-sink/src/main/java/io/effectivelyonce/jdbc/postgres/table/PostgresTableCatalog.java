@@ -184,7 +184,11 @@ final class PostgresTableCatalog implements TableCatalog {
         nameInSql.ifPresent(name -> batching.put(name, rows));
         Optional<BatchRestriction> obstacle = SharedTransactionProof.obstacle(reached);
         if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
-            return List.of(DoBlockCheck.separateCommits(connection, obstacle.get(), storesOffsets));
+            return List.of(DoBlockCheck.separateCommits(connection, obstacle.get(), storesOffsets, table.sql()));
+        }
+        Optional<BatchRestriction> sharedTimestamp = reached.sharedTimestamp(Set.of());
+        if (sharedTimestamp.isPresent() && !sharesTransaction && config.mayAppendRowsOfKey()) {
+            return List.of(sharedTimestamp.get());
         }
         if (rows.appending().exist()) {
             return List.of(new BatchRestriction(BatchRestriction.Need.EVENT_ORDER, AppendingTriggers.REASON));

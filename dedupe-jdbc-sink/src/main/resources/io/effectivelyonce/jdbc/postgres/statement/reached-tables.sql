@@ -50,7 +50,7 @@ reached AS (
     FROM operations GROUP BY id),
 
 columns AS (
-    SELECT reached.*, attnum, attname, atttypid, attgenerated
+    SELECT reached.*, attnum, attname, atttypid, atttypmod, attgenerated, attidentity
     FROM reached JOIN pg_attribute ON attrelid = id AND attnum > 0 AND NOT attisdropped),
 
 -- The type of each column, with its base and element types.
@@ -142,6 +142,12 @@ column_rows AS (
         cascaded,
         attgenerated <> '' AS generated,
         (id, attname) IN (SELECT id, attname FROM defaults, transaction_time WHERE tree ~ pattern) AS time_by_default,
+        atttypmod IN (-1, 6) AND atttypid IN (
+            SELECT declared FROM types WHERE type IN ('timestamp'::regtype, 'timestamptz'::regtype)) AS microseconds,
+        attidentity <> '' AND (SELECT attname <> ALL (supplied) FROM given)
+            OR (id, attname) IN (
+                SELECT id, attname FROM defaults, regexp_matches(tree, ':funcid ([0-9]+)', 'g') AS call, pg_proc p
+                WHERE p.oid = call[1]::oid AND proname IN ('nextval', 'clock_timestamp', 'uuidv7')) AS reveals_order,
         EXISTS (SELECT FROM pg_constraint WHERE conrelid = id AND contype IN ('c', 'f')
                     AND conkey OPERATOR(pg_catalog.&&) ARRAY[attnum, 0::int2])
             OR EXISTS (SELECT FROM pg_attrdef WHERE adrelid = id AND adbin::text ~ mention)

@@ -365,6 +365,7 @@ public abstract class AbstractKeyOrderIT extends SuitePart {
         db.run("UPDATE held_records SET key_hash = record_offset WHERE record_offset > 3");
         try (SinkTaskHarness task = wallets().start()) {
             task.write(withoutAmount(limit + 3, 3), paid(limit + 4, 1, 1));
+            assertThat(task.deadLetters()).hasSize(2);
             assertThat(task.awaitFailureAt(withoutAmount(limit + 5, 4)))
                     .hasMessageContainingAll("10000 keys are blocked", "holds.max.records");
         }

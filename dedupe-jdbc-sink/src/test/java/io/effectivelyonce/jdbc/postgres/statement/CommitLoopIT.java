@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
 
 /** The guarantees hold while the server commits each event, and flushes once for a message. */
 class CommitLoopIT {
@@ -37,6 +39,9 @@ class CommitLoopIT {
 
     /** The code by which the protocol marks a request to cancel a statement. */
     private static final int CANCEL_REQUEST = 80_877_102;
+
+    private static final String WAKE = "CREATE FUNCTION wake() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
+            + " PERFORM pg_notify('changes', ''); RETURN NULL; END $$;";
 
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES + """
@@ -106,6 +111,50 @@ class CommitLoopIT {
             assertThat(task.count(Outcome.APPLIED)).isEqualTo(EVENTS - 3);
         }
         assertAppliedOnceInOrder(IntStream.range(0, EVENTS).filter(n -> n % 20 != 13));
+    }
+
+    @Test
+    void losesNoEventThatHasNotified() throws SQLException {
+        postgres.run(WAKE + "CREATE TRIGGER wake AFTER INSERT ON payments FOR EACH ROW EXECUTE FUNCTION wake()");
+        try (SinkTaskHarness task = setup("table").start()) {
+            task.write(payments(0, 2));
+            try (Connection listener = holdEvent();
+                    WalWriter frozen = new WalWriter(postgres)) {
+                Sql.run(listener, "LISTEN changes");
+                task.put(payments(2, EVENTS));
+                postgres.awaitBlockedBackend();
+                AtomicInteger notified = new AtomicInteger();
+                PGConnection driver = listener.unwrap(PGConnection.class);
+                await().pollInSameThread()
+                        .until(() -> notified.addAndGet(driver.getNotifications().length) == HELD - 2);
+                task.lose(PARTITION);
+            }
+        }
+        assertAppliedOnceInOrder(IntStream.range(0, HELD));
+    }
+
+    /** The table "Other" has a trigger that notifies, and each case may make the sink reach it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            off | ALTER TABLE seen ADD other int REFERENCES "Other"
+            on  | CREATE OR REPLACE FUNCTION hook() RETURNS void LANGUAGE sql AS 'SELECT pg_notify(''c'', ''x'')'
+            on  | CREATE OR REPLACE FUNCTION hook() RETURNS void BEGIN ATOMIC SELECT pg_notify('c', ''); END
+            on  | CREATE OR REPLACE FUNCTION hook() RETURNS void BEGIN ATOMIC DELETE FROM "Other"; END
+            on  | CREATE OR REPLACE FUNCTION hook() RETURNS void LANGUAGE sql AS 'DELETE FROM "Other"'
+            on  | CREATE OR REPLACE FUNCTION hook() RETURNS void LANGUAGE plpgsql AS 'BEGIN EXECUTE ''SELECT 1''; END'
+            on  | CREATE RULE wake AS ON INSERT TO seen DO ALSO NOTIFY changes
+            on  | ALTER TABLE "Other" ADD FOREIGN KEY (id) REFERENCES accounts ON UPDATE CASCADE
+            """)
+    void flushesEachEventOnlyIfItMayNotify(String flushes, String change) {
+        postgres.run(WAKE
+                + "CREATE TABLE \"Other\" (id int PRIMARY KEY); CREATE FUNCTION hook() RETURNS void LANGUAGE sql AS '';"
+                + " CREATE TRIGGER wake AFTER UPDATE OR DELETE ON \"Other\" FOR EACH ROW EXECUTE FUNCTION wake();"
+                + " CREATE OR REPLACE FUNCTION wait_if_held(int) RETURNS void LANGUAGE sql AS 'SELECT hook()'");
+        postgres.run(change);
+        try (SinkTaskHarness task = setup("table").start()) {
+            task.write(payments(0, EVENTS));
+        }
+        assertThat(postgres.rows("SELECT min(flushes) FROM seen")).containsExactly(flushes);
     }
 
     @Test
