@@ -17,11 +17,14 @@ import org.apache.kafka.connect.errors.DataException;
  *
  * <p>The value travels as bytes under a reserved schema name. Any other sink would write those bytes, so the converter
  * returns them only to a task that has {@linkplain #subscribe subscribed}. Connect starts a task and converts its
- * records on the same thread, so the thread identifies the task. The subscription is a system property, because the
+ * records on the same thread, so the thread identifies the task. The subscription is a suffix of its name, because the
  * converter can come from another plugin's class loader, which has its own copy of every static field.
  */
 public final class MalformedValues {
     private static final String NAME = "io.effectivelyonce.MalformedValue";
+
+    /** Connect's own name for a task's thread ends with the task's number, so no connector name can imitate this. */
+    private static final String THREAD_SUFFIX = " (receives malformed values)";
 
     /** Matches the transforms and predicates that neither read nor change a value. */
     private static final Pattern IGNORES_VALUE = Pattern.compile("org\\.apache\\.kafka\\.connect\\.transforms\\."
@@ -49,17 +52,13 @@ public final class MalformedValues {
      * task stops, because Connect reuses the thread for other tasks.
      */
     public static Runnable subscribe() {
-        String property = propertyOfThread();
-        System.setProperty(property, "true");
-        return () -> System.clearProperty(property);
+        Thread thread = Thread.currentThread();
+        thread.setName(thread.getName() + THREAD_SUFFIX);
+        return () -> thread.setName(thread.getName().replace(THREAD_SUFFIX, ""));
     }
 
     static boolean isSubscribed() {
-        return Boolean.getBoolean(propertyOfThread());
-    }
-
-    private static String propertyOfThread() {
-        return NAME + ".thread." + Thread.currentThread().getId();
+        return Thread.currentThread().getName().endsWith(THREAD_SUFFIX);
     }
 
     /** Returns the substitute for a value that the converter has rejected with this error. */

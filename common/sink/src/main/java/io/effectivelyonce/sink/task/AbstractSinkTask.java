@@ -81,6 +81,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         OptionValues values = options.parseInWorker(configured);
         options.logWarnings(values);
         startWith(values.configured(), TaskPurpose.CONNECTOR, TaskMetrics.of(context), new OutcomeMetrics());
+        // This changes the name of the thread, from which the parts above have read the ID of the task.
         if (MalformedValues.reachTask(configured)) {
             unsubscribeFromMalformedValues = MalformedValues.subscribe();
         }
