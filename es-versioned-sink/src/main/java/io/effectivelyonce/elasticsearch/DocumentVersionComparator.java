@@ -57,6 +57,7 @@ final class DocumentVersionComparator {
     private final Function<String, Optional<IndexDefinition>> storingAsSent;
     private final boolean writesOnce;
     private final boolean replacesEqualVersions;
+    private final boolean deletesWinTies;
     private final boolean sinkDeletes;
     private final Optional<String> softDeleteField;
 
@@ -77,6 +78,7 @@ final class DocumentVersionComparator {
         this.storingAsSent = storingAsSent;
         this.writesOnce = config.target().writesOnce();
         this.replacesEqualVersions = config.versionType() == VersionType.EXTERNAL_GTE;
+        this.deletesWinTies = config.deletesWinTies();
         this.sinkDeletes = config.onNull() == ElasticsearchSinkConfig.NullValues.DELETE
                 || config.deleteWhen().isPresent();
         this.softDeleteField = config.softDeleteField();
@@ -147,13 +149,18 @@ final class DocumentVersionComparator {
         for (int i : positions) {
             Map<?, ?> document = stored.next();
             // A task may have written a newer version between the two requests.
-            if (Objects.equals(document.get("_version"), versions.get(i).get("_version"))
-                    && hasOtherContents(writes.get(i), document.get("_source"))) {
+            boolean isUnchanged =
+                    Objects.equals(document.get("_version"), versions.get(i).get("_version"));
+            if (isUnchanged && losesToSoftDelete(writes.get(i), document.get("_source"))) {
+                found.set(i, new Evidence(Finding.SUPERSEDED, found.get(i).reason() + " from a delete"));
+            } else if (isUnchanged && hasOtherContents(writes.get(i), document.get("_source"))) {
                 found.set(
                         i,
-                        ofEqualVersion(found.get(i).reason()
-                                + " with other contents: the document was edited, or two events have this"
-                                + " version, or a transform has changed"));
+                        ofEqualVersion(
+                                writes.get(i).operation(),
+                                found.get(i).reason()
+                                        + " with other contents: the document was edited, or two events have this"
+                                        + " version, or a transform has changed"));
             } else if (hasVector(writes.get(i))) {
                 found.set(
                         i,
@@ -165,6 +172,14 @@ final class DocumentVersionComparator {
         }
     }
 
+    private boolean losesToSoftDelete(Write write, Object source) {
+        return deletesWinTies
+                && !write.operation().deletes()
+                && softDeleteField
+                        .filter(field -> Map.of(field, true).equals(source))
+                        .isPresent();
+    }
+
     private boolean hasVector(Write write) {
         return storingAsSent
                 .apply(write.index())
@@ -173,7 +188,10 @@ final class DocumentVersionComparator {
     }
 
     /** Returns the evidence for a record whose version the index has from something else. */
-    private Evidence ofEqualVersion(String reason) {
+    private Evidence ofEqualVersion(BulkOperation operation, String reason) {
+        if (operation.winsTie()) {
+            return new Evidence(Finding.ABSENT, reason);
+        }
         return new Evidence(replacesEqualVersions ? Finding.REPLACEABLE : Finding.OTHER_CONTENT, reason);
     }
 
@@ -269,7 +287,7 @@ final class DocumentVersionComparator {
                 return new Evidence(order > 0 ? Finding.SUPERSEDED : Finding.ABSENT, versions);
             }
             return operation.removes()
-                    ? ofEqualVersion(versions + ", so it still has the document that this record deletes")
+                    ? ofEqualVersion(operation, versions + ", so it still has the document that this record deletes")
                     : new Evidence(Finding.APPLIED, versions);
         }
         if (document.get("error") instanceof Map<?, ?> error) {

@@ -33,7 +33,8 @@ final class VersionedDocuments {
         DocumentKey key = operation.key();
         long document =
                 Fingerprint.of(List.of(key.index(), key.id(), key.routing().orElse("")));
-        return Optional.of(new VersionedWrite(document, operation.version(), () -> contents(record)));
+        return Optional.of(
+                new VersionedWrite(document, operation.version(), operation.deletes(), () -> contents(record)));
     }
 
     /** Returns the write only if the server would drop it for an equal version. */

@@ -52,7 +52,8 @@ final class VerifyCommand extends AbstractQueryCommand {
     @Option(
             names = "--acknowledge",
             paramLabel = "RECORD",
-            description = "Accept that the version of the outbox's record at TOPIC:PARTITION:OFFSET falls. Repeatable.")
+            description =
+                    "Accept that the record at TOPIC:PARTITION:OFFSET follows a higher version or a delete. Repeatable.")
     List<RecordPosition> acknowledged = new ArrayList<>();
 
     @Override

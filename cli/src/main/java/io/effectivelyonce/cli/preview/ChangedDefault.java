@@ -16,5 +16,6 @@ import java.util.function.Predicate;
 record ChangedDefault(Predicate<Settings> affects, String description, Function<Settings, Map<String, String>> add) {
 
     /** Each release empties this list. */
-    static final List<ChangedDefault> SINCE_LAST_RELEASE = List.of(IgnoredConflicts.CHANGE, RequestsWithoutKey.CHANGE, WorkerConverters.change());
+    static final List<ChangedDefault> SINCE_LAST_RELEASE = List.of(
+            IgnoredConflicts.CHANGE, FilteredDeletes.CHANGE, RequestsWithoutKey.CHANGE, WorkerConverters.change());
 }

@@ -106,23 +106,26 @@ final class SinkCheck {
     }
 
     /**
-     * Counts the records of the ranges. Two further checks watch them for updates that were dropped as stale: because
-     * the producer's versions have begun again ({@code stale}), or because {@code version.from} has changed
-     * ({@code source}).
+     * Counts the records of the ranges. Three further checks watch them for updates that were dropped as stale: because
+     * the producer's versions have begun again ({@code stale}), because {@code version.from} has changed
+     * ({@code source}), or because a deleted key is used again ({@code recreated}).
      */
     private void checkPeriod(List<OffsetRange> ranges, SinkEvidence evidence, Consumer<Assessment> count) {
         SharedVersionComparison versions = new SharedVersionComparison(sink, evidence);
         versions.readBefore(ranges, verification.rate::acquire);
         StalePeriodCheck stale = new StalePeriodCheck(sink, versions);
         Optional<VersionSourceCheck> source = VersionSourceCheck.of(sink, evidence);
+        Optional<RecreatedKeyCheck> recreated = RecreatedKeyCheck.of(verification, sink, evidence);
         new FirstRecordSearch(sink, evidence, since).read(ranges, assessed -> {
             Assessment record = versions.compare(assessed);
             stale.add(record);
             source.ifPresent(check -> check.add(record));
+            recreated.ifPresent(check -> check.add(record));
             count.accept(record);
         });
         stale.finish(ranges, tally);
         source.ifPresent(check -> check.finish(since, tally));
+        recreated.ifPresent(check -> check.finish(ranges, tally));
     }
 
     /** Counts the open dead letters, the held records and the pending skips that lie outside of the checked ranges. */

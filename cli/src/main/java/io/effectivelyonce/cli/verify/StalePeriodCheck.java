@@ -130,17 +130,17 @@ final class StalePeriodCheck {
     }
 
     /**
-     * Removes the changes of which a later record has a higher version. The sink may have applied both while this check
-     * ran, which makes the first one look stale.
+     * Removes the changes that a later record supersedes. The sink may have applied both while this check ran, which
+     * makes the first one look stale.
      */
     private void removeOvertaken() {
         Map<Long, Long> highest = new HashMap<>();
         possiblyStale.values().forEach(change -> highest.put(change.rowHash(), Long.MIN_VALUE));
         readWhileSuspectsRemain(
                 range -> range.notBefore(firstUnread.getOrDefault(range.partition(), 0L)),
-                (raw, write) ->
-                        highest.computeIfPresent(write.rowHash(), (row, known) -> Math.max(known, write.version())));
-        possiblyStale.values().removeIf(change -> highest.get(change.rowHash()) > change.version());
+                (raw, write) -> highest.computeIfPresent(
+                        write.rowHash(), (row, known) -> Math.max(known, write.supersedesUpTo())));
+        possiblyStale.values().removeIf(change -> highest.get(change.rowHash()) >= change.version());
     }
 
     /** A record that repeats one from before the period was rightly dropped. */

@@ -9,7 +9,6 @@ import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.Tally.Example;
 import io.effectivelyonce.cli.verify.Tally.Grade;
 import io.effectivelyonce.core.PrintedCommand;
-import io.effectivelyonce.sink.inspect.DeleteEntries;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +25,7 @@ final class SupersededRecords {
     private static final int MOST_DOCUMENTS = 100_000;
 
     /** A superseded record that is not counted yet, because its newer record is still sought. */
-    private record Held(RecordPosition position, long version, String why) {}
+    private record Held(RecordPosition position, long version, boolean deletes, String why) {}
 
     private final Sink sink;
     private final Tally tally;
@@ -62,16 +61,21 @@ final class SupersededRecords {
         } else if (held.size() < MOST_DOCUMENTS) {
             held.put(
                     writes.touches(),
-                    new Held(record.position(), writes.version().orElseThrow(), record.why()));
+                    new Held(record.position(), writes.version().orElseThrow(), writes.deletes(), record.why()));
         } else {
             tally.add(Grade.PENDING, RecordState.SUPERSEDED, 1);
         }
     }
 
-    /** Counts the held record of the same document as correct if this write is newer, and returns whether it did. */
+    /**
+     * Counts the held record of the same document as correct if this write is newer or deletes its version, and returns
+     * whether it did.
+     */
     private boolean release(WriteSet newer) {
         Held older = held.get(newer.touches());
-        if (older != null && older.version() < newer.version().orElseThrow()) {
+        long version = newer.version().orElse(Long.MIN_VALUE);
+        if (older != null
+                && (older.version() < version || (older.version() == version && newer.deletes() && !older.deletes()))) {
             held.remove(newer.touches());
             tally.add(Grade.CORRECT, RecordState.SUPERSEDED, 1);
             return true;
@@ -93,7 +97,7 @@ final class SupersededRecords {
         search(sink.ranges().stream()
                 .map(now -> now.notBefore(read.getOrDefault(now.partition(), 0L)))
                 .toList());
-        nameLastRecordsAfterDeletes();
+
         search(period);
         // A version that is an offset must have a newer record in what was searched, so the held records are wrong.
         // Any other version may also come from a record before the period, or from the index's first load.
@@ -111,22 +115,6 @@ final class SupersededRecords {
         if (!held.isEmpty()) {
             tally.add(Grade.PENDING, RecordState.SUPERSEDED, held.size());
             tally.leaveOut("documents that are newer than their records of the period, after a late event or an edit");
-        }
-    }
-
-    /**
-     * No newer record follows the records that are still held. Where a delete has stopped one, it is a late event or
-     * the start of an id's second use, and only the operator can tell which.
-     */
-    private void nameLastRecordsAfterDeletes() {
-        List<Held> stopped = held.values().stream()
-                .filter(each -> each.why().contains(DeleteEntries.INDEX))
-                .toList();
-        if (!stopped.isEmpty()) {
-            tally.leaveOut("whether the records that follow their document's delete (" + stopped.size()
-                    + ") are late events, or use its id again with lower versions, as "
-                    + stopped.get(0).position()
-                    + " with " + stopped.get(0).why());
         }
     }
 

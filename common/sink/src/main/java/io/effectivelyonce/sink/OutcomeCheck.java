@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Can make a record invalid after the writer has found it to be a duplicate. Only the task thread calls it.
+ * Can make a record invalid after the writer has found it to be a duplicate or stale. Only the task thread calls it.
  *
  * @param <E> what a record is converted to
  */
@@ -13,7 +13,7 @@ public interface OutcomeCheck<E> {
     void converted(PendingRecord<E> entry, SinkRecord record);
 
     /**
-     * Sees the outcome of that record, and returns an error if it is a duplicate that must be rejected instead. Of the
+     * Sees the outcome of that record, and returns an error if it was dropped and must be rejected instead. Of the
      * results that arrive together, the applied ones come first.
      */
     Optional<RecordException> completed(PendingRecord<E> entry, Outcome outcome);

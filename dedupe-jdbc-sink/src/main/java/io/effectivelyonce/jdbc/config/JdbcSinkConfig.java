@@ -18,6 +18,7 @@ import io.effectivelyonce.sink.event.EventIdType;
 import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
+import io.effectivelyonce.sink.selector.DeleteTargetCheck;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.traits.StoredOptions;
 import java.time.Duration;
@@ -77,6 +78,7 @@ public record JdbcSinkConfig(
         Reaction onMissingId,
         Optional<Reaction> onUnmatched,
         boolean acceptsShadowedFields,
+        DeleteTargetCheck deleteTargets,
         int batchSize,
         BatchOrder runOrder,
         TransactionPerEvent transactionPerEvent,
@@ -130,6 +132,7 @@ public record JdbcSinkConfig(
                 EventIdOptions.onMissingId(options),
                 reaction(options.text(StatementOptions.ON_UNMATCHED)),
                 Risk.SHADOWED_FIELDS.isAcceptedIn(config),
+                new DeleteTargetCheck(config),
                 options.getInt(BatchOptions.BATCH_SIZE),
                 options.getChoice(BatchOptions.BATCH_ORDER, BatchOrder.class),
                 options.getChoice(TransactionPerEvent.OPTION, TransactionPerEvent.class),

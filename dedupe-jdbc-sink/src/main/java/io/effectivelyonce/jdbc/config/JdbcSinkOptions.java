@@ -4,6 +4,7 @@ import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.event.EventIdOptions;
@@ -19,7 +20,7 @@ public final class JdbcSinkOptions extends SinkOptions {
     public static final JdbcSinkOptions INSTANCE = new JdbcSinkOptions();
 
     private JdbcSinkOptions() {
-        super(JdbcSinkOptions::define);
+        super(JdbcSinkOptions::define, Risk.MISDIRECTED_DELETES);
     }
 
     /**

@@ -109,6 +109,11 @@ final class JdbcTraits extends SinkTraits {
     }
 
     @Override
+    public boolean deletes() {
+        return deletes;
+    }
+
+    @Override
     public Optional<String> versionSource() {
         return isTableMode ? values.optional(VERSION_FROM) : Optional.empty();
     }

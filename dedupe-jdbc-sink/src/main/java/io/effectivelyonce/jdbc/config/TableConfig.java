@@ -109,9 +109,15 @@ public record TableConfig(
      * @param column the column that stores the version
      * @param deletedRowsTable the table that stores the versions of deleted rows
      * @param createsDeletedRowsTable whether that table is created if it is missing
+     * @param detectsDuplicateEvents whether event IDs keep a producer's duplicates from reaching the comparison of
+     *     versions
      */
     public record Versioning(
-            Selector from, String column, TableName deletedRowsTable, boolean createsDeletedRowsTable) {}
+            Selector from,
+            String column,
+            TableName deletedRowsTable,
+            boolean createsDeletedRowsTable,
+            boolean detectsDuplicateEvents) {}
 
     /**
      * Returns whether the versions of deleted rows are stored in the table of deleted rows, which is necessary with
@@ -122,9 +128,14 @@ public record TableConfig(
                 && deletes.filter(deletion -> deletion.flag().isEmpty()).isPresent();
     }
 
+    /** Returns the column that marks a row as deleted, if deletes are soft. */
+    public Optional<String> softDeleteColumn() {
+        return deletes.flatMap(Deletes::flag);
+    }
+
     /** Returns the version column and the flag for soft deletes, which the sink fills itself. */
     public List<String> ownColumns() {
-        return Stream.concat(versioning.map(Versioning::column).stream(), deletes.flatMap(Deletes::flag).stream())
+        return Stream.concat(versioning.map(Versioning::column).stream(), softDeleteColumn().stream())
                 .toList();
     }
 

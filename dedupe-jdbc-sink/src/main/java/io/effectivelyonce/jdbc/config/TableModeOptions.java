@@ -8,6 +8,7 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.config.TransformedTopicNames;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.json.NulBehavior;
 import io.effectivelyonce.sink.json.UnavailableValue;
@@ -185,7 +186,8 @@ public final class TableModeOptions {
                 Importance.LOW,
                 "The types of event that delete their row, in addition to tombstones, such as OrderDeleted. For a field"
                         + " such as __deleted, list the value true. Debezium's transform that adds that field needs"
-                        + " replace.null.with.default=false, or it replaces nulls with defaults.");
+                        + " replace.null.with.default=false, or it replaces nulls with defaults."
+                        + " when.in need not list these types if it compares the same value.");
         group.choice(
                 DELETE_MODE,
                 List.of("hard", "soft"),
@@ -203,9 +205,9 @@ public final class TableModeOptions {
                 "",
                 SelectorValidator.IN_RECORD,
                 Importance.HIGH,
-                "The selector of the version, such as header.version. An event changes or deletes a row only if its"
+                "The selector of the version, such as header.version. An event changes a row only if its"
                         + " version is higher than the row's. Otherwise it is counted as stale, or with the same"
-                        + " version as a duplicate. Before you change this option, follow"
+                        + " version as a duplicate. A delete may also have the row's own version. Before you change this option, follow"
                         + " docs/guides/changes.md#clear-the-versions-of-a-table, or rows can ignore their changes.");
         group.text(
                 VERSION_COLUMN,
@@ -283,6 +285,8 @@ public final class TableModeOptions {
                         Selector.parse(from),
                         options.text(VERSION_COLUMN),
                         TableName.parse(options.text(GUARD_TABLE), StatementOptions.syntax(options.configured())),
-                        options.getBoolean(GUARD_CREATE)));
+                        options.getBoolean(GUARD_CREATE),
+                        !options.is(DedupeOptions.MODE, "none")
+                                && !EventIdOptions.extractor(options).isOfCoordinates()));
     }
 }

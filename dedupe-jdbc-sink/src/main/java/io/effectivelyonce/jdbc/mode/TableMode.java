@@ -126,7 +126,7 @@ final class TableMode implements WriteMode {
 
     private VersionedWrite ofRow(RowChange row) {
         long rowHash = Fingerprint.combine(Fingerprint.of(row.table().parts()), fingerprint(row.key()));
-        return new VersionedWrite(rowHash, row.version().orElseThrow(), () -> contents(row));
+        return new VersionedWrite(rowHash, row.version().orElseThrow(), row.deletion(), () -> contents(row));
     }
 
     /** Returns a hash of the columns outside of the key, except those that differ between duplicates of an event. */

@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.PrintedSql;
-import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.SQLException;
@@ -30,10 +29,7 @@ final class HiddenDeleteCheck {
         for (EncodedChange row : rows) {
             Optional<String> role = restrictedRole(row, roles);
             if (role.isPresent() && outcomes.get(row.index()) == Outcome.APPLIED && context.hasLivingRow(row)) {
-                boolean soft = context.config()
-                        .deletes()
-                        .flatMap(TableConfig.Deletes::flag)
-                        .isPresent();
+                boolean soft = context.config().softDeleteColumn().isPresent();
                 String table = row.definition().sql();
                 throw new RecordException(
                         RecordException.Reaction.FAIL,

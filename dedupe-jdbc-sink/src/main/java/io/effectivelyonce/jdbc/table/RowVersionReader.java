@@ -105,7 +105,7 @@ public final class RowVersionReader {
     }
 
     private RowVersion versionOf(EncodedChange key, RowState row) {
-        if (WritePlanner.outcomeIfLate(key, row).equals(Optional.of(Outcome.STALE))) {
+        if (WritePlanner.outcomeIfLate(context.config(), key, row).equals(Optional.of(Outcome.STALE))) {
             return new RowVersion.Higher(row.highestVersion().orElseThrow());
         }
         if (row.exists()) {

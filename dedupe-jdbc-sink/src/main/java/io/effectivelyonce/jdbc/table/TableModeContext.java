@@ -57,18 +57,27 @@ public record TableModeContext(
 
     /** Returns whether the change's row exists, and isn't marked as deleted. It takes no lock. */
     boolean hasLivingRow(EncodedChange change) throws SQLException {
-        return rows.hasRow(
-                change, config.deletes().flatMap(TableConfig.Deletes::flag).filter(change.definition()::has));
+        return rows.hasRow(change, config.softDeleteColumn().filter(change.definition()::has));
     }
 
-    /** Returns duplicate or stale if the row has had the version of this change or a higher one. It takes no lock. */
+    /** Returns duplicate or stale if the change comes too late for its row. It takes no lock. */
     Optional<Outcome> outcomeIfLate(TableDefinition table, RowChange change) throws SQLException {
         if (config.versioning().isEmpty()) {
             return Optional.empty();
         }
         EncodedChange key = EncodedChange.keyOf(change, table, config.encoder());
         return WritePlanner.outcomeIfLate(
-                key, states(List.of(key), /* lock= */ false).get(0));
+                config, key, states(List.of(key), /* lock= */ false).get(0));
+    }
+
+    /** Like {@link #outcomeIfLate}, for a change that is being written; see {@link WritePlanner#outcomeIfDropped}. */
+    Optional<Outcome> outcomeIfDropped(TableDefinition table, RowChange change) throws SQLException {
+        if (config.versioning().isEmpty()) {
+            return Optional.empty();
+        }
+        EncodedChange key = EncodedChange.keyOf(change, table, config.encoder());
+        return WritePlanner.outcomeIfDropped(
+                config, key, states(List.of(key), /* lock= */ false).get(0));
     }
 
     /**

@@ -224,7 +224,7 @@ public final class TableWriter {
                     throw error;
                 }
                 // A value that doesn't fit its column is no error if the change is too old to be written.
-                return List.of(context.outcomeIfLate(table, change).orElseThrow(() -> error));
+                return List.of(context.outcomeIfDropped(table, change).orElseThrow(() -> error));
             }
         }
         try {

@@ -111,8 +111,9 @@ public final class WritePlanner {
      */
     Outcome add(EncodedChange row, RowState initial) {
         RowState state = current(initial);
-        Optional<Outcome> late = outcomeIfLate(row, state);
+        Optional<Outcome> late = outcomeIfDropped(config, row, state);
         if (late.isPresent()) {
+
             return late.get();
         }
         if (config.remembersDeleted()
@@ -141,18 +142,51 @@ public final class WritePlanner {
             if (!initial.exists()) {
                 inserted.putIfAbsent(initial.rowNumber(), row);
             }
-            states.put(initial.rowNumber(), state.written(row.version()));
+            states.put(initial.rowNumber(), state.written(row.version(), /* asDeleted= */ false));
         }
         return Outcome.APPLIED;
     }
 
-    /** Returns duplicate or stale if the change comes too late for the row's state. */
-    static Optional<Outcome> outcomeIfLate(EncodedChange row, RowState state) {
+    /**
+     * Returns duplicate or stale if the change comes too late for the row's state. Many producers send a delete with
+     * the version of the row's last update, so a delete wins against a write of its version. Two changes never share an
+     * offset.
+     */
+    static Optional<Outcome> outcomeIfLate(TableConfig config, EncodedChange row, RowState state) {
         OptionalLong highest = state.highestVersion();
         if (row.version().isEmpty() || highest.isEmpty() || row.version().getAsLong() > highest.getAsLong()) {
             return Optional.empty();
         }
-        return Optional.of(row.version().getAsLong() == highest.getAsLong() ? Outcome.DUPLICATE : Outcome.STALE);
+        if (row.version().getAsLong() < highest.getAsLong()) {
+            return Optional.of(Outcome.STALE);
+        }
+        if (config.offsetsAreVersions()) {
+            return Optional.of(Outcome.DUPLICATE);
+        }
+        if (row.deletion()) {
+            return state.isLive() ? Optional.empty() : Optional.of(Outcome.DUPLICATE);
+        }
+        return Optional.of(state.isLive() ? Outcome.DUPLICATE : Outcome.STALE);
+    }
+
+    /**
+     * Like {@link #outcomeIfLate}, but rejects a write that has a delete's version and a new event ID. That write is
+     * not a duplicate of the last update, so it may create the row again.
+     */
+    static Optional<Outcome> outcomeIfDropped(TableConfig config, EncodedChange row, RowState state) {
+        Optional<Outcome> late = outcomeIfLate(config, row, state);
+        boolean losesTie =
+                late.equals(Optional.of(Outcome.STALE)) && row.version().equals(state.highestVersion());
+        if (losesTie
+                && config.versioning()
+                        .filter(TableConfig.Versioning::detectsDuplicateEvents)
+                        .isPresent()) {
+            throw new RecordException(
+                    "the row was deleted with the version that this new event has, so it is unclear which came"
+                            + " first. If the event creates the row again, publish it with a new ID and a higher version."
+                            + " If it preceded the delete, dismiss or skip it");
+        }
+        return late;
     }
 
     /** Refuses an insert that is older than one of the {@link #skippedUpdates} of its row. */
@@ -192,7 +226,7 @@ public final class WritePlanner {
 
     private RowState delete(EncodedChange row, RowState state) {
         Object key = state.rowNumber();
-        if (config.deletes().flatMap(TableConfig.Deletes::flag).isPresent()) {
+        if (config.softDeleteColumn().isPresent()) {
             return softDelete(row, state);
         }
         if (state.exists()) {
@@ -213,11 +247,11 @@ public final class WritePlanner {
             return state;
         }
         addWrite(row, state.rowNumber(), state.exists() ? Kind.UPDATE : upsertKind(row, state));
-        return state.written(row.version());
+        return state.written(row.version(), /* asDeleted= */ true);
     }
 
     private void addWrite(EncodedChange row, Object key, Kind kind) {
-        Optional<String> flag = config.deletes().flatMap(TableConfig.Deletes::flag);
+        Optional<String> flag = config.softDeleteColumn();
         if (flag.isEmpty()) {
             addStep(row, key, kind, row.names(), row.textValues());
             return;

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.change.ChangeConverter;
+import io.effectivelyonce.jdbc.change.DeleteTargets;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
@@ -18,6 +19,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
 
     private final ChangeConverter changes;
+    private final DeleteTargets deleteTargets;
     private final EventIdExtractor ids;
     private final boolean needsId;
     private final Optional<EventTimeExtractor> time;
@@ -26,6 +28,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
 
     public JdbcRecordConverter(JdbcSinkConfig config) {
         this.changes = ChangeConverter.of(config);
+        this.deleteTargets = new DeleteTargets(config);
         this.ids = config.eventId();
         this.needsId = config.claims().isPresent();
         this.time = config.eventTime();
@@ -35,6 +38,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
 
     @Override
     public Conversion<JdbcEvent> convert(SinkRecord record) {
+        deleteTargets.checkSelectors(record);
         Optional<ChangeConverter.Match> match = changes.match(record);
         if (match.isEmpty()) {
             return new Filtered<>();
@@ -53,6 +57,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
                             + " it is. For topics without ids set event.id.from=topic,partition,offset");
         }
         Change change = match.get().toChange(id);
+        deleteTargets.checkTable(change);
         JdbcEvent event = new JdbcEvent(id, time(record, id), change);
         return new Converted<>(event, event.memory());
     }

@@ -14,6 +14,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the options that choose events work together. */
 class EventSelectionTest {
@@ -44,10 +45,7 @@ class EventSelectionTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                TABLE + "when.in=Paid;delete.when.in=Gone | delete.when.in has no effect for Gone",
                 TABLE + "statements.fare.sql=select 1 | statements.fare.sql has no effect in table mode",
-                STATEMENT
-                        + "when.from=value.type;when.in=Paid;statements.fare.when.in=Paid,Rated | no effect for Rated",
                 STATEMENT + "when.in=Paid;behavior.on.unmatched=fail | behavior.on.unmatched has no effect",
                 STATEMENT + "dedupe.consumer=${topic} | takes no placeholders"
             })
@@ -64,11 +62,17 @@ class EventSelectionTest {
                 .doesNotContain("no effect");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"when.in=Rated", "when.from=value.type;when.in=Paid;statements.fare.when.in=Paid,Erased"})
+    void rejectsStatementWhoseTypeIsFilteredOut(String options) {
+        assertThat(problems(STATEMENT + options)).singleElement().asString().contains("filters such records first");
+    }
+
     @Test
-    void warnsOfFilterThatExcludesAllStatements() {
-        assertThat(LogCapture.during(
-                        () -> assertThat(problems(STATEMENT + "when.in=Rated")).isEmpty()))
-                .contains("filters such records first");
+    void acceptsDeleteTypeThatFilterLacks() {
+        assertThat(LogCapture.during(() -> assertThat(problems(TABLE + "when.in=Paid;delete.when.in=Gone"))
+                        .isEmpty()))
+                .doesNotContain("no effect");
     }
 
     private static List<String> problems(String options) {

@@ -59,7 +59,7 @@ class AllFeaturesTogetherIT {
                         event(3, 3, 1, 2, 2, "two"), // stale
                         event(4, 4, 3, 1, 1, "too long"), // rejected
                         event(5, 5, 2, 2, 0, null),
-                        event(6, 6, 2, 1, 0, "again"), // stale: the row was deleted with version 2
+                        event(6, 6, 2, 1, 0, "one"), // stale: the row was deleted with version 2
                         event(7, 7, 1, 3, 0, "three"), // a tie
                         event(8, 8, 4, 1, 40, "old"), // from before the cutoff
                         event(9, 0, 1, 1, 3, "one"))); // a duplicate

@@ -80,7 +80,7 @@ final class BulkItemClassifier {
     }
 
     /** The server records the version of a delete even if there is no document. */
-    private static boolean isDeleteOfMissing(BulkOperation operation, Item item) {
+    static boolean isDeleteOfMissing(BulkOperation operation, Item item) {
         return item.status() == 404 && operation.removes() && !item.isError();
     }
 

@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
 import io.effectivelyonce.elasticsearch.config.VersionType;
+import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.document.DocumentKey;
 import io.effectivelyonce.elasticsearch.index.DeleteEntryClient;
 import io.effectivelyonce.elasticsearch.index.DeleteEntryClient.Entry;
@@ -33,8 +34,10 @@ final class DeleteGuard {
     private final IndexRegistry indices;
     private final DeleteEntryClient entries;
     private final VersionType versionType;
+    private final boolean deletesWinTies;
 
-    DeleteGuard(IndexRegistry indices, DeleteEntryClient entries, VersionType versionType) {
+    DeleteGuard(IndexRegistry indices, DeleteEntryClient entries, VersionType versionType, boolean deletesWinTies) {
+        this.deletesWinTies = deletesWinTies;
         this.indices = indices;
         this.entries = entries;
         this.versionType = versionType;
@@ -53,8 +56,15 @@ final class DeleteGuard {
             Long version =
                     DeleteEntries.newest(entry.ids(), deleted).map(deleted::get).orElse(null);
             if (version != null && queued.operation().isStoppedByDelete(version, versionType)) {
-                queued.stopByDelete(version);
+                BulkOperation delete =
+                        BulkOperation.repeatedDelete(queued.operation().key(), version);
+                queued.stopByDelete(deletesWinTies ? delete.winningTie() : delete);
             } else if (queued.operation().removes() && !queued.hasDeleteEntry()) {
+                if (deletesWinTies
+                        && version != null
+                        && version == queued.operation().version()) {
+                    queued.setRepeatsDelete();
+                }
                 deletes.add(queued);
             }
         });

@@ -63,7 +63,8 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                 new DeleteGuard(
                         indices,
                         new DeleteEntryClient(transport, config.connection().credentialsKey()),
-                        config.versionType()),
+                        config.versionType(),
+                        config.deletesWinTies()),
                 new NumberGuard(indices, config.acceptsRoundedNumbers()),
                 config.pipeline(),
                 config.readTimeout(),

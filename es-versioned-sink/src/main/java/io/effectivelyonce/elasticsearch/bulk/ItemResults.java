@@ -72,11 +72,20 @@ final class ItemResults {
     /** The outcome of a stopped operation is the same whether or not the repeated delete has found a document. */
     private static ItemResult classify(QueuedOperation queued, Item item) {
         if (queued.stoppedBy().isEmpty()) {
-            return BulkItemClassifier.classify(queued.operation(), item);
+            // A delete that wins a tie has no conflict with its own version, so only its entry shows a duplicate.
+            boolean isSecondDelete =
+                    queued.repeatsDelete() && BulkItemClassifier.isDeleteOfMissing(queued.operation(), item);
+            return isSecondDelete
+                    ? new ItemResult.Completed(
+                            Outcome.DUPLICATE, Long.toString(queued.operation().version()))
+                    : BulkItemClassifier.classify(queued.operation(), item);
         }
         ItemResult ofDelete = BulkItemClassifier.classify(queued.toSend(), item);
-        long deleted = queued.stoppedBy().getAsLong();
-        Outcome outcome = deleted == queued.operation().version() ? Outcome.DUPLICATE : Outcome.STALE;
+        long deleted = queued.toSend().version();
+        Outcome outcome =
+                deleted == queued.operation().version() && !queued.toSend().winsTie()
+                        ? Outcome.DUPLICATE
+                        : Outcome.STALE;
         return ofDelete instanceof ItemResult.Completed || ofDelete instanceof Unsynced
                 ? new ItemResult.Completed(outcome, Long.toString(deleted))
                 : ofDelete;

@@ -136,7 +136,8 @@ public final class DocumentOptions {
                 .list(
                         DELETE_WHEN_IN,
                         Importance.LOW,
-                        "The values of delete.when.from that mean a delete, such as ProductDeleted,ProductWithdrawn.")
+                        "The values of delete.when.from that mean a delete, such as ProductDeleted,ProductWithdrawn."
+                                + " when.in need not list them if it compares the same value.")
                 .choice(
                         DELETE_MODE,
                         List.of("hard", "soft"),
@@ -178,7 +179,8 @@ public final class DocumentOptions {
                         VERSION_TYPE,
                         List.of("external", "external_gte"),
                         Importance.MEDIUM,
-                        "external: only a higher version is written. external_gte: an equal version is written again,"
+                        "external: only a higher version is written, but a delete may have the document's own version."
+                                + " external_gte: an equal version is written again,"
                                 + " so the last one to arrive wins.")
                 .choice(
                         ON_MISSING_VERSION,

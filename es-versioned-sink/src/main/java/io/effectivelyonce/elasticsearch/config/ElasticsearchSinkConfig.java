@@ -15,11 +15,13 @@ import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
+import io.effectivelyonce.sink.selector.DeleteTargetCheck;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import io.effectivelyonce.sink.truncate.Truncates;
 import java.net.URI;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -214,6 +216,14 @@ public final class ElasticsearchSinkConfig {
                 : values.getChoice(DocumentOptions.VERSION_TYPE, VersionType.class);
     }
 
+    /**
+     * Whether a delete wins against a write of its version. Two records never share an offset, and with
+     * {@code external_gte} the later record wins.
+     */
+    public boolean deletesWinTies() {
+        return versionType() == VersionType.EXTERNAL && !hasOffsetsAsVersions();
+    }
+
     public Reaction onMissingVersion() {
         return values.getChoice(DocumentOptions.ON_MISSING_VERSION, Reaction.class);
     }
@@ -228,6 +238,19 @@ public final class ElasticsearchSinkConfig {
                 ? Optional.of(
                         TypeCondition.of(values, DocumentOptions.DELETE_WHEN_FROM, DocumentOptions.DELETE_WHEN_IN))
                 : Optional.empty();
+    }
+
+    public DeleteTargetCheck deleteTargets() {
+        return new DeleteTargetCheck(values.configured());
+    }
+
+    /** The selectors that determine which document a record replaces, by option. */
+    public Map<String, List<Selector>> identifyingSelectors() {
+        Map<String, List<Selector>> selectors = new LinkedHashMap<>();
+        selectors.put(DocumentOptions.ID_FROM, ignoresKey() ? List.of() : idFrom());
+        selectors.put(DocumentOptions.ROUTING_FROM, routingFrom().stream().toList());
+        selectors.put(DocumentOptions.VERSION_FROM, List.of(versionFrom()));
+        return selectors;
     }
 
     /** The field that marks a document as deleted; empty if deletes remove the document. */

@@ -25,6 +25,7 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
     private ElasticsearchSinkOptions() {
         super(
                 ElasticsearchSinkOptions::define,
+                Risk.MISDIRECTED_DELETES,
                 Risk.RESTORED_DOCUMENTS,
                 Risk.ROUNDED_NUMBERS,
                 Risk.ROLLOVER_DUPLICATES);

@@ -78,6 +78,11 @@ final class ElasticsearchTraits extends SinkTraits {
     }
 
     @Override
+    public boolean deletes() {
+        return deletes;
+    }
+
+    @Override
     public Optional<String> versionSource() {
         return writesOnce ? Optional.empty() : Optional.of(text(VERSION_FROM));
     }

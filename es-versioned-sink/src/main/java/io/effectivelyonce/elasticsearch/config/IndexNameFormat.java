@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -151,6 +152,10 @@ public final class IndexNameFormat {
             }
         }
         return Optional.of(name.toString());
+    }
+
+    Stream<Placeholder> placeholders() {
+        return template.placeholders();
     }
 
     boolean hasTime() {

@@ -71,6 +71,11 @@ public final class IndexNames {
         return index;
     }
 
+    /** The placeholders that determine the index for a record of this topic. */
+    public Stream<Placeholder> placeholdersFor(String topic) {
+        return byTopic.containsKey(topic) ? Stream.empty() : format.placeholders();
+    }
+
     /** Whether the format has a placeholder for a time. */
     boolean hasTime() {
         return format.hasTime();

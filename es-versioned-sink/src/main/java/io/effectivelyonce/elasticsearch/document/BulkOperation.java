@@ -38,9 +38,22 @@ public final class BulkOperation {
 
     private final Optional<Struct> struct;
     private final boolean needsTextField;
+    private final boolean winsTie;
 
     private BulkOperation(
             DocumentKey key, long version, Kind kind, byte[] lines, Optional<Struct> struct, boolean needsTextField) {
+        this(key, version, kind, lines, struct, needsTextField, /* winsTie= */ false);
+    }
+
+    private BulkOperation(
+            DocumentKey key,
+            long version,
+            Kind kind,
+            byte[] lines,
+            Optional<Struct> struct,
+            boolean needsTextField,
+            boolean winsTie) {
+        this.winsTie = winsTie;
         this.key = key;
         this.version = version;
         this.kind = kind;
@@ -110,11 +123,27 @@ public final class BulkOperation {
 
     /** The same operation, except that the server also applies it if the document already has this version. */
     public BulkOperation overEqualVersion() {
+        return new BulkOperation(key, version, kind, linesOverEqualVersion(), struct, needsTextField, winsTie);
+    }
+
+    /**
+     * The same delete, except that it wins against any write of its version, in whichever order the two arrive. Many
+     * producers send a delete with the version of the last update.
+     */
+    public BulkOperation winningTie() {
+        return new BulkOperation(
+                key, version, kind, linesOverEqualVersion(), struct, needsTextField, /* winsTie= */ true);
+    }
+
+    public boolean winsTie() {
+        return winsTie;
+    }
+
+    private byte[] linesOverEqualVersion() {
         String text = new String(lines, StandardCharsets.ISO_8859_1); // a character for each byte
         int document = text.indexOf('\n');
         String line = text.substring(0, document).replace(EXTERNAL, EXTERNAL_GTE) + text.substring(document);
-        return new BulkOperation(
-                key, version, kind, line.getBytes(StandardCharsets.ISO_8859_1), struct, needsTextField);
+        return line.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** The struct that the document was made of; empty for deletes and for other values. */
@@ -132,7 +161,7 @@ public final class BulkOperation {
         int start = documentStart();
         byte[] changed = Arrays.copyOf(lines, start + document.length);
         System.arraycopy(document, 0, changed, start, document.length);
-        return new BulkOperation(key, version, kind, changed, struct, needsTextField);
+        return new BulkOperation(key, version, kind, changed, struct, needsTextField, winsTie);
     }
 
     /** The document with its line break. */

@@ -13,11 +13,15 @@ import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.VersionExtractor;
 import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.selector.DefaultedRecord;
+import io.effectivelyonce.sink.selector.DeleteTargetCheck;
 import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.LostBytes;
+import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.truncate.Truncates;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -45,6 +49,9 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     private final Optional<TypeMatcher> deletions;
     private final Optional<Selector> routingFrom;
     private final BulkOperationSerializer writer;
+    private final DeleteTargetCheck deleteTargets;
+    private final Map<String, List<Selector>> identifyingSelectors;
+    private final boolean deletesWinTies;
     private final boolean comparesOffsets;
     private final Optional<OffsetSource> source;
 
@@ -64,6 +71,9 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
 
         this.writer = new BulkOperationSerializer(
                 config.versionType(), config.pipeline(), config.valueFormat(), config.softDeleteField());
+        this.deleteTargets = config.deleteTargets();
+        this.identifyingSelectors = config.identifyingSelectors();
+        this.deletesWinTies = config.deletesWinTies();
         this.comparesOffsets = config.comparesOffsets();
         this.source =
                 comparesOffsets && config.topics().size() != 1 ? Optional.of(new OffsetSource()) : Optional.empty();
@@ -86,12 +96,26 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
             }
             delete = true;
         }
+        if (deleteTargets.mayHaveMadeUpValues(record)) {
+            identifyingSelectors.forEach(
+                    (option, selectors) -> deleteTargets.requireRealValues(record, option, selectors));
+            deleteTargets.requireRealValues(
+                    record,
+                    DocumentOptions.INDEX,
+                    index.placeholdersFor(record.topic())
+                            .map(Placeholder::selector)
+                            .toList());
+        }
         DocumentKey key = new DocumentKey(index.of(record), id.of(record), routing(record));
+        if (delete) {
+            index.placeholdersFor(record.topic())
+                    .forEach(each -> deleteTargets.requireNameOfWrites(record, DocumentOptions.INDEX, each));
+        }
         source.ifPresent(offsets -> offsets.check(key, record));
         firstRanges.ifPresent(offsets -> offsets.writes(key.index(), record, comparesOffsets));
         long recordVersion = version.applyAsLong(record);
         BulkOperation operation = delete
-                ? writer.delete(key, recordVersion)
+                ? delete(key, recordVersion)
                 : writer.index(key, recordVersion, record.valueSchema(), record.value());
         if (!delete) {
             DefaultedRecord.refuseIfDefaultInValue(record);
@@ -102,6 +126,11 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
                 operation,
                 2 * SizeEstimator.ofArray(operation.bytes()) + OVERHEAD,
                 operation.struct().isPresent());
+    }
+
+    private BulkOperation delete(DocumentKey key, long recordVersion) {
+        BulkOperation delete = writer.delete(key, recordVersion);
+        return deletesWinTies ? delete.winningTie() : delete;
     }
 
     private void warnIfEnvelope(SinkRecord record) {

@@ -89,13 +89,17 @@ final class PendingDocument {
         }
         QueuedOperation newest = waiting.get(waiting.size() - 1);
         return Optional.of(
-                hasUnacknowledged && newest.operation().removes() ? newestUnacknowledgedWrite(newest) : newest);
+                hasUnacknowledged
+                                && (newest.operation().removes()
+                                        || newest.operation().winsTie())
+                        ? newestUnacknowledgedWrite(newest)
+                        : newest);
     }
 
     private QueuedOperation newestUnacknowledgedWrite(QueuedOperation ifThereIsNone) {
         for (int i = waiting.size() - 1; i >= 0; i--) {
             QueuedOperation operation = waiting.get(i);
-            if (operation.isUnacknowledged() && !operation.operation().removes()) {
+            if (operation.isUnacknowledged() && !operation.operation().deletes()) {
                 return operation;
             }
         }

@@ -161,7 +161,8 @@ final class PendingDocuments {
         if (outcome == Outcome.APPLIED && other.arrival() < completed.arrival()) {
             return Outcome.APPLIED;
         }
-        return equal ? Outcome.DUPLICATE : Outcome.STALE;
+        boolean losesTie = completed.operation().winsTie() && !other.operation().deletes();
+        return equal && !losesTie ? Outcome.DUPLICATE : Outcome.STALE;
     }
 
     /** Removes an invalid operation that was in flight. Others on its document can be sent now. */

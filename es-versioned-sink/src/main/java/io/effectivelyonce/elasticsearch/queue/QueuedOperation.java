@@ -2,6 +2,7 @@ package io.effectivelyonce.elasticsearch.queue;
 
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.sink.PendingRecord;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** An operation without a result. While it is in flight, only the worker that took it modifies it. */
@@ -14,7 +15,8 @@ public final class QueuedOperation {
     private int requestFailures;
     private int itemFailures;
     private boolean hasDeleteEntry;
-    private OptionalLong stoppedBy = OptionalLong.empty();
+    private boolean repeatsDelete;
+    private Optional<BulkOperation> stoppedBy = Optional.empty();
     private OptionalLong numbersFitAt = OptionalLong.empty();
 
     /** @param arrival increases with each record */
@@ -79,13 +81,24 @@ public final class QueuedOperation {
         return hasDeleteEntry;
     }
 
-    /** Records that the document was deleted with this version, so that the delete is repeated instead. */
-    public void stopByDelete(long version) {
-        stoppedBy = OptionalLong.of(version);
+    /**
+     * Records that another record, or an earlier delivery of this one, has stored an entry with this delete's version.
+     */
+    public void setRepeatsDelete() {
+        repeatsDelete = true;
     }
 
-    /** The version of the delete that is repeated instead of this operation. */
-    public OptionalLong stoppedBy() {
+    public boolean repeatsDelete() {
+        return repeatsDelete;
+    }
+
+    /** Records that the document was deleted, so that the delete is repeated instead. */
+    public void stopByDelete(BulkOperation delete) {
+        stoppedBy = Optional.of(delete);
+    }
+
+    /** The delete that is repeated instead of this operation. */
+    public Optional<BulkOperation> stoppedBy() {
         return stoppedBy;
     }
 
@@ -101,7 +114,7 @@ public final class QueuedOperation {
     /** The operation to send. */
     public BulkOperation toSend() {
         if (stoppedBy.isPresent()) {
-            return BulkOperation.repeatedDelete(operation().key(), stoppedBy.getAsLong());
+            return stoppedBy.get();
         }
         return overwritesEqualVersion() ? operation().overEqualVersion() : operation();
     }

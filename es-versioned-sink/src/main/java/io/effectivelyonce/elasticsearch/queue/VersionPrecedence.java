@@ -5,7 +5,7 @@ import java.util.Comparator;
 
 /** Which of two operations on a document wins: the same one as if the server received them one by one. */
 public enum VersionPrecedence {
-    /** Of equal versions the first to arrive wins. */
+    /** Of equal versions a delete wins, unless versions are offsets, and otherwise the first to arrive. */
     FIRST_OF_EQUALS,
     /** Of equal versions the last to arrive wins. */
     LAST_OF_EQUALS;
@@ -13,7 +13,8 @@ public enum VersionPrecedence {
     private static final Comparator<QueuedOperation> VERSIONS =
             Comparator.comparingLong(queued -> queued.operation().version());
     private static final Comparator<QueuedOperation> ARRIVALS = Comparator.comparingLong(QueuedOperation::arrival);
-    private static final Comparator<QueuedOperation> EARLIER_WINS = VERSIONS.thenComparing(ARRIVALS.reversed());
+    private static final Comparator<QueuedOperation> EARLIER_WINS =
+            VERSIONS.thenComparing(queued -> queued.operation().winsTie()).thenComparing(ARRIVALS.reversed());
     private static final Comparator<QueuedOperation> LATER_WINS = VERSIONS.thenComparing(ARRIVALS);
 
     /** The server's rule for this version type. */
@@ -30,7 +31,11 @@ public enum VersionPrecedence {
     boolean supersedes(QueuedOperation completed, QueuedOperation other) {
         long version = completed.operation().version();
         long otherVersion = other.operation().version();
-        return version > otherVersion
-                || (version == otherVersion && (this == FIRST_OF_EQUALS || completed.arrival() > other.arrival()));
+        if (version != otherVersion) {
+            return version > otherVersion;
+        }
+        return this == FIRST_OF_EQUALS
+                ? completed.operation().deletes() || !other.operation().winsTie()
+                : completed.arrival() > other.arrival();
     }
 }

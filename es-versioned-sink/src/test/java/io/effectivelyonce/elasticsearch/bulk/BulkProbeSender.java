@@ -83,7 +83,8 @@ public final class BulkProbeSender implements AutoCloseable {
                 new DeleteGuard(
                         TestConfigs.INDICES,
                         new DeleteEntryClient(transport, "connection.username"),
-                        VersionType.EXTERNAL),
+                        VersionType.EXTERNAL,
+                        true),
                 new NumberGuard(TestConfigs.INDICES, false),
                 pipeline,
                 PATIENCE,

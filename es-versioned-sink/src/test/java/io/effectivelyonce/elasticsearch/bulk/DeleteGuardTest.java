@@ -31,7 +31,8 @@ import net.jqwik.api.Tag;
 
 /**
  * Several tasks send the changes of one document in any order, and crash between any two requests. The model of the
- * server forgets its deletes at random. In the end, the change with the highest version decides about the document.
+ * server forgets its deletes at random. In the end, the change with the highest version decides about the document, and
+ * a delete wins a tie.
  */
 @Tag("system")
 class DeleteGuardTest {
@@ -56,7 +57,7 @@ class DeleteGuardTest {
         final Map<String, Long> entries = new HashMap<>();
         final IndexRegistry indices = new IndexRegistry(this::answer, TestConfigs.CONFIG.indexRules(), "login", true);
         final DeleteGuard guard =
-                new DeleteGuard(indices, new DeleteEntryClient(this::answer, "login"), VersionType.EXTERNAL);
+                new DeleteGuard(indices, new DeleteEntryClient(this::answer, "login"), VersionType.EXTERNAL, true);
 
         /** The last operation that the server has applied, unless that was a delete which it has forgotten. */
         Optional<BulkOperation> stored = Optional.empty();
@@ -76,7 +77,10 @@ class DeleteGuardTest {
                                 ? TestOperations.delete("a", version)
                                 : TestOperations.write("a", version));
             }
-            BulkOperation newest = changes.get(versions - 1);
+            if (random.nextInt(3) == 0) {
+                changes.add(TestOperations.delete("a", versions));
+            }
+            BulkOperation newest = changes.get(changes.size() - 1);
             changes.addAll(
                     changes.stream().filter(change -> random.nextInt(4) == 0).toList());
             Collections.shuffle(changes, random);
@@ -142,7 +146,7 @@ class DeleteGuardTest {
         }
 
         Item apply(BulkOperation operation) {
-            if (stored.isPresent() && stored.get().version() >= operation.version()) {
+            if (stored.isPresent() && stored.get().version() >= operation.version() + (operation.winsTie() ? 1 : 0)) {
                 return new Item(
                         409,
                         "version_conflict_engine_exception",

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -43,6 +44,25 @@ class DocumentConverterTest {
                         {"index":{"_index":"products","_id":"p\\"1","version":7,"version_type":"external"}}
                         {"name":"Pan"}
                         """);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "index.name.format=all-${timestamp.yyyy?}",
+        "index.name.format=all${value.tenant?}",
+        "transforms=day;transforms.day.type=org.apache.kafka.connect.transforms.TimestampRouter"
+    })
+    void failsAtDeleteThatMayGoToAnotherIndex(String options) {
+        Map<String, String> changes = new HashMap<>(Map.of("behavior.on.null.values", "delete"));
+        Stream.of(options.split(";"))
+                .map(option -> option.split("="))
+                .forEach(option -> changes.put(option[0], option[1]));
+
+        assertThat(lines(read(changes, "p1", Map.of("tenant", "a")))).startsWith("{\"index\"");
+        assertThatThrownBy(() -> read(changes, "p1", null))
+                .hasMessageContainingAll("another table or index", "misdirected-deletes");
+        changes.put("accept.risks", "misdirected-deletes");
+        assertThat(lines(read(changes, "p1", null))).startsWith("{\"delete\"");
     }
 
     @Test
@@ -280,7 +300,7 @@ class DocumentConverterTest {
                 Map.of("routing.from", "key", "pipeline", "enrich", "behavior.on.null.values", "delete");
         assertThat(lines(read(changes, "p1", Map.of())))
                 .contains("\"version_type\":\"external\",\"routing\":\"p1\",\"pipeline\":\"enrich\"}}");
-        assertThat(lines(read(changes, "p1", null))).endsWith("\"external\",\"routing\":\"p1\"}}\n");
+        assertThat(lines(read(changes, "p1", null))).endsWith("\"external_gte\",\"routing\":\"p1\"}}\n");
         assertThatThrownBy(() -> read(Map.of("routing.from", "value.shop"), "p1", Map.of()))
                 .isInstanceOf(RecordException.class)
                 .hasMessageContaining("routing.from");
@@ -303,7 +323,7 @@ class DocumentConverterTest {
                 "delete.mode", "soft");
         assertThat(lines(read(soft, "p1", null)))
                 .startsWith("{\"index\"")
-                .endsWith("\"external\",\"routing\":\"p1\"}}\n{\"deleted\":true}\n");
+                .endsWith("\"external_gte\",\"routing\":\"p1\"}}\n{\"deleted\":true}\n");
     }
 
     private static Map<String, String> with(Map<String, String> config, String key, String value) {

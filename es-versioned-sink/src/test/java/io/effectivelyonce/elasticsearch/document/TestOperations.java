@@ -34,7 +34,7 @@ public final class TestOperations {
     }
 
     public static BulkOperation delete(String id, long version) {
-        return SERIALIZER.delete(key(id), version);
+        return SERIALIZER.delete(key(id), version).winningTie();
     }
 
     public static DocumentKey key(String id) {

@@ -46,7 +46,7 @@ final class ModelServer {
 
     private Outcome carryOut(BulkOperation op) {
         BulkOperation known = registers.get(op.key());
-        if (known != null && known.version() >= op.version()) {
+        if (known != null && known.version() >= op.version() + (op.winsTie() ? 1 : 0)) {
             return known.version() == op.version() ? Outcome.DUPLICATE : Outcome.STALE;
         }
         registers.put(op.key(), op);

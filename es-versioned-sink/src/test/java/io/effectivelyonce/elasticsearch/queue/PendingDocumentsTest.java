@@ -57,10 +57,20 @@ class PendingDocumentsTest {
 
     @Test
     void ofEqualVersionsTheFirstIsSentAndTheOtherIsADuplicate() {
-        List<QueuedOperation> sent = partitions.send(TestOperations.write("a", 1), TestOperations.delete("a", 1));
-        assertThat(sent).extracting(PendingDocumentsTest::text).containsExactly("write a 1");
+        List<QueuedOperation> sent = partitions.send(TestOperations.write("a", 1), TestOperations.write("a", 1));
+        assertThat(sent).singleElement().matches(first -> first.record().offset() == 0);
         partitions.acknowledge(sent.get(0), Outcome.APPLIED);
         assertThat(partitions.count(Outcome.DUPLICATE)).isEqualTo(1);
+    }
+
+    @Test
+    void sendsDeleteAfterWriteOfItsVersion() {
+        QueuedOperation write = partitions.send(TestOperations.write("a", 1)).get(0);
+        partitions.send(TestOperations.delete("a", 1), TestOperations.write("a", 1));
+        partitions.acknowledge(write, Outcome.APPLIED);
+        assertThat(documents.take(9, 9_999))
+                .extracting(PendingDocumentsTest::text)
+                .containsExactly("delete a 1");
     }
 
     @Test

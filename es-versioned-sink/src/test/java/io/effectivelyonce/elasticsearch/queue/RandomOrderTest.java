@@ -127,9 +127,11 @@ class RandomOrderTest {
         void produce(int partition) {
             int key = random.nextInt(KEYS.size() / PARTITIONS) * PARTITIONS + partition;
             String id = KEYS.get(rising ? key : random.nextInt(KEYS.size()));
-            int version = rising ? produced.merge(id, 1, Integer::sum) : random.nextInt(20);
-            BulkOperation op =
-                    random.nextInt(3) == 0 ? TestOperations.delete(id, version) : TestOperations.write(id, version);
+            boolean deletes = random.nextInt(3) == 0;
+            // Half of the deletes have the version of the last change.
+            int version =
+                    rising ? produced.merge(id, deletes ? random.nextInt(2) : 1, Integer::sum) : random.nextInt(20);
+            BulkOperation op = deletes ? TestOperations.delete(id, version) : TestOperations.write(id, version);
             if (random.nextInt(12) == 0) {
                 bad.add(op);
             }
@@ -224,15 +226,8 @@ class RandomOrderTest {
                         .toList();
                 assertThat(server.live(id))
                         .as("%s, highest version %s", id, highest)
-                        .isIn(ofHighest.isEmpty() ? Set.of(-1L) : allowed(ofHighest));
+                        .isEqualTo(ofHighest.stream().anyMatch(BulkOperation::removes) ? -1 : highest);
             }
-        }
-
-        /** Any of several operations with the same version may have been the first. */
-        static Set<Long> allowed(List<BulkOperation> ofHighest) {
-            Set<Long> allowed = new HashSet<>();
-            ofHighest.forEach(op -> allowed.add(op.removes() ? -1L : op.version()));
-            return allowed;
         }
     }
 }

@@ -25,6 +25,8 @@ public enum Risk {
     CLAIM_CHECK_MARKERS("a marker of Debezium's EnforceRecordSize is written in place of the value that it refers to"),
     COMPACTED_TOPICS("compaction may remove events before the sink has read them"),
     UNCLEAN_LEADER_ELECTION("an unclean leader election may lose records of the sink's topics or dead letter queue"),
+    MISDIRECTED_DELETES(
+            "a delete is addressed by its timestamp, or by columns that Debezium sends only with REPLICA IDENTITY FULL"),
     RESTORED_DOCUMENTS("an older event may restore a deleted document"),
 
     ROUNDED_NUMBERS("a number may lose its fraction or its last digits"),

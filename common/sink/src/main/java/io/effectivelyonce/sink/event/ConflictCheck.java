@@ -240,7 +240,9 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
         }
         conflicts.increment();
         String finding = first.get().position() + " has the same " + kind.identity + ", but other contents";
-        if (outcome == Outcome.DUPLICATE && first.get().wasApplied()) {
+        // A key that is deleted and created again reuses its versions, so its records are stale.
+        boolean isDropped = outcome == Outcome.DUPLICATE || outcome == Outcome.STALE;
+        if (isDropped && first.get().wasApplied()) {
             if (stopsTask) {
                 STOPS.put(stop, finding);
                 STOPPED_IDENTITIES.add(contents.identity());

@@ -44,6 +44,10 @@ public final class EventIdExtractor {
         return selectors.stream().anyMatch(part -> part.canonical().equals(selector.canonical()));
     }
 
+    public List<Selector> selectors() {
+        return selectors;
+    }
+
     public EventIdType type() {
         return type;
     }

@@ -4,8 +4,12 @@ import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.config.SelectorValidator;
+import io.effectivelyonce.sink.selector.DeleteTargetCheck;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -16,13 +20,31 @@ public final class EventFilter<E> implements RecordConverter<E> {
     public static final String IN = "when.in";
     public static final String DEFAULT_FROM = "header.eventType";
 
+    private static final String DELETE_FROM = "delete.when.from";
+    static final String DELETE_IN = "delete.when.in";
+
+    /** The types of a Debezium delete, in its fields {@code __deleted} and {@code op}. */
+    private static final Set<String> OF_DEBEZIUM_DELETE = Set.of("true", "d");
+
     private final TypeCondition condition;
+    private final TypeCondition deletes;
+
+    /** Present if a statement or {@code delete.when.in} is meant for Debezium's deletes. */
+    private final Optional<DeleteTargetCheck> deleteTargets;
+
     private final TypeMatcher matcher;
     private final RecordConverter<E> converter;
     private final FilteredTypeLog filtered = new FilteredTypeLog(IN);
 
-    private EventFilter(TypeCondition condition, RecordConverter<E> converter) {
-        this.condition = condition;
+    private EventFilter(OptionValues values, RecordConverter<E> converter) {
+        this.condition = TypeCondition.of(values, FROM, IN);
+        this.deletes = TypeCondition.of(values, DELETE_FROM, DELETE_IN);
+        boolean handlesDebeziumDeletes = values.configured().keySet().stream()
+                .filter(key -> key.endsWith("." + IN))
+                .flatMap(key -> TypeLists.of(values, key).stream())
+                .anyMatch(OF_DEBEZIUM_DELETE::contains);
+        this.deleteTargets =
+                handlesDebeziumDeletes ? Optional.of(new DeleteTargetCheck(values.configured())) : Optional.empty();
         this.matcher = new TypeMatcher(IN, condition);
         this.converter = converter;
     }
@@ -50,25 +72,41 @@ public final class EventFilter<E> implements RecordConverter<E> {
      * itself.
      */
     public static <E> RecordConverter<E> around(Map<String, String> props, RecordConverter<E> converter) {
-        TypeCondition condition = condition(props);
-        return condition.in().isEmpty() ? converter : new EventFilter<>(condition, converter);
+        return condition(props).in().isEmpty() ? converter : new EventFilter<>(parse(props), converter);
     }
 
     /** Returns the connector's own {@code when.from} and {@code when.in}. */
     public static TypeCondition condition(Map<String, String> props) {
-        ConfigDef definitions = new ConfigDef();
+        return TypeCondition.of(parse(props), FROM, IN);
+    }
+
+    private static OptionValues parse(Map<String, String> props) {
+        ConfigDef definitions = new ConfigDef().define(DELETE_FROM, ConfigDef.Type.STRING, "", Importance.LOW, "");
         define(new OptionGroup(definitions, ""));
-        return TypeCondition.of(OptionValues.parse(definitions, props), FROM, IN);
+        return OptionValues.parse(definitions, props);
     }
 
     @Override
     public Conversion<E> convert(SinkRecord record) {
-        // A tombstone without a type is never filtered, or the data that it deletes would stay forever.
-        if (matcher.matches(record)
+        deleteTargets
+                .filter(check -> check.mayHaveMadeUpValues(record))
+                .ifPresent(check -> check.requireRealValues(record, FROM, List.of(condition.from())));
+        // Delete events and tombstones without a type are never filtered, because the deleted data would stay forever.
+        if (isDeleteEvent(record)
+                || matcher.matches(record)
                 || (record.value() == null && condition.typeOf(record).isEmpty())) {
             return converter.convert(record);
         }
         filtered.add(record, condition);
         return new Filtered<>();
+    }
+
+    /** A filter on something other than the type, such as a region, applies to deletes too. */
+    private boolean isDeleteEvent(SinkRecord record) {
+        return !deletes.in().isEmpty()
+                && deletes.chooses(record)
+                && deletes.selectorFor(record)
+                        .canonical()
+                        .equals(condition.from().canonical());
     }
 }

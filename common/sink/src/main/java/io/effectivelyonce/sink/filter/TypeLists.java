@@ -3,6 +3,7 @@ package io.effectivelyonce.sink.filter;
 import static io.effectivelyonce.sink.filter.EventFilter.FROM;
 import static io.effectivelyonce.sink.filter.EventFilter.IN;
 
+import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.RawOptions;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads, and finds mistakes in, the options that list types of event: the connector's {@code when.in}, and the inner
- * lists of statements and deletes, which see only the records that {@code when.in} has let through.
+ * lists of statements and deletes. A statement sees only the records that {@code when.in} has let through.
  */
 public final class TypeLists {
     private static final Pattern NOT_A_LIST = Pattern.compile("[|;*\"\\[]");
@@ -60,12 +61,18 @@ public final class TypeLists {
                         + " separate several values with commas");
             }
         });
-        innerLists(values)
-                .filter(list -> !filteredTypes(values, list).isEmpty())
-                .forEach(list ->
-                        warnings.add(list + " has no effect for " + String.join(", ", filteredTypes(values, list))
-                                + ", because " + IN + " filters such records first; add these types to " + IN));
         return warnings;
+    }
+
+    /** Rejects a statement that would never run for one of its types. {@link EventFilter} passes deletes anyway. */
+    public static void check(OptionValues values, OptionRules rules) {
+        innerLists(values)
+                .filter(list -> !list.equals(EventFilter.DELETE_IN)
+                        && !filteredTypes(values, list).isEmpty())
+                .forEach(list -> rules.refuse(
+                        list,
+                        "has no effect for " + String.join(", ", filteredTypes(values, list)) + ", because " + IN
+                                + " filters such records first; add these types to " + IN + ", or remove them here"));
     }
 
     private static List<String> filteredTypes(OptionValues values, String list) {

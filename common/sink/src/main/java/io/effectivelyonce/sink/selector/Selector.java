@@ -58,6 +58,10 @@ public final class Selector {
         return root;
     }
 
+    List<String> path() {
+        return path;
+    }
+
     /** Returns whether the selector names a field, and not a whole key, value or header. */
     public boolean isField() {
         return path.size() > (root == SelectorRoot.HEADER ? 1 : 0);
@@ -96,7 +100,8 @@ public final class Selector {
         return found;
     }
 
-    private SelectedValue find(SinkRecord record, SelectedValue item) {
+    /** Selects without the checks of {@link #select}. */
+    SelectedValue find(SinkRecord record, SelectedValue item) {
         return switch (root) {
             case KEY -> walk(SelectedValue.of(record.keySchema(), record.key()), 0);
             case VALUE -> walk(SelectedValue.of(record.valueSchema(), record.value()), 0);
@@ -186,7 +191,7 @@ public final class Selector {
         }
     }
 
-    private static List<String> fieldNames(Object parent) {
+    static List<String> fieldNames(Object parent) {
         if (parent instanceof Struct struct) {
             return struct.schema().fields().stream().map(Field::name).toList();
         }

@@ -120,6 +120,7 @@ public abstract class SinkOptions extends ConnectorOptions {
     @Override
     protected final void check(OptionValues values, OptionRules rules) {
         checkSinkOptions(values, rules);
+        TypeLists.check(values, rules);
     }
 
     @Override

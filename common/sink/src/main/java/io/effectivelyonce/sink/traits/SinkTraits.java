@@ -131,6 +131,11 @@ public abstract class SinkTraits {
         return Optional.empty();
     }
 
+    /** Returns whether records can delete rows or documents, other than by the user's own statements. */
+    public boolean deletes() {
+        return false;
+    }
+
     public final boolean hasVersions() {
         return versionSource().isPresent();
     }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EventFilterTest {
@@ -46,6 +47,23 @@ class EventFilterTest {
 
     private RecordException untyped() {
         return catchThrowableOfType(RecordException.class, () -> passes(Map.of("kind", "Paid")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"value.type, value.type, true", "value.type, '', true", "value.region, value.type, false"})
+    void passesDeleteEventUnlessAnotherFieldExcludesIt(String from, String deleteFrom, boolean passes) {
+        filter = filter(Map.of(
+                "when.in",
+                "Reserved,eu",
+                "when.from",
+                from,
+                "delete.when.in",
+                "Erased",
+                "delete.when.from",
+                deleteFrom));
+
+        assertThat(passes(Map.of("type", "Erased", "region", "us"))).isEqualTo(passes);
+        assertThat(passes(Map.of("type", "Rated", "region", "us"))).isFalse();
     }
 
     @Test

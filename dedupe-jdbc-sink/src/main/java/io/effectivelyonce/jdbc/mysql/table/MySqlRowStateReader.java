@@ -30,8 +30,11 @@ final class MySqlRowStateReader {
     private final SqlRunner runner;
     private final IndexHints hints;
     private final String version;
+    private final Optional<String> softDeleteColumn;
 
-    MySqlRowStateReader(SqlRunner runner, IndexHints hints, Optional<String> versionColumn) {
+    MySqlRowStateReader(
+            SqlRunner runner, IndexHints hints, Optional<String> versionColumn, Optional<String> softDeleteColumn) {
+        this.softDeleteColumn = softDeleteColumn;
         this.runner = runner;
         this.hints = hints;
         this.version = versionColumn.map(name -> "t." + BoundSql.quoted(name)).orElse("NULL");
@@ -57,16 +60,24 @@ final class MySqlRowStateReader {
                 first.definition().orderOf(first.keyNames()).sorted(List.copyOf(states.keySet()), List::get);
         List<List<Object>> sortedParameters =
                 sorted.stream().map(parameters::get).toList();
-        Map<Integer, OptionalLong> existing = find(first.definition(), first.keyNames(), sortedParameters, lock);
-        existing.forEach(
-                (position, stored) -> states.compute(sorted.get(position), (key, state) -> state.written(stored)));
+        Map<Integer, StoredRow> existing = find(first.definition(), first.keyNames(), sortedParameters, lock);
+        existing.forEach((position, stored) -> states.compute(
+                sorted.get(position),
+                (key, state) -> new RowState(
+                        state.rowNumber(),
+                        /* exists= */ true,
+                        stored.marked(),
+                        stored.version(),
+                        OptionalLong.empty())));
         return keys.stream().map(states::get).toList();
     }
 
-    /** Looks the keys up in their order, and returns the version of each row that exists by the position of its key. */
-    Map<Integer, OptionalLong> find(TableDefinition table, List<String> keyNames, List<List<Object>> keys, boolean lock)
+    record StoredRow(OptionalLong version, boolean marked) {}
+
+    /** Looks the keys up in their order, and returns each row that exists by the position of its key. */
+    Map<Integer, StoredRow> find(TableDefinition table, List<String> keyNames, List<List<Object>> keys, boolean lock)
             throws SQLException {
-        Map<Integer, OptionalLong> versions = new HashMap<>();
+        Map<Integer, StoredRow> existing = new HashMap<>();
         int done = 0;
         for (List<String> part :
                 runner.split(keys.stream().map(JsonTable::row).toList(), Integer.MAX_VALUE, MySqlValues::size)) {
@@ -74,7 +85,7 @@ final class MySqlRowStateReader {
             Sql.RowUser found = row -> {
                 long stored = row.getLong(2);
                 OptionalLong ofRow = row.wasNull() ? OptionalLong.empty() : OptionalLong.of(stored);
-                versions.put(first + row.getInt(1) - 1, ofRow);
+                existing.put(first + row.getInt(1) - 1, new StoredRow(ofRow, row.getBoolean(3)));
             };
             try {
                 runner.query(query(table, keyNames, part, lock), found);
@@ -85,19 +96,23 @@ final class MySqlRowStateReader {
             }
             done += part.size();
         }
-        return versions;
+        return existing;
     }
 
     /**
      * Builds this query, in which {@code k.n} is the position of a key in its part, counted from 1:
      *
      * <pre>{@code
-     * SELECT k.n, t.version FROM JSON_TABLE(?, ...) AS k STRAIGHT_JOIN orders AS t FORCE INDEX (PRIMARY) ON t.id = ... FOR UPDATE
+     * SELECT k.n, t.version, t.deleted IS TRUE FROM JSON_TABLE(?, ...) AS k STRAIGHT_JOIN orders AS t FORCE INDEX (PRIMARY) ON t.id = ... FOR UPDATE
      * }</pre>
      */
     private BoundSql query(TableDefinition table, List<String> keyNames, List<String> keys, boolean lock)
             throws SQLException {
-        BoundSql sql = new BoundSql("SELECT k.n, " + version + " FROM ")
+        String marked = softDeleteColumn
+                .filter(table::has)
+                .map(name -> "t." + BoundSql.quoted(name) + " IS TRUE")
+                .orElse("FALSE");
+        BoundSql sql = new BoundSql("SELECT k.n, " + version + ", " + marked + " FROM ")
                 .bind(JsonTable.sql(keyNames.size()), JsonTable.document(keys))
                 .add(" STRAIGHT_JOIN " + table.sql() + " AS t" + hints.of(table, keyNames) + " ON ");
         return sql.list(

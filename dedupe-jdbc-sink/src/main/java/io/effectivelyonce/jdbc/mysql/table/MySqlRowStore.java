@@ -5,6 +5,7 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.row.ColumnValue;
@@ -55,7 +56,7 @@ final class MySqlRowStore implements RowStore {
         this.hints = hints;
         this.config = config;
         this.versionColumn = config.versioning().map(TableConfig.Versioning::column);
-        this.states = new MySqlRowStateReader(runner, hints, versionColumn);
+        this.states = new MySqlRowStateReader(runner, hints, versionColumn, config.softDeleteColumn());
     }
 
     @Override
@@ -91,10 +92,29 @@ final class MySqlRowStore implements RowStore {
                         || !write.definition()
                                 .sql()
                                 .equals(steps.get(0).write().definition().sql()));
+        boolean mayFireTriggersAgain = config.replica()
+                && arranged.stream()
+                        .anyMatch(step ->
+                                !catalog.batching(step.write().definition()).plain());
+        long otherWrites = mayFireTriggersAgain ? runner.countOtherWrites() : 0;
         for (List<WritePlanner.Step> run :
                 DistinctKeyBatches.inOrder(arranged, WritePlanner.Step::hasFormOf, this::onceInStatement)) {
             writeAlike(run.stream().map(WritePlanner.Step::write).toList(), mayCascade);
         }
+        if (mayFireTriggersAgain && runner.countOtherWrites() > otherWrites) {
+            throw triggerInReplica();
+        }
+    }
+
+    private RecordException triggerInReplica() {
+        return new RecordException(
+                RecordException.Reaction.FAIL,
+                "a trigger on " + target + " writes further rows, although "
+                        + TableModeOptions.REPLICATION_ROLE
+                        + "=replica says that triggers have already fired at the source. This server can't"
+                        + " switch triggers off, so the change was rolled back. List them with SHOW TRIGGERS as an administrator, and drop them."
+                        + " If triggers and foreign keys are meant to act on the replica, set "
+                        + TableModeOptions.REPLICATION_ROLE + "=origin");
     }
 
     /**

@@ -16,10 +16,16 @@ import java.util.function.ToLongFunction;
  * {@code max_allowed_packet}.
  */
 final class SqlRunner {
+    private static final String WRITE_COUNTERS =
+            "SHOW SESSION STATUS WHERE Variable_name IN ('Com_insert', 'Com_insert_select',"
+                    + " 'Com_replace', 'Com_replace_select', 'Com_update', 'Com_update_multi', 'Com_delete', 'Com_delete_multi')";
+
     private final Connection connection;
 
     private final CancellableStatements running;
     private PacketLimit packets;
+
+    private long ownWrites;
 
     SqlRunner(Connection connection, CancellableStatements running) {
         this.running = running;
@@ -44,6 +50,7 @@ final class SqlRunner {
 
     /** Runs a statement and returns the number of rows that it matched, whether or not their values changed. */
     int update(BoundSql sql) throws SQLException {
+        ownWrites++;
         return running.run(connection, sql.withValues(), Statement::executeUpdate);
     }
 
@@ -59,5 +66,14 @@ final class SqlRunner {
             }
             return count;
         });
+    }
+
+    /**
+     * Counts the session's writing statements that this runner has not sent, which include those of triggers. Unlike
+     * the catalog, the counters show this to a user without the privilege TRIGGER.
+     */
+    long countOtherWrites() throws SQLException {
+        List<Long> counters = Sql.query(connection, WRITE_COUNTERS, counter -> counter.getLong(2));
+        return counters.stream().mapToLong(Long::longValue).sum() - ownWrites;
     }
 }

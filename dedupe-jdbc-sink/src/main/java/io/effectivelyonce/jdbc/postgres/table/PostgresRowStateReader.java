@@ -21,11 +21,13 @@ import java.util.stream.Collectors;
 final class PostgresRowStateReader {
     private final Connection connection;
     private final Optional<String> versionColumn;
+    private final Optional<String> softDeleteColumn;
     private final String lockClause;
 
     PostgresRowStateReader(Connection connection, TableConfig config) {
         this.connection = connection;
         this.versionColumn = config.versioning().map(TableConfig.Versioning::column);
+        this.softDeleteColumn = config.softDeleteColumn();
         this.lockClause = config.deletes().isPresent() ? " FOR UPDATE OF t" : " FOR NO KEY UPDATE OF t";
     }
 
@@ -34,7 +36,8 @@ final class PostgresRowStateReader {
         return Sql.query(
                 connection,
                 sql(rows.get(0), lock ? lockClause : ""),
-                row -> new RowState(row.getLong(1), row.getBoolean(2), version(row), OptionalLong.empty()),
+                row -> new RowState(
+                        row.getLong(1), row.getBoolean(2), row.getBoolean(4), version(row), OptionalLong.empty()),
                 SqlFragments.arguments(connection, rows, EncodedChange::key));
     }
 
@@ -58,9 +61,9 @@ final class PostgresRowStateReader {
      *
      * <pre>{@code
      * WITH requested AS (SELECT ord, s.c0::int AS k0 FROM unnest(?::text[]) WITH ORDINALITY AS s(c0, ord)),
-     * held AS (SELECT t.id AS k0, t.version AS version FROM orders AS t
+     * held AS (SELECT t.id AS k0, t.version AS version, t.deleted IS TRUE AS marked FROM orders AS t
      *     JOIN (SELECT DISTINCT k0 FROM requested) a ON t.id = a.k0 ORDER BY t.id FOR UPDATE OF t)
-     * SELECT dense_rank() OVER (ORDER BY requested.k0), held.k0 IS NOT NULL, held.version
+     * SELECT dense_rank() OVER (ORDER BY requested.k0), held.k0 IS NOT NULL, held.version, held.marked
      * FROM requested LEFT JOIN held ON held.k0 = requested.k0 ORDER BY ord
      * }</pre>
      */
@@ -78,12 +81,17 @@ final class PostgresRowStateReader {
                 + " FROM " + SqlFragments.numberedRows(size, "s") + "), held AS (SELECT "
                 + SqlFragments.listed(size, i -> "t." + column(row, i) + " AS k" + i) + ", "
                 + versionColumn.map(name -> "t." + POSTGRES.quoted(name)).orElse("NULL::bigint")
-                + " AS version FROM " + row.definition().sql() + " AS t JOIN (SELECT DISTINCT " + keyColumns
+                + " AS version, "
+                + softDeleteColumn
+                        .filter(row.definition()::has)
+                        .map(name -> "t." + POSTGRES.quoted(name) + " IS TRUE")
+                        .orElse("false")
+                + " AS marked FROM " + row.definition().sql() + " AS t JOIN (SELECT DISTINCT " + keyColumns
                 + " FROM requested) a ON "
                 + SqlFragments.joined(size, " AND ", i -> "t." + column(row, i) + " = a.k" + i) + " ORDER BY "
                 + order + locking
                 + ") SELECT dense_rank() OVER (ORDER BY " + SqlFragments.listed(size, i -> "requested.k" + i)
-                + "), held.k0 IS NOT NULL, held.version FROM requested LEFT JOIN held ON "
+                + "), held.k0 IS NOT NULL, held.version, held.marked FROM requested LEFT JOIN held ON "
                 + SqlFragments.joined(size, " AND ", i -> "held.k" + i + " = requested.k" + i) + " ORDER BY ord";
     }
 

@@ -24,8 +24,8 @@ import java.util.function.IntFunction;
  * INSERT INTO orders AS t (id, name, v) SELECT s.c0::int, s.c1::text, s.c2::bigint FROM s
  *     ON CONFLICT (id) DO UPDATE SET name = EXCLUDED.name, v = EXCLUDED.v WHERE coalesce(t.v < EXCLUDED.v, true)
  * UPDATE orders AS t SET name = s.c1::text, v = s.c2::bigint FROM s
- *     WHERE t.id = s.c0::int AND coalesce(t.v < s.c2::bigint, true)
- * DELETE FROM orders AS t USING s WHERE t.id = s.c0::int AND coalesce(t.v < s.c1::bigint, true)
+ *     WHERE t.id = s.c0::int AND coalesce(t.v <= s.c2::bigint, true)
+ * DELETE FROM orders AS t USING s WHERE t.id = s.c0::int AND coalesce(t.v <= s.c1::bigint, true)
  * }</pre>
  */
 final class RowSqlBuilder {
@@ -38,9 +38,7 @@ final class RowSqlBuilder {
 
     private record Statements(String ofSource, String ofOneRow) {}
 
-    /**
-     * @param versionColumn the name of the version column, if there is one; only a higher version then changes a row
-     */
+    /** @param versionColumn the name of the version column, if there is one; a lower version then changes no row */
     RowSqlBuilder(Optional<String> versionColumn) {
         this(versionColumn, columns -> SqlFragments.rows(columns, "s"));
     }
@@ -119,7 +117,8 @@ final class RowSqlBuilder {
                 ? key + " DO NOTHING"
                 : key + " DO UPDATE SET " + String.join(", ", set)
                         + versionColumn
-                                .map(column -> " WHERE " + rowIsOlder(column, "EXCLUDED." + POSTGRES.quoted(column)))
+                                .map(column ->
+                                        " WHERE " + compared(column, " < ", "EXCLUDED." + POSTGRES.quoted(column)))
                                 .orElse("");
     }
 
@@ -143,6 +142,7 @@ final class RowSqlBuilder {
         return "DELETE FROM " + write.definition().sql() + " AS t USING " + rows + where(write);
     }
 
+    /** An equal version is accepted for the sake of deletes. The planner has locked the row, and drops other ties. */
     private String where(RowWrite write) {
         return " WHERE "
                 + SqlFragments.joined(
@@ -153,13 +153,16 @@ final class RowSqlBuilder {
                                         write.definition(), write.columns().get(i), i))
                 + versionColumn
                         .map(column -> " AND "
-                                + rowIsOlder(column, cast(write, write.columns().indexOf(column))))
+                                + compared(
+                                        column,
+                                        " <= ",
+                                        cast(write, write.columns().indexOf(column))))
                         .orElse("");
     }
 
     /** A row without a version is older than any version. */
-    private static String rowIsOlder(String column, String version) {
-        return "coalesce(t." + POSTGRES.quoted(column) + " < " + version + ", true)";
+    private static String compared(String column, String operator, String version) {
+        return "coalesce(t." + POSTGRES.quoted(column) + operator + version + ", true)";
     }
 
     private static String cast(RowWrite write, int column) {

@@ -60,20 +60,23 @@ final class UniqueValueReleaser {
                 .filter(change -> change.columnNames().containsAll(stored))
                 .toList();
         if (!outdated.isEmpty()) {
+            List<EncodedChange> deletions = deletions(table, outdated);
             List<WritePlanner.Step> steps = new ArrayList<>();
-            deletions(table, outdated, 0).forEach(new WritePlanner(config, steps)::addWithoutState);
+            deletions.forEach(new WritePlanner(config, steps)::addWithoutState);
             new RowWriter(connection, any -> RowBatching.UNKNOWN, new RowSqlBuilder(Optional.of(versioning.column())))
                     .write(steps, /* locked= */ false);
-            // The deletion is stored one version below the pending change, so that earlier changes stay stale and the
-            // pending change is still applied.
-            deletedRows.saveVersions(deletions(table, outdated, -1));
+            deletedRows.saveVersions(deletions);
         }
         return outdated;
     }
 
-    private List<EncodedChange> deletions(TableDefinition table, List<RowChange> changes, int versionShift) {
+    /**
+     * Each deletion is one version below its pending change, so that earlier changes stay stale and the pending change
+     * is still applied.
+     */
+    private List<EncodedChange> deletions(TableDefinition table, List<RowChange> changes) {
         return changes.stream()
-                .map(change -> change.asDeletion(change.version().orElseThrow() + versionShift))
+                .map(change -> change.asDeletion(change.version().orElseThrow() - 1))
                 .map(deletion -> EncodedChange.keyOf(deletion, table, config.encoder()))
                 .toList();
     }

@@ -194,7 +194,9 @@ public abstract class AbstractRandomRowsIT extends TableModePart {
             if (claimed.contains(event.id())) {
                 return;
             }
-            if (late(event) || (event.fields() == null ? delete(event) : put(event))) {
+            if (event.fields() != null && isTie(event) && !isLive(event.key())) {
+                rejected++;
+            } else if (late(event) || (event.fields() == null ? delete(event) : put(event))) {
                 claimed.add(event.id());
             } else {
                 rejected++;
@@ -202,15 +204,25 @@ public abstract class AbstractRandomRowsIT extends TableModePart {
         }
 
         private boolean late(Event event) {
-            if (!setup.guarded()) {
-                return false;
-            }
-            long floor = deleted.getOrDefault(event.key(), -1L);
-            Map<String, Object> row = rows.get(event.key());
+            boolean winsTie = event.fields() == null && isTie(event) && isLive(event.key());
+            return setup.guarded() && event.version() <= highestVersion(event.key()) && !winsTie;
+        }
+
+        private boolean isTie(Event event) {
+            return setup.guarded() && event.version() == highestVersion(event.key());
+        }
+
+        private boolean isLive(int key) {
+            return rows.containsKey(key) && !(Boolean) rows.get(key).get("deleted");
+        }
+
+        private long highestVersion(int key) {
+            long floor = deleted.getOrDefault(key, -1L);
+            Map<String, Object> row = rows.get(key);
             if (row != null && row.get("version") != null) {
                 floor = Math.max(floor, (Long) row.get("version"));
             }
-            return event.version() <= floor;
+            return floor;
         }
 
         private boolean delete(Event event) {

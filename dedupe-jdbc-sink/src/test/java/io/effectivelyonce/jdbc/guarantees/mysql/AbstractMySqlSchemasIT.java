@@ -288,6 +288,31 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
     }
 
     @Test
+    void failsBeforeHiddenTriggerWritesIntoReplica() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, n int, kafka_offset bigint); CREATE TABLE audit (id int)");
+        JdbcSinkProperties setup = server.asUser(copy("orders"), "SELECT, INSERT, UPDATE, DELETE, CREATE")
+                .set("session.replication.role", "replica");
+        SourceRows source = new SourceRows("orders");
+        SinkRecord audited;
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(source.put(1, "n", 1), source.put(2, "n", 1), source.put(3, "n", 1), source.put(1, "n", 2));
+            task.write(source.delete(2), source.delete(3));
+            db.run("CREATE TRIGGER audits AFTER DELETE ON orders FOR EACH ROW INSERT INTO audit VALUES (OLD.id)");
+            audited = source.delete(1);
+            assertThat(task.awaitFailureAt(audited))
+                    .hasMessageContainingAll("a trigger on table", "session.replication.role=origin");
+        }
+        assertThat(db.count("audit")).isZero();
+
+        try (SinkTaskHarness task =
+                setup.set("session.replication.role", "origin").start()) {
+            task.write(audited);
+        }
+        assertThat(db.count("orders")).isZero();
+        assertThat(db.count("audit")).isOne();
+    }
+
+    @Test
     void aChildWaitsForItsParentUnlessTheTablesAreDeclaredACopy() {
         db.run(
                 "CREATE TABLE orders (id int PRIMARY KEY, parent int, CONSTRAINT up FOREIGN KEY (parent) REFERENCES orders (id) ON DELETE CASCADE)");

@@ -234,6 +234,7 @@ class FollowedTableIT {
                     .set("pk.mode", keyMode)
                     .set("pk.fields", "id")
                     .set("delete.when.from", "value.__deleted")
+                    .set("accept.risks", "misdirected-deletes")
                     .set("delete.when.in", "true")
                     .set("behavior.on.unmatched", "reject")
                     .set("version.from", "value.v")

@@ -101,7 +101,10 @@ class BusyRowsIT {
         try (SinkTaskHarness task = versioned(size).start()) {
             task.write(changes(0, size, n -> Map.of("n", n)));
             task.write(IntStream.range(size, 2 * size)
-                    .mapToObj(n -> SinkRecords.versionedRow(n, n == size + 7 ? n - 2 : n, 1, Map.of("n", n)))
+                    .mapToObj(n -> {
+                        int version = n == size + 7 ? n - 2 : n;
+                        return SinkRecords.versionedRow(n, version, 1, Map.of("n", version));
+                    })
                     .toList());
             assertThat(task.count(Outcome.STALE)).isEqualTo(1);
         }

@@ -7,6 +7,7 @@ import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.elasticsearch.integration.crashes.AnswerInterceptor;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -17,6 +18,8 @@ import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An older event doesn't restore a document whose delete the server has forgotten. */
 class DeletedDocumentsIT {
@@ -134,6 +137,52 @@ class DeletedDocumentsIT {
         write(Map.of("version.type", "external_gte"), topic.product("p1", 9));
         write(Map.of("version.type", "external_gte"), topic.product("p1", 8));
         assertThat(server.versionOf(index, "p1")).isEqualTo(9);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hard, 0", "soft, 2"})
+    void appliesDeleteWithVersionOfLastUpdate(String deleteMode, int remaining) {
+        Map<String, String> options = Map.of("delete.mode", deleteMode);
+        SinkRecord update = topic.product("p1", 5);
+        write(options, update);
+        SinkRecord[] deletes = {topic.tombstone("p1", 5L), topic.product("p2", 5), topic.tombstone("p2", 5L)};
+        assertThat(findings(options, deletes[0])).containsExactly(Finding.ABSENT);
+
+        write(options, deletes);
+        server.forgetDeletes(index);
+        write(options, topic.product("p1", 5));
+
+        assertThat(server.count(index)).isEqualTo(remaining);
+        assertThat(server.nameOf(index, "p1") + server.nameOf(index, "p2")).isEmpty();
+        assertThat(findings(options, update)).containsExactly(Finding.SUPERSEDED);
+    }
+
+    @Test
+    void countsSecondDeleteAsDuplicateAndRejectsReusedVersion() {
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
+            task.write(topic.product("p1", 1));
+            task.write(topic.tombstone("p1", 1L));
+            task.write(topic.tombstone("p1", 1L));
+            task.write(topic.product("p1", 1));
+            task.write(topic.product("p1", 1, Map.of("name", "created again")));
+
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(2);
+            assertThat(task.count(Outcome.DUPLICATE)).isOne();
+            assertThat(task.count(Outcome.STALE)).isOne();
+            assertThat(task.deadLetters())
+                    .singleElement()
+                    .satisfies(letter -> assertThat(letter.reason()).contains("offset 4", "a higher version"));
+        }
+        assertThat(server.count(index)).isZero();
+    }
+
+    private static List<Finding> findings(Map<String, String> options, SinkRecord record) {
+        try (SinkInspector<?> inspector =
+                new ElasticsearchInspector.Provider().inspect(TestConfigs.products(server.url(), options))) {
+            return inspector.lookUp(List.of(record)).stream()
+                    .map(Evidence::finding)
+                    .toList();
+        }
     }
 
     @Test

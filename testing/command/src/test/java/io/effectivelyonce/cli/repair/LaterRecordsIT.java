@@ -233,12 +233,8 @@ class LaterRecordsIT extends AbstractVerifyIT {
         run("verify NAME").exits(1).prints("--record " + name + ":1:0").hides("--record " + name + ":0:0");
         run("reapply NAME --record NAME:0:0 --execute").exits(0).prints("it is left out", "effectively-once-deletes");
 
-        // The index refuses the mark for as long as it remembers the hard delete, which has the same version.
-        inIndex("PUT", "/_settings", "{\"index.gc_deletes\":\"0s\"}");
-        awaitCommand().untilAsserted(() -> {
-            run("reapply NAME --record NAME:1:0 --execute").exits(0);
-            run("verify NAME").exits(0);
-        });
+        run("reapply NAME --record NAME:1:0 --execute").exits(0);
+        run("verify NAME").exits(0);
     }
 
     @Test
@@ -260,12 +256,12 @@ class LaterRecordsIT extends AbstractVerifyIT {
         awaitOffset(3);
 
         assertThat(get(name + "/_source/a")).isEqualTo("{\"deleted\":true}");
-        run("verify NAME").exits(0);
+        run("verify NAME --acknowledge NAME:0:2").exits(0);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"hard", "soft"})
-    void reportsDeleteWithVersionOfDocument(String mode) throws Exception {
+    void repairsLostDeleteWithVersionOfDocument(String mode) throws Exception {
         deletingSink();
         set("delete.mode=" + mode);
         inIndex("PUT", "", "{\"mappings\":{\"_source\":{\"excludes\":[\"secret\"]}}}");
@@ -276,8 +272,13 @@ class LaterRecordsIT extends AbstractVerifyIT {
         send("a", "{\"v\":7," + DELETE + "}");
         awaitOffset(2);
 
-        assertThat(trace("--key a")).containsExactly("applied", "conflicting");
+        assertThat(trace("--key a")).containsExactly("superseded", "applied");
+
+        inIndex("PUT", "/_doc/a?version=7&version_type=external_gte", "{\"v\":7}");
+        assertThat(trace("--key a")).containsExactly("applied", "not-applied");
         run("verify NAME").exits(1).prints(name + ":0:1");
+        run("reapply NAME --record NAME:0:1 --execute").exits(0);
+        run("verify NAME").exits(0);
     }
 
     @Test

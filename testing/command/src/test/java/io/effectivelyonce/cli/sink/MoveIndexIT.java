@@ -103,7 +103,7 @@ class MoveIndexIT extends AbstractCommandIT {
 
         assertThat(get(name + "-2/_doc/a")).contains("\"found\":false");
         run("trace NAME --key a").prints("effectively-once-deletes/_doc/");
-        run("verify NAME").exits(0).prints("late events", "effectively-once-deletes/_doc/");
+        run("verify NAME").exits(1).prints("follows the delete of its key with version 9");
     }
 
     @Test

@@ -194,7 +194,7 @@ class SearchCommandsIT extends AbstractVerifyIT {
         assertThat(get(name + "/_source/added")).isEqualTo("{\"v\":1}");
         assertThat(get(name + "/_doc/deleted")).contains("\"found\":false");
         assertThat(get(name + "/_doc/late")).contains("\"found\":false");
-        run("verify NAME").exits(0);
+        run("verify NAME --acknowledge NAME:0:5").exits(0);
     }
 
     @Test

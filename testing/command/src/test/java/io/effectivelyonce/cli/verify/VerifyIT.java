@@ -368,6 +368,35 @@ class VerifyIT extends AbstractVerifyIT {
         run("verify NAME --since " + beforeLateEvent).exits(0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"table, hard", "index, hard", "index, soft"})
+    void reportsKeyThatIsCreatedAgainWithLowerVersion(String target, String deleteMode) throws Exception {
+        versionedSink(target);
+        set("delete.when.from=value.amount", "delete.when.in=0", "delete.mode=" + deleteMode);
+        if (target.equals("table")) {
+            set("delete.enabled=true");
+        }
+        // The delete has the version of the last update, which is then published twice.
+        send("a", change(4, 40));
+        send("a", change(4, 0));
+        send("a", change(4, 40));
+        deploy();
+        awaitOffset(3);
+        run("verify NAME").exits(0);
+
+        Instant afterDelete = Instant.now();
+        send("a", change(1, 10));
+        send("b", change(1, 10));
+        awaitOffset(5);
+        String acknowledgement = "--acknowledge " + name + ":0:3";
+        run("verify NAME").exits(1).prints(":0:3 has version 1", "with version 4 at", acknowledgement);
+        run("verify NAME --since " + afterDelete).exits(1).prints(acknowledgement);
+
+        send("a", change(5, 10));
+        awaitOffset(6);
+        run("verify NAME " + acknowledgement).exits(0);
+    }
+
     private void stopAfterThreeChanges(String versionFrom) throws Exception {
         versionedSink("table");
         set("version.from=" + versionFrom);
