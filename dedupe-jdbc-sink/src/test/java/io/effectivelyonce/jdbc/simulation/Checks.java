@@ -169,7 +169,7 @@ final class Checks {
                     written(row.id(), trail.get(at));
                 }
             } else if (key instanceof Deleted row) {
-                written(row.id(), (Integer) value);
+                written(row.id(), deletionWith((Integer) value));
             } else if (key instanceof MemorySession.Claim claim && value != null) {
                 if (!writes.containsKey(new Operator.Dismissed(claim.n()))) {
                     claimed.add(claim.n());
@@ -180,6 +180,12 @@ final class Checks {
         });
         whenSafe.add(() -> applied.forEach(everApplied::set));
         require(!setup.mode().claims() || claimed.equals(applied), "claims and effects differ", claimed, applied);
+    }
+
+    /** Returns the number of the deletion that has this version. */
+    private int deletionWith(int version) {
+        Event next = events.get(version + 1);
+        return next != null && next.kind() == Event.Kind.TYING_DELETION ? next.n() : version;
     }
 
     private void written(int key, int version) {
@@ -271,6 +277,6 @@ final class Checks {
             return everApplied.get(event.n());
         }
         int row = number(new Row(event.key()));
-        return (row == 0 ? number(new Deleted(event.key())) : row) >= event.n();
+        return (row == 0 ? deletionWith(number(new Deleted(event.key()))) : row) >= event.n();
     }
 }

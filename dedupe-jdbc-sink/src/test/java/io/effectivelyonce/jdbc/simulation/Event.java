@@ -34,6 +34,8 @@ record Event(int n, int partition, int key, Kind kind, int parent, int age) {
         /** It is declined if its row has had an odd number of events; see {@link MemoryTable#overdraws}. */
         MAY_OVERDRAW,
         DELETION,
+        /** A deletion with the version of the previous event, which has updated the same row. */
+        TYING_DELETION,
         /** No statement matches it, or it is a tombstone that deletes nothing. */
         FILTERED,
         /** No record, but a transaction's marker that takes an offset. */
@@ -111,7 +113,7 @@ record Event(int n, int partition, int key, Kind kind, int parent, int age) {
         headers.addLong("time", time.toEpochMilli());
         if (kind != Kind.UNREADABLE) {
             headers.addString("id", id().toString());
-            headers.addLong("version", n);
+            headers.addLong("version", kind == Kind.TYING_DELETION ? n - 1 : n);
         }
         SchemaAndValue value = value(mode);
         return new SinkRecord(
@@ -128,7 +130,9 @@ record Event(int n, int partition, int key, Kind kind, int parent, int age) {
     }
 
     private SchemaAndValue value(Setup.Mode mode) {
-        if (kind == Kind.DELETION || (kind == Kind.FILTERED && mode != Setup.Mode.STATEMENTS)) {
+        if (kind == Kind.DELETION
+                || kind == Kind.TYING_DELETION
+                || (kind == Kind.FILTERED && mode != Setup.Mode.STATEMENTS)) {
             return SchemaAndValue.NULL;
         }
         if (kind == Kind.MALFORMED) {

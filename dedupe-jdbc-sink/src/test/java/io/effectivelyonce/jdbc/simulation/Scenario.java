@@ -36,6 +36,9 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
         if (scenario.setup.mode() == Setup.Mode.STATEMENTS && random.nextBoolean()) {
             scenario = scenario.replacing(Event.Kind.VALID, Event.Kind.MAY_OVERDRAW, random.nextLong());
         }
+        if (scenario.setup.mode() == Setup.Mode.VERSIONS && random.nextBoolean()) {
+            scenario = scenario.withTyingDeletions();
+        }
         return scenario.setup.holds()
                 ? scenario.replacing(Event.Kind.WRONG_TYPE, Event.Kind.MALFORMED, random.nextLong())
                 : scenario;
@@ -47,6 +50,24 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
                 .map(event -> event.kind() == kind && (choice >> event.n() & 1) == 1 ? event.as(replacement) : event)
                 .toList();
         return new Scenario(schedule, setup, changed, faults);
+    }
+
+    /** Turns each event with an even number into a deletion if it directly follows an update of its row. */
+    private Scenario withTyingDeletions() {
+        List<Event> changed = events.stream()
+                .map(event -> event.n() % 2 == 0 && event.key() != PARENT && followsUpdate(event)
+                        ? event.as(Event.Kind.TYING_DELETION)
+                        : event)
+                .toList();
+        return new Scenario(schedule, setup, changed, faults);
+    }
+
+    private boolean followsUpdate(Event event) {
+        return event.kind() == Event.Kind.VALID
+                && events.stream()
+                        .anyMatch(other -> other.n() == event.n() - 1
+                                && other.key() == event.key()
+                                && other.kind() == Event.Kind.VALID);
     }
 
     private static Scenario withoutOverdrafts(long seed) {
@@ -86,7 +107,8 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
 
     private static List<Event> events(SplittableRandom random, Setup setup, int partitions) {
         int keys = random.nextInt(partitions, setup.holds() ? 5 : 9);
-        Set<Event.Kind> kinds = EnumSet.complementOf(EnumSet.of(Event.Kind.MAY_OVERDRAW, Event.Kind.MALFORMED));
+        Set<Event.Kind> kinds = EnumSet.complementOf(
+                EnumSet.of(Event.Kind.MAY_OVERDRAW, Event.Kind.MALFORMED, Event.Kind.TYING_DELETION));
         List<Event.Kind> odd = someOf(random, setup.holds() ? 2 : 3, kinds.toArray(Event.Kind[]::new));
         odd.removeIf(kind -> !occurs(kind, setup));
         boolean parents = random.nextInt(4) == 0;

@@ -5,6 +5,7 @@ import io.effectivelyonce.endtoend.environment.EventHeaders;
 import io.effectivelyonce.endtoend.environment.SearchApi;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -18,6 +19,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 public final class IndexedEvents implements Predicate<ConsumerRecord<String, String>> {
     private static final String DELETION = "ProductWithdrawn";
 
+    private static final Comparator<ConsumerRecord<String, String>> ORDER = Comparator.comparingLong(
+                    (ConsumerRecord<String, String> each) -> version(each).getAsLong())
+            .thenComparing(IndexedEvents::isDeletion);
+
     private final Map<String, Long> versions = new HashMap<>();
 
     private IndexedEvents() {}
@@ -29,15 +34,11 @@ public final class IndexedEvents implements Predicate<ConsumerRecord<String, Str
         Map<String, ConsumerRecord<String, String>> newest = new HashMap<>();
         for (ConsumerRecord<String, String> record : records) {
             if (version(record).isPresent()) {
-                newest.merge(
-                        record.key(),
-                        record,
-                        (one, other) ->
-                                version(one).getAsLong() >= version(other).getAsLong() ? one : other);
+                newest.merge(record.key(), record, (one, other) -> ORDER.compare(one, other) >= 0 ? one : other);
             }
         }
         newest.forEach((key, record) -> {
-            if (EventHeaders.find(record, "eventType").filter(DELETION::equals).isPresent()) {
+            if (isDeletion(record)) {
                 indexed.versions.put(key, version(record).getAsLong());
             }
         });
@@ -62,5 +63,9 @@ public final class IndexedEvents implements Predicate<ConsumerRecord<String, Str
         return EventHeaders.find(record, "version").filter(text -> text.matches("\\d{1,18}")).stream()
                 .mapToLong(Long::parseLong)
                 .findFirst();
+    }
+
+    private static boolean isDeletion(ConsumerRecord<String, String> record) {
+        return EventHeaders.find(record, "eventType").filter(DELETION::equals).isPresent();
     }
 }

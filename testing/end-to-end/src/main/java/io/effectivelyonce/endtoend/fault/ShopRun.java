@@ -68,7 +68,8 @@ public final class ShopRun implements AutoCloseable {
     }
 
     /** Places orders until the load is closed, with this time from one action of the shop to the next. */
-    public static ShopRun ofFaultRun(Environment environment, Random random, Duration pause) {
+    public static ShopRun ofFaultRun(Environment environment, Random random, Duration pause) throws SQLException {
+        environment.pipeline().shop().run(environment.pipeline().shopDatabase().allowTyingDeletes());
         return new ShopRun(environment, WorkloadGenerator.withSeasons(random), pause, Long.MAX_VALUE);
     }
 

@@ -50,6 +50,12 @@ public enum ShopDatabase {
         return this == MYSQL ? "as excluded on duplicate key update" : "on conflict (" + key + ") do update set";
     }
 
+    /** The SQL that lets a delete event share its version with the last change. */
+    public String allowTyingDeletes() {
+        return "alter table outbox add constraint one_event unique (aggregatetype, aggregateid, version, type), drop "
+                + (this == MYSQL ? "index aggregatetype" : "constraint outbox_aggregatetype_aggregateid_version_key");
+    }
+
     /** The placeholder for an outbox row's payload. */
     public String payloadParameter() {
         return this == MYSQL ? "?" : "?::jsonb";

@@ -92,10 +92,11 @@ public final class Shop implements AutoCloseable {
     private Optional<String> eventId(ShopAction action) throws SQLException {
         try (PreparedStatement statement = prepare(
                         "select " + database.eventId()
-                                + " from outbox where aggregatetype = ? and aggregateid = ? and version = ?",
+                                + " from outbox where aggregatetype = ? and aggregateid = ? and version = ? and type = ?",
                         action.topic().aggregate(),
                         action.aggregateId(),
-                        action.version());
+                        action.version(),
+                        action.type());
                 ResultSet rows = statement.executeQuery()) {
             return rows.next() ? Optional.of(rows.getString(1)) : Optional.empty();
         }

@@ -13,7 +13,7 @@ public sealed interface ShopAction {
     /** The id of the order or product. */
     String aggregateId();
 
-    /** The version, which increases with every event of an aggregate. */
+    /** The version, which increases with every event of an aggregate, except for some withdrawals. */
     long version();
 
     /** An order is placed and paid. */
@@ -63,7 +63,8 @@ public sealed interface ShopAction {
     }
 
     /**
-     * A product is removed from the shop. Its version continues to increase, so that the product can be added again.
+     * A product is removed from the shop. The event may have the version of the last change. Later versions are higher,
+     * so that the product can be added again.
      */
     record Withdraw(String sku, long version) implements ShopAction {
         @Override

@@ -99,12 +99,15 @@ public final class WorkloadGenerator {
         return new ShopAction.Change(product);
     }
 
-    /** Adds or removes a seasonal product. At odd versions it is in the shop, at even ones it is removed. */
+    /**
+     * Adds or removes a seasonal product. Every other removal has the version of the last change, as from a producer
+     * that sends the counter of the deleted row.
+     */
     private ShopAction changeSeason(String sku) {
         long version = seasons.merge(sku, 1L, Long::sum);
         return version % 2 == 1
                 ? new ShopAction.Change(new Product(sku, version, "Season " + version, price()))
-                : new ShopAction.Withdraw(sku, version);
+                : new ShopAction.Withdraw(sku, version % 4 == 2 ? version - 1 : version);
     }
 
     private long price() {

@@ -44,11 +44,12 @@ class WorkloadGeneratorTest {
     }
 
     @Property(tries = 50, seed = "22")
-    void theVersionsOfEachAggregateRiseByOneFromOne(@ForAll long seed) {
+    void numbersEventsOfEachAggregateExceptTyingWithdrawals(@ForAll long seed) {
         Map<String, Long> newest = new HashMap<>();
         for (ShopAction action : actions(seed, 300)) {
-            assertThat(action.version()).isEqualTo(newest.getOrDefault(action.aggregateId(), 0L) + 1);
-            newest.put(action.aggregateId(), action.version());
+            long number = newest.merge(action.aggregateId(), 1L, Long::sum);
+            boolean ties = action instanceof ShopAction.Withdraw && number % 4 == 2;
+            assertThat(action.version()).isEqualTo(ties ? number - 1 : number);
         }
     }
 
