@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.holds.HeldRow.State;
 import io.effectivelyonce.jdbc.holds.HeldRows;
 import io.effectivelyonce.jdbc.holds.HeldRows.Lookup;
 import io.effectivelyonce.jdbc.holds.KeyRows;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.WriteResult;
@@ -67,7 +68,7 @@ final class HoldDecisions {
     private final Set<HeldKey> beingWritten = new HashSet<>();
 
     private final List<PendingRecord<JdbcEvent>> toWrite = new ArrayList<>();
-    private final List<WriteResult<JdbcEvent>> rejections = new ArrayList<>();
+    private final List<WriteResult<JdbcEvent>> results = new ArrayList<>();
     private final List<HeldRow> added = new ArrayList<>();
     private final List<Follower> followers = new ArrayList<>();
     private List<PendingRecord<JdbcEvent>> undecided = List.of();
@@ -124,8 +125,8 @@ final class HoldDecisions {
         return undecided;
     }
 
-    List<WriteResult<JdbcEvent>> rejections() {
-        return rejections;
+    List<WriteResult<JdbcEvent>> results() {
+        return results;
     }
 
     /** Returns the new rows, which the caller inserts. */
@@ -176,8 +177,14 @@ final class HoldDecisions {
     private boolean decide(Candidate candidate) throws SQLException {
         KeyRows key = keys.get(candidate.key());
         Optional<HeldRow> own = ownRow(candidate, key);
-        boolean holdsNothing = candidate.id().filter(claimed::contains).isPresent()
-                || own.filter(row -> !row.isOpen()).isPresent();
+        boolean isClaimed = candidate.id().filter(claimed::contains).isPresent();
+        if (isClaimed
+                && context.mayBeDuplicate(
+                        candidate.record().record(), candidate.record().event())) {
+            results.add(new WriteResult.Done<>(candidate.record(), Outcome.DUPLICATE));
+            return true;
+        }
+        boolean holdsNothing = isClaimed || own.filter(row -> !row.isOpen()).isPresent();
         if (holdsNothing) {
             candidate.error().ifPresentOrElse(error -> reject(candidate, error), () -> toWrite.add(candidate.record()));
             return true;
@@ -245,7 +252,7 @@ final class HoldDecisions {
         if (!context.config().holdsKeys()) {
             reject(candidate, error);
         } else if (own.filter(HeldRow::reported).isPresent()) {
-            rejections.add(new WriteResult.RejectedBefore<>(candidate.record()));
+            results.add(new WriteResult.RejectedBefore<>(candidate.record()));
         } else if (context.tolerance().stopsAt(error)) {
             return stopAt(candidate, error);
         } else if (own.isEmpty() && isFull()) {
@@ -274,7 +281,7 @@ final class HoldDecisions {
     }
 
     private void reject(Candidate candidate, RecordException error) {
-        rejections.add(new WriteResult.Rejected<>(candidate.record(), error));
+        results.add(new WriteResult.Rejected<>(candidate.record(), error));
     }
 
     private boolean stopAtRecordLimit(Candidate candidate) {

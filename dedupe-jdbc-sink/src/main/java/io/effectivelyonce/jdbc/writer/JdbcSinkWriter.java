@@ -25,6 +25,7 @@ import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.sink.redrive.DeadLetterConverter;
 import io.effectivelyonce.sink.replay.TooOldRecordHandler;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -150,16 +151,29 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         byQueue.forEach(BatchQueue::add);
     }
 
+    /**
+     * The writer decides about an invalid record that may block its key, or whose event may have been applied before.
+     */
     @Override
     public Optional<JdbcEvent> eventForInvalid(SinkRecord record, RecordException error) {
-        return context.holdsKeyAfter(record, error)
-                ? Optional.of(new JdbcEvent(idOfInvalid(record), Optional.empty(), new Change.Invalid(error)))
+        JdbcEvent event = invalidEvent(record, error);
+        return context.holdsKeyAfter(record, error) || context.mayBeDuplicate(record, event)
+                ? Optional.of(event)
                 : Optional.empty();
     }
 
-    private Optional<EventId> idOfInvalid(SinkRecord record) {
+    private JdbcEvent invalidEvent(SinkRecord record, RecordException error) {
+        Optional<SinkRecord> original =
+                ifValid(() -> Optional.of(config.redrives() ? DeadLetterConverter.original(record) : record));
+        Optional<EventId> id = ifValid(() -> original.flatMap(config.eventId()::select));
+        Optional<Instant> time = id.flatMap(known ->
+                ifValid(() -> config.eventTime().map(times -> times.of(original.orElseThrow(), known.asUuid()))));
+        return new JdbcEvent(id, time, new Change.Invalid(error));
+    }
+
+    private static <T> Optional<T> ifValid(Supplier<Optional<T>> reading) {
         try {
-            return config.eventId().select(config.redrives() ? DeadLetterConverter.original(record) : record);
+            return reading.get();
         } catch (RecordException e) {
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.claims.ClaimResult;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -20,12 +21,16 @@ import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.event.EventId;
+import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -137,6 +142,33 @@ final class TransactionWriter {
         }
     }
 
+    /**
+     * Returns those IDs of invalid records that have a claim. The transaction makes the same checks of the offsets as
+     * one that writes, and is rolled back.
+     */
+    Set<EventId> findClaimed(
+            WriteSession session, List<PendingRecord<JdbcEvent>> invalid, Optional<OffsetUpdates> offsets)
+            throws DatabaseException {
+        Map<EventId, Optional<LocalDate>> ids = new HashMap<>();
+        // Only daily partitions need the day, and in them an event without a time can't be found.
+        invalid.forEach(record -> ids.put(
+                record.event().id().orElseThrow(), record.event().day().or(() -> Optional.of(LocalDate.EPOCH))));
+        startTiming(invalid);
+        try {
+            claim(session, invalid, offsets, Attempt.ALONE);
+            return session.transactionStarter().findClaimed(ids);
+        } catch (SQLException e) {
+            DatabaseException error =
+                    SqlStateClassifier.ofClaim(config.connection().kind(), "looking up the claim", e);
+            if (error.kind() == Kind.RECORD && invalid.size() == 1) {
+                return Set.of(); // The database can't represent this ID, so it has no claim.
+            }
+            throw error;
+        } finally {
+            end(session, /* committing= */ false, /* committed= */ false);
+        }
+    }
+
     private Failure classify(DatabaseException error) {
         return config.replacesRows() ? FailurePolicy.withReplacedRows(error) : FailurePolicy.withRecords(error);
     }
@@ -159,7 +191,8 @@ final class TransactionWriter {
         }
         offsetSteps.readStartsIfDetached(session);
         List<PendingRecord<JdbcEvent>> events = records.stream()
-                .filter(record -> !record.event().isOnlyChecked())
+                .filter(record -> !record.event().isOnlyChecked()
+                        && record.event().error().isEmpty())
                 .toList();
         Map<EventId, Long> beforeClaims = offsetSteps.beforeClaims(events);
         ClaimResult claims = newEvents.beginTransaction(

@@ -33,4 +33,17 @@ record WriterContext(
     boolean holdsKeyAfter(SinkRecord record, RecordException error) {
         return config.holdsKeys() && record.key() != null && !tolerance.stopsAt(error);
     }
+
+    /**
+     * Returns whether this is an invalid record that counts as a duplicate if its ID has a claim. An error that needs
+     * another configuration always fails the task, and a tombstone may carry the ID of the event before it.
+     */
+    boolean mayBeDuplicate(SinkRecord record, JdbcEvent event) {
+        return event.error()
+                        .filter(error -> error.reaction() == RecordException.Reaction.REJECT)
+                        .isPresent()
+                && config.claims().isPresent()
+                && event.id().isPresent()
+                && record.value() != null;
+    }
 }

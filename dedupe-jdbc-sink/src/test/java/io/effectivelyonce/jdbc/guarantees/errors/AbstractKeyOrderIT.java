@@ -265,7 +265,7 @@ public abstract class AbstractKeyOrderIT extends SuitePart {
 
         try (SinkTaskHarness task = wallets().start(cluster.append(paid(1, 1, 20)), 0)) {
             task.awaitOutcomes();
-            assertThat(deadLetters(task)).containsExactly("0");
+            assertThat(deadLetters(task)).isEqualTo(hasId ? List.of() : List.of("0"));
         }
         assertThat(trails()).containsExactly("10 20", "");
     }

@@ -20,11 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.UUID;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An invalid record leaves nothing behind, and holds up no other. */
 public abstract class AbstractPoisonIT extends SuitePart {
@@ -198,6 +201,38 @@ public abstract class AbstractPoisonIT extends SuitePart {
             assertThat(task.deadLetters().get(1).error()).hasMessageContaining("header.converter");
             assertThat(task.deadLetters()).noneMatch(letter -> letter.reason().contains("no number"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"all, false", "all, true", "none, false"})
+    void countsAppliedEventThatLacksNewFieldAsDuplicate(String tolerance, String keepsOrder) {
+        JdbcSinkProperties sink = orders().set("errors.tolerance", tolerance).set("preserve.key.order", keepsOrder);
+        try (SinkTaskHarness task = sink.start()) {
+            task.write(order(0, 1, "a"), order(1, 1, "b"));
+        }
+        sink.set("statements.order.sql", "INSERT INTO orders VALUES (:event.id, :customer, :fee)");
+        SinkRecord[] records = {
+            keyed(2, id(0), "name"), keyed(3, id(3), "fee"), keyed(4, id(3), "name"), keyed(5, id(1), "name")
+        };
+
+        try (SinkTaskHarness task = sink.start()) {
+            assertThat(task.write(records).deadLetters()).isEmpty();
+            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(3);
+            SinkRecord[] withNewInvalid = {keyed(6, id(6), "fee"), keyed(7, id(7), "name"), keyed(8, id(8), "fee")};
+            if (tolerance.equals("none")) {
+                assertThatThrownBy(() -> task.write(withNewInvalid)).hasMessageContainingAll("offset 7", "has no fee");
+            } else {
+                assertThat(task.write(withNewInvalid).deadLetters().get(0).reason())
+                        .contains("has no fee");
+            }
+        }
+        assertThat(db.count("orders")).isEqualTo(tolerance.equals("all") && keepsOrder.equals("false") ? 5 : 4);
+    }
+
+    private static SinkRecord keyed(int offset, UUID id, String field) {
+        SinkRecord record = event(offset, id, "Ordered", Map.of("customer", 1, field, "c"));
+        return record.newRecord(
+                record.topic(), record.kafkaPartition(), null, "key", null, record.value(), record.timestamp());
     }
 
     @Test
