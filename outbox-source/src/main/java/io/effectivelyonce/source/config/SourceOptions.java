@@ -8,6 +8,7 @@ import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.ParsingValidator;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.core.config.Risk;
+import io.effectivelyonce.core.config.TimestampFormats;
 import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.TableName;
@@ -207,6 +208,7 @@ public final class SourceOptions extends ConnectorOptions {
                             + " io.effectivelyonce.outbox.OutboxEventRouter to transforms");
         }
         Converters.checkStructs(values.configured(), rules);
+        TimestampFormats.check(values.configured(), rules);
         if (workerMayDropRecords() && !values.is(CONNECT_RETRIES, "-1")) {
             rules.refuse(
                     CONNECT_RETRIES,

@@ -103,6 +103,24 @@ class CompatibilityIT {
                 .isEqualTo(line.version().startsWith("3."));
     }
 
+    @Order(2)
+    @ParameterizedTest
+    @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workers")
+    void requiresEndlessRetriesOfSinkWhoseConverterMayCallServer(WorkerVersion line) throws Exception {
+        Map<String, String> sink = flow.config("sink-products");
+        sink.keySet().removeIf(option -> option.startsWith("errors."));
+        sink.putAll(Map.of("name", "retried", "connection.validate", "false"));
+        String type = sink.get("connector.class");
+        assertThat(rest(line).validate(type, sink)).isEmpty();
+
+        sink.put("value.converter", "io.confluent.connect.avro.AvroConverter");
+        assertThat(rest(line).validate(type, sink).containsKey("errors.retry.timeout"))
+                .isEqualTo(line.version().startsWith("3."));
+
+        sink.put("errors.retry.timeout", "-1");
+        assertThat(rest(line).validate(type, sink)).doesNotContainKey("errors.retry.timeout");
+    }
+
     @Order(3)
     @ParameterizedTest
     @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workers")

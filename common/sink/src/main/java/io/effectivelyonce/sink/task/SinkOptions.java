@@ -5,10 +5,12 @@ import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.Risk;
+import io.effectivelyonce.core.config.TimestampFormats;
 import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.collision.TopicCollisions;
+import io.effectivelyonce.sink.config.ConverterRetries;
 import io.effectivelyonce.sink.config.IsolationLevel;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.config.RequiredConverters;
@@ -32,8 +34,8 @@ public abstract class SinkOptions extends ConnectorOptions {
     private static final String GROUP_PROTOCOL = "consumer.override.group.protocol";
 
     /** Matches the options of Connect and of every sink that no server check depends on. */
-    private static final Pattern INDEPENDENT =
-            Pattern.compile("(errors|consumer\\.override|when|(key|value|header)\\.converter)(\\..+)?");
+    private static final Pattern INDEPENDENT = Pattern.compile(
+            "(errors|consumer\\.override|when|(key|value|header)\\.converter)(\\..+)?|transforms\\..+\\.format");
 
     private final ConfigDef definitions = new ConfigDef();
 
@@ -127,6 +129,8 @@ public abstract class SinkOptions extends ConnectorOptions {
     protected final void checkConnectOptions(Map<String, String> props, OptionRules rules) {
         IsolationLevel.check(props, rules);
         RequiredConverters.check(props, () -> traits(props), rules);
+        ConverterRetries.check(props, rules);
+        TimestampFormats.check(props, rules);
         ErrorTolerance.check(props, rules);
         if (ErrorTolerance.tolerates(props)) {
             checkSinkOptionsWithQueue(unchecked(props), rules);

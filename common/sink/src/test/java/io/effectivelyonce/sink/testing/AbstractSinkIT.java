@@ -333,6 +333,30 @@ public abstract class AbstractSinkIT {
         assertThat(problems()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Timestamp, HH:mm:ss.SSSSSSX, Remove the transform",
+        "Timestamp, HH:mm:ss.SSS 'SST',",
+        "Timestamp, HH:mm:ss.S,",
+        "string, HH:mm:ss.S, Write SSS",
+        "string, HH:mm:ss.SSSSSS, Write SSS",
+        "string, HH:mm:ss.SSS'000',"
+    })
+    void rejectsFormatInWhichTimestampConverterShiftsTimes(String type, String format, String remedy) {
+        config.put("transforms", "time");
+        config.put("transforms.time.type", "org.apache.kafka.connect.transforms.TimestampConverter$Value");
+        config.put("transforms.time.field", "at");
+        config.put("transforms.time.target.type", type);
+        config.put("transforms.time.format", format);
+
+        if (remedy == null) {
+            assertThat(problems()).isEmpty();
+        } else {
+            assertThat(problems().get("transforms.time.format")).contains(remedy);
+            assertThatThrownBy(this::start).hasMessageContaining(remedy);
+        }
+    }
+
     @Test
     void validationReportsAnUnreachableServerOnItsAddress() {
         config.remove("connection.validate");
