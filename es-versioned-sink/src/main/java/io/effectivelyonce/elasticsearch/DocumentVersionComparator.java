@@ -6,6 +6,7 @@ import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.document.DocumentKey;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.sink.event.MetadataFields;
+import io.effectivelyonce.sink.event.VersionUnits;
 import io.effectivelyonce.sink.inspect.DeleteEntries;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
@@ -284,7 +285,8 @@ final class DocumentVersionComparator {
             int order = Long.compare(stored.longValue(), operation.version());
             String versions = "version " + operation.version() + "; " + index + " has version " + stored;
             if (order != 0) {
-                return new Evidence(order > 0 ? Finding.SUPERSEDED : Finding.ABSENT, versions);
+                boolean isStale = order > 0 && !VersionUnits.isLowerButLater(operation.version(), stored.longValue());
+                return new Evidence(isStale ? Finding.SUPERSEDED : Finding.ABSENT, versions);
             }
             return operation.removes()
                     ? ofEqualVersion(operation, versions + ", so it still has the document that this record deletes")

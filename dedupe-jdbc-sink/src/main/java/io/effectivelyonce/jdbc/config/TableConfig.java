@@ -117,7 +117,8 @@ public record TableConfig(
             String column,
             TableName deletedRowsTable,
             boolean createsDeletedRowsTable,
-            boolean detectsDuplicateEvents) {}
+            boolean detectsDuplicateEvents,
+            boolean acceptsShadowedFields) {}
 
     /**
      * Returns whether the versions of deleted rows are stored in the table of deleted rows, which is necessary with

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.DriverSettingsValidator;
 import io.effectivelyonce.database.TableName;
@@ -287,6 +288,7 @@ public final class TableModeOptions {
                         TableName.parse(options.text(GUARD_TABLE), StatementOptions.syntax(options.configured())),
                         options.getBoolean(GUARD_CREATE),
                         !options.is(DedupeOptions.MODE, "none")
-                                && !EventIdOptions.extractor(options).isOfCoordinates()));
+                                && !EventIdOptions.extractor(options).isOfCoordinates(),
+                        Risk.SHADOWED_FIELDS.isAcceptedIn(options.configured())));
     }
 }

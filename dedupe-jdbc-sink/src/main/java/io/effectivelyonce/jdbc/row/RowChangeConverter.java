@@ -43,7 +43,9 @@ public final class RowChangeConverter {
     public RowChangeConverter(TableConfig config) {
         this.config = config;
         this.keyExtractor = new RowKeyExtractor(config);
-        this.versions = config.versioning().map(versioning -> new VersionExtractor(versioning.from(), Reaction.REJECT));
+        this.versions = config.versioning()
+                .map(versioning ->
+                        new VersionExtractor(versioning.from(), Reaction.REJECT, versioning.acceptsShadowedFields()));
         this.unavailable = config.unavailable();
         this.deletions = config.deletes()
                 .filter(deletes -> !deletes.when().in().isEmpty())

@@ -105,7 +105,8 @@ public final class RowVersionReader {
     }
 
     private RowVersion versionOf(EncodedChange key, RowState row) {
-        if (WritePlanner.outcomeIfLate(context.config(), key, row).equals(Optional.of(Outcome.STALE))) {
+        if (WritePlanner.outcomeIfLate(context.config(), key, row).equals(Optional.of(Outcome.STALE))
+                && !WritePlanner.hasCoarserUnit(key, row)) {
             return new RowVersion.Higher(row.highestVersion().orElseThrow());
         }
         if (row.exists()) {

@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.event.VersionUnits;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,7 +114,9 @@ public final class WritePlanner {
         RowState state = current(initial);
         Optional<Outcome> late = outcomeIfDropped(config, row, state);
         if (late.isPresent()) {
-
+            if (hasCoarserUnit(row, state)) {
+                throw VersionUnits.mixedUnits();
+            }
             return late.get();
         }
         if (config.remembersDeleted()
@@ -187,6 +190,12 @@ public final class WritePlanner {
                             + " If it preceded the delete, dismiss or skip it");
         }
         return late;
+    }
+
+    /** Returns whether a late change only seems stale, because its version is a timestamp in a coarser unit. */
+    static boolean hasCoarserUnit(EncodedChange late, RowState state) {
+        return VersionUnits.isLowerButLater(
+                late.version().orElseThrow(), state.highestVersion().orElseThrow());
     }
 
     /** Refuses an insert that is older than one of the {@link #skippedUpdates} of its row. */

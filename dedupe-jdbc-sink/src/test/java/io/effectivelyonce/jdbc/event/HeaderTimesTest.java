@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.event;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.VersionExtractor;
@@ -30,25 +31,29 @@ class HeaderTimesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "Europe/Berlin, 2020-03-29T02:30:00.000Z, 2",
+        "Europe/Berlin, 2020-03-29T02:30:00.000Z, 1",
         "Etc/UTC, 2020-03-29T02:30:00.000Z, 0",
         "Europe/Berlin, 1585449000000, 0"
     })
-    void warnsOnceForVersionAndOnceForTime(String zone, String header, int warnings) {
+    void failsAtShiftedVersionAndWarnsOnceOfShiftedTime(String zone, String header, int warnings) {
         SinkRecord record = readIn(zone, header);
-        VersionExtractor versions = new VersionExtractor(Selector.parse("header.at"), Reaction.FAIL);
+        VersionExtractor versions =
+                new VersionExtractor(Selector.parse("header.at"), Reaction.REJECT, /* acceptsShadowedFields= */ false);
         EventTimeExtractor times = EventTimeExtractor.parse("header.at");
 
         String log = LogCapture.during(() -> {
-            for (int i = 0; i < 2; i++) {
-                versions.of(record);
-                times.of(record, Optional.empty());
-            }
+            times.of(record, Optional.empty());
+            times.of(record, Optional.empty());
         });
 
         assertThat(log.lines())
                 .filteredOn(line -> line.contains("instead of UTC"))
                 .hasSize(warnings);
+        if (warnings == 0) {
+            assertThat(versions.of(record)).isEqualTo(1_585_449_000_000L);
+        } else {
+            assertThatThrownBy(() -> versions.of(record)).hasMessageContainingAll(zone, "StringConverter");
+        }
     }
 
     /** A claim belongs to the event's day, so the sink wouldn't recognise this event after the change. */

@@ -7,6 +7,7 @@ import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.ReadPosition;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.event.VersionUnits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -45,7 +46,7 @@ final class ItemResults {
     }
 
     private void add(QueuedOperation queued, Item item) {
-        ItemResult result = classify(queued, item);
+        ItemResult result = unlessUnitsAreMixed(queued, classify(queued, item));
         if (item.status() == Item.CREATED) {
             created.add(queued);
         }
@@ -89,6 +90,14 @@ final class ItemResults {
         return ofDelete instanceof ItemResult.Completed || ofDelete instanceof Unsynced
                 ? new ItemResult.Completed(outcome, Long.toString(deleted))
                 : ofDelete;
+    }
+
+    private static ItemResult unlessUnitsAreMixed(QueuedOperation queued, ItemResult result) {
+        boolean areMixed = result instanceof ItemResult.Completed done
+                && done.outcome() == Outcome.STALE
+                && !done.existingVersion().isEmpty()
+                && VersionUnits.isLowerButLater(queued.operation().version(), Long.parseLong(done.existingVersion()));
+        return areMixed ? new ItemResult.Invalid(VersionUnits.mixedUnits()) : result;
     }
 
     private void complete(QueuedOperation queued, ItemResult.Completed result) {

@@ -163,6 +163,10 @@ public final class ElasticsearchSinkConfig {
                 : DocumentOptions.VERSION_FROM;
     }
 
+    public boolean acceptsShadowedFields() {
+        return Risk.SHADOWED_FIELDS.isAcceptedIn(values.configured());
+    }
+
     public Selector versionFrom() {
         String from = values.text(DocumentOptions.VERSION_FROM);
         if (!from.isEmpty()) {

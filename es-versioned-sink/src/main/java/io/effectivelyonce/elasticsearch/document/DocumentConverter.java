@@ -63,7 +63,8 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         this.id = config.ignoresKey() ? DocumentIdExtractor.ofPosition() : DocumentIdExtractor.from(config.idFrom());
         this.version = config.target().writesOnce()
                 ? record -> VERSION_OF_CREATED
-                : new VersionExtractor(config.versionFrom(), config.onMissingVersion())::of;
+                : new VersionExtractor(config.versionFrom(), config.onMissingVersion(), config.acceptsShadowedFields())
+                        ::of;
         this.onNull = config.onNull();
         this.truncates = config.truncates();
         this.deletions = config.deleteWhen().map(when -> new TypeMatcher(DocumentOptions.DELETE_WHEN_IN, when));

@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.queue;
 
 import io.effectivelyonce.elasticsearch.document.DocumentKey;
+import io.effectivelyonce.sink.event.VersionUnits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -134,11 +135,18 @@ final class PendingDocument {
     /** Removes and returns the waiting operations that need not be sent after this one was completed. */
     List<QueuedOperation> removeSupersededBy(QueuedOperation completed) {
         int older = 0;
-        while (older < waiting.size() && precedence.supersedes(completed, waiting.get(older))) {
+        while (older < waiting.size() && supersedes(completed, waiting.get(older))) {
             older++;
         }
         List<QueuedOperation> superseded = List.copyOf(waiting.subList(0, older));
         waiting.subList(0, older).clear();
         return superseded;
+    }
+
+    /** An operation whose version is lower only by its unit is sent, so that the server's conflict rejects it. */
+    private boolean supersedes(QueuedOperation completed, QueuedOperation other) {
+        return precedence.supersedes(completed, other)
+                && !VersionUnits.isLowerButLater(
+                        other.operation().version(), completed.operation().version());
     }
 }

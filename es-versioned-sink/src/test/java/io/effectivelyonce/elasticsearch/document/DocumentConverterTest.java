@@ -430,8 +430,7 @@ class DocumentConverterTest {
     @CsvSource({
         "index.name.format, posts-%{region}, write ${value.region}",
         "topic.index.map, posts:posts-${value.region}, write them in index.name.format",
-        "topic.index.map, posts:posts-{region}, write them in index.name.format",
-        "version.from, timestamp, write version.from=value.timestamp"
+        "topic.index.map, posts:posts-{region}, write them in index.name.format"
     })
     void warnsOfMistakenNames(String option, String text, String advice) {
         Map<String, String> props =
@@ -446,6 +445,20 @@ class DocumentConverterTest {
         });
 
         assertThat(log).containsOnlyOnce("WARN").contains(advice);
+    }
+
+    @Test
+    void failsIfVersionMayMeanTimestampField() {
+        Map<String, String> props =
+                new HashMap<>(Map.of("connection.url", "http://localhost", "version.from", "timestamp"));
+        SinkRecord post = SinkRecords.timestamped(7, SinkRecords.newTopic().product("a", 1, Map.of("timestamp", 5)));
+        Runnable convert =
+                () -> new DocumentConverter(new ElasticsearchSinkConfig(props), TestConfigs.INDICES).convert(post);
+
+        assertThatThrownBy(convert::run).hasMessageContainingAll("version.from=value.timestamp", "shadowed-fields");
+
+        props.put("accept.risks", "shadowed-fields");
+        convert.run();
     }
 
     @Test

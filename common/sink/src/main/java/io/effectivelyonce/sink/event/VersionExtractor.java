@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.event;
 
+import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.core.data.TimeValues;
@@ -15,12 +16,12 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoField;
 import java.util.Date;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.slf4j.LoggerFactory;
 
 /**
  * Extracts the version of a record: a whole number from 0 to 2^63-2. Search servers also accept 2^63-1, but then no
@@ -43,33 +44,26 @@ public final class VersionExtractor {
 
     private final Selector from;
     private final Reaction reaction;
-    private final MixedTimeUnitsWarning mixedUnits;
-    private final HeaderTimeWarning headerTimes;
-    private final ShadowedFieldCheck shadowed = new ShadowedFieldCheck("%s", "", /* isAccepted= */ false);
-    private boolean warnedOfField;
+    private final ShadowedFieldCheck shadowed;
 
-    public VersionExtractor(Selector from, Reaction reaction) {
+    /**
+     * @param acceptsShadowedFields whether the record's timestamp is meant even if its value has a field of that name
+     */
+    public VersionExtractor(Selector from, Reaction reaction, boolean acceptsShadowedFields) {
         this.from = from;
         this.reaction = reaction;
-        this.mixedUnits = new MixedTimeUnitsWarning(from);
-        this.headerTimes = new HeaderTimeWarning(from);
+        this.shadowed = new ShadowedFieldCheck("%s", "", acceptsShadowedFields);
     }
 
     public long of(SinkRecord record) {
-        long version = read(record);
-        mixedUnits.check(version, record);
-        return version;
-    }
-
-    private long read(SinkRecord record) {
         SelectedValue found = UnionStructs.unwrap(from.select(record));
-        if (from.root() == SelectorRoot.TIMESTAMP
-                && !warnedOfField
-                && shadowed.hidesField("timestamp", found, record)) {
-            warnedOfField = true;
-            LoggerFactory.getLogger(VersionExtractor.class)
-                    .warn("version.from=timestamp stands for the Kafka record's timestamp. If you mean the"
-                            + " value's field of that name, write version.from=value.timestamp");
+        if (from.root() == SelectorRoot.TIMESTAMP && shadowed.hidesField("timestamp", found, record)) {
+            throw new RecordException(
+                    Reaction.FAIL,
+                    "version.from=timestamp selects the Kafka record's timestamp, but the"
+                            + " record's value has a different timestamp field. For that field, set version.from=value.timestamp, which"
+                            + " changes the versions. To keep the record's timestamp, "
+                            + Risk.SHADOWED_FIELDS.howToAccept());
         }
         if (!found.hasValue()) {
             throw invalid("is missing or null" + from.hint(record));
@@ -80,7 +74,7 @@ public final class VersionExtractor {
         if (found.value() instanceof Long number && number < Long.MAX_VALUE) {
             return nonNegative(number);
         }
-        headerTimes.check(found.value());
+        refuseTimeInWorkersZone(found.value());
         BigInteger version = isTime(found) ? micros(found) : whole(found.value());
         if (version.signum() < 0) {
             throw invalid("is negative");
@@ -123,6 +117,19 @@ public final class VersionExtractor {
                     "the version at " + from
                             + " is a time, and this header converter reads some times as milliseconds and others as text. Set"
                             + " header.converter=org.apache.kafka.connect.storage.StringConverter on the connector");
+        }
+    }
+
+    /** With daylight saving time, or on a worker in another zone, a later change would get a lower version. */
+    private void refuseTimeInWorkersZone(Object value) {
+        if (HeaderTimeWarning.isShifted(from, value)) {
+            throw new RecordException(
+                    Reaction.FAIL,
+                    "the header converter has read the version at " + from + " in the time zone "
+                            + ZoneId.systemDefault()
+                            + " instead of UTC, so a later change can seem older. Use StringConverter, whose"
+                            + " versions are in microseconds and so replace all stored ones:\n"
+                            + "header.converter=org.apache.kafka.connect.storage.StringConverter");
         }
     }
 

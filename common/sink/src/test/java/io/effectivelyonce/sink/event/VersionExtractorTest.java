@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.selector.Selector;
-import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -23,8 +22,8 @@ import org.apache.kafka.connect.storage.StringConverter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class VersionExtractorTest {
     private static final long HIGHEST = Long.MAX_VALUE - 1;
@@ -94,7 +93,9 @@ class VersionExtractorTest {
     @Test
     void aMissingVersionIsNeverReplacedByAnotherSource() {
         SinkRecord record = new SinkRecord("t", 0, null, "k", null, Map.of("other", 1), 4711);
-        assertThatThrownBy(() -> new VersionExtractor(Selector.parse("value.version"), Reaction.FAIL).of(record))
+        assertThatThrownBy(() -> new VersionExtractor(
+                                Selector.parse("value.version"), Reaction.FAIL, /* acceptsShadowedFields= */ false)
+                        .of(record))
                 .isInstanceOfSatisfying(
                         RecordException.class,
                         error -> assertThat(error.reaction()).isEqualTo(Reaction.FAIL))
@@ -105,20 +106,25 @@ class VersionExtractorTest {
     void offsetAndTimestampAreSourcesToo() {
         SinkRecord record = new SinkRecord(
                 "t", 0, null, "k", null, Map.of(), 4711, 99L, org.apache.kafka.common.record.TimestampType.CREATE_TIME);
-        assertThat(new VersionExtractor(Selector.parse("offset"), Reaction.REJECT).of(record))
+        assertThat(new VersionExtractor(Selector.parse("offset"), Reaction.REJECT, /* acceptsShadowedFields= */ false)
+                        .of(record))
                 .isEqualTo(4711);
-        assertThat(new VersionExtractor(Selector.parse("timestamp"), Reaction.REJECT).of(record))
+        assertThat(new VersionExtractor(
+                                Selector.parse("timestamp"), Reaction.REJECT, /* acceptsShadowedFields= */ false)
+                        .of(record))
                 .isEqualTo(99);
     }
 
     private static long read(Object found, Reaction reaction) {
         SinkRecord record = new SinkRecord("t", 0, null, "k", null, Map.of("version", found), 0);
-        return new VersionExtractor(Selector.parse("value.version"), reaction).of(record);
+        return new VersionExtractor(Selector.parse("value.version"), reaction, /* acceptsShadowedFields= */ false)
+                .of(record);
     }
 
     @Test
     void aTimeWithAnOffsetCountsInMicroseconds() {
-        VersionExtractor versions = new VersionExtractor(Selector.parse("value"), Reaction.REJECT);
+        VersionExtractor versions =
+                new VersionExtractor(Selector.parse("value"), Reaction.REJECT, /* acceptsShadowedFields= */ false);
         SinkRecords records = SinkRecords.topic("orders");
 
         assertThat(versions.of(records.value("2024-10-04T12:34:56.789012Z"))).isEqualTo(1_728_045_296_789_012L);
@@ -130,49 +136,20 @@ class VersionExtractorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "1728045296789 2024-10-04T12:35:00Z 1728045301000 2024-10-04T12:35:02Z",
-                "2024-10-04T12:35:00Z 1728045301000",
-                "1728045296 1728045301000",
-                "1728045296789012345 1728045301000"
-            })
-    void warnsOnceOfMixedUnits(String versions) {
-        assertThat(logOf(versions))
-                .containsOnlyOnce("times in two units")
-                .contains("send the finer unit")
-                .doesNotContain("17280");
-    }
-
-    /** These are counters, log positions of one or two servers, and times in one unit. */
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "1 1000 1000000 1000000000 1000000000000 0 9223372036854775806",
-                "1728045296 4102444800 4102444801 900000000000 1728045296000",
-                "1728045296 2900000000000 5000000000 5000000000000",
-                "1728045296789 0 1428045296789",
-                "1728045296789012 2024-10-04T12:35:00Z"
-            })
-    void acceptsOtherVersionsQuietly(String versions) {
-        assertThat(logOf(versions)).doesNotContain("two units");
-    }
-
-    @Test
-    void allowsUnitForEachTopic() {
-        VersionExtractor versions = new VersionExtractor(Selector.parse("value"), Reaction.REJECT);
-
-        assertThat(LogCapture.during(() -> {
-                    versions.of(SinkRecords.topic("orders").value("1728045296789"));
-                    versions.of(SinkRecords.topic("customers").value("2024-10-04T12:35:00Z"));
-                }))
-                .doesNotContain("two units");
-    }
-
-    private static String logOf(String values) {
-        VersionExtractor versions = new VersionExtractor(Selector.parse("value"), Reaction.REJECT);
-        SinkRecords records = SinkRecords.topic("orders");
-        return LogCapture.during(() -> List.of(values.split(" ")).forEach(value -> versions.of(records.value(value))));
+    @CsvSource({
+        "1728045296790, 1728045296789999, true",
+        "1728045297, 1728045296789, true",
+        "1728045296790, 1428045296789012345, true",
+        "1728045296789, 1728045296789012, false",
+        "1728045296789, 1728045296790, false",
+        "1728045296789012, 1728045296788, false",
+        "1728045296, 5000000000, false",
+        "5000000000, 1728045296789012, false",
+        "1728045296, 9223372036854775806, false",
+        "7, 1000, false"
+    })
+    void detectsLaterTimestampInCoarserUnit(long version, long stored, boolean isLater) {
+        assertThat(VersionUnits.isLowerButLater(version, stored)).isEqualTo(isLater);
     }
 
     @Test
@@ -182,8 +159,6 @@ class VersionExtractorTest {
 
     @Test
     void refusesMixedUnitsOfDefaultHeaderConverter() {
-        assertThat(ofHeader(new SimpleHeaderConverter(), "2024-10-04T12:34:56.789Z"))
-                .isBetween(1_727_000_000_000L, 1_729_000_000_000L);
         for (String time :
                 List.of("2024-10-04T12:34:56Z", "2024-10-04T12:34:56.789012Z", "2024-10-04T14:34:56+02:00")) {
             assertThatThrownBy(() -> ofHeader(new SimpleHeaderConverter(), time))
@@ -202,6 +177,7 @@ class VersionExtractorTest {
         SinkRecord record = SinkRecords.topic("orders").value("");
         record.headers()
                 .add("time", converter.toConnectHeader("orders", "time", text.getBytes(StandardCharsets.UTF_8)));
-        return new VersionExtractor(Selector.parse("header.time"), Reaction.REJECT).of(record);
+        return new VersionExtractor(Selector.parse("header.time"), Reaction.REJECT, /* acceptsShadowedFields= */ false)
+                .of(record);
     }
 }

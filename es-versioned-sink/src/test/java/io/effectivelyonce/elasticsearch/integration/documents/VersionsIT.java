@@ -59,6 +59,21 @@ class VersionsIT {
     }
 
     @Test
+    void rejectsLaterTimestampInCoarserUnit() {
+        long millis = 1_728_045_296_789L;
+        SinkRecord first = topic.product("p1", millis * 1_000);
+        SinkRecord later = topic.product("p1", millis + 1);
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
+            task.write(first, later, topic.product("p1", millis - 1));
+            assertThat(task.deadLetters())
+                    .singleElement()
+                    .satisfies(letter -> assertThat(letter.reason()).contains("offset 1", "coarser unit"));
+            assertThat(task.count(Outcome.STALE)).isOne();
+        }
+        assertThat(TestConfigs.findings(server.url(), later)).containsExactly(Finding.ABSENT);
+    }
+
+    @Test
     void ignoresMetadataOfSecondSnapshot() {
         SinkRecord created = topic.product("p1", 2, Map.of("name", "a", "__op", "c", "__source_ts_ms", 1));
         SinkRecord copy = topic.product("p1", 2, Map.of("name", "a", "__op", "r", "__source_ts_ms", 2));
