@@ -17,5 +17,12 @@ record ChangedDefault(Predicate<Settings> affects, String description, Function<
 
     /** Each release empties this list. */
     static final List<ChangedDefault> SINCE_LAST_RELEASE = List.of(
-            IgnoredConflicts.CHANGE, FilteredDeletes.CHANGE, RequestsWithoutKey.CHANGE, WorkerConverters.change());
+            IgnoredConflicts.CHANGE,
+            FilteredDeletes.CHANGE,
+            RequestsWithoutKey.CHANGE,
+            new ChangedDefault(
+                    connector -> connector.has("db.timezone") && !connector.is("db.timezone", "(Etc/)?UTC"),
+                    "db.timezone now also applies to Debezium's timestamps without a zone that are written to a timestamptz outside the key",
+                    connector -> Map.of()),
+            WorkerConverters.change());
 }

@@ -10,6 +10,9 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.sink.json.NulBehavior;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +112,29 @@ final class TableCopyReader implements CopyReader {
         if (value == null) {
             return null;
         }
+        if (isInSessionZone(source)) {
+            return ValueKind.instant(value).map(this::fromSessionZone).orElse(value);
+        }
         return source.kind() == ValueKind.JSON ? onNul.applyToJson(value) : onNul.apply(value);
+    }
+
+    /** The sink reads a timestamp without a zone in db.timezone if it goes into a timestamptz outside the key. */
+    private boolean isInSessionZone(Column source) {
+        // MySQL's TIMESTAMP, which its drivers name in capitals, has a zone.
+        return (source.type().equals("timestamp") || source.type().equals("DATETIME"))
+                && !sourceKey.contains(source)
+                && counterpart(source)
+                        .filter(column -> column.type().equals("timestamptz"))
+                        .isPresent();
+    }
+
+    /** Like PostgreSQL, this takes the later of two instants when the clocks are turned back. */
+    private String fromSessionZone(Instant asIfUtc) {
+        return asIfUtc.atZone(ZoneOffset.UTC)
+                .withZoneSameLocal(ZoneId.of(sink.option("db.timezone")))
+                .withLaterOffsetAtOverlap()
+                .toInstant()
+                .toString();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.change;
 import io.effectivelyonce.core.memory.SizeEstimator;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
+import io.effectivelyonce.jdbc.encoding.LocalTimestamps;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.ChildIds;
@@ -16,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Selects from a record the values for the parameters of a statement. */
@@ -54,9 +57,21 @@ final class StatementArguments {
                     && mayIdentifyRow(place.selector().root())) {
                 LostBytes.refuseInDatabase(place.selector(), argument);
             }
-            arguments.add(argument);
+            boolean isKey = LocalTimestamps.isLocal(argument.schema()) && isInKey(parameter, record);
+            arguments.add(isKey ? LocalTimestamps.asKey(argument) : argument);
         }
         return arguments;
+    }
+
+    /** Debezium puts the columns of a row's primary key into both the record's key and its value. */
+    private static boolean isInKey(NamedParameter parameter, SinkRecord record) {
+        if (!(parameter instanceof NamedParameter.FromRecord place)) {
+            return false;
+        }
+        return place.selector().root() == SelectorRoot.KEY
+                || (record.key() instanceof Struct key
+                        && key.schema().fields().stream()
+                                .anyMatch(field -> place.selector().isWithinValueField(Set.of(field.name()))));
     }
 
     private static String idText(StatementConfig statement, NamedParameter parameter, EventId id, int position) {

@@ -29,7 +29,7 @@ public final class ConnectionOptions {
                 Importance.LOW,
                 "The time zone of the database session, and of a time without an offset that is written to a"
                         + " timestamptz or to MySQL's timestamp. Unless you set the option, the task stops at such a"
-                        + " time. MySQL and MariaDB need UTC.");
+                        + " time. It also applies to Debezium's timestamps without a zone, which are otherwise in UTC, as they always are in a key. MySQL and MariaDB need UTC.");
     }
 
     /**

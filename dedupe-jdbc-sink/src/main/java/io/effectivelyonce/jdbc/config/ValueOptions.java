@@ -2,9 +2,12 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.RawOptions;
+import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.jdbc.encoding.JsonEncoder;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.sink.json.UnavailableValue;
+import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -46,6 +49,14 @@ public final class ValueOptions {
         boolean isChosen = options.isSet(DECODE);
         return new NamedValueEncoder(
                 value -> decodes && (isChosen || JsonEncoder.containsDebeziumTime(value)),
-                options.isSet(ConnectionOptions.TIME_ZONE));
+                options.isSet(ConnectionOptions.TIME_ZONE),
+                Risk.NON_FINITE_NUMBERS.isAcceptedIn(options.configured()) || unwrapsChanges(options.configured()));
+    }
+
+    /** Without a schema, only Debezium's transform shows that records are the rows of a source table. */
+    private static boolean unwrapsChanges(Map<String, String> props) {
+        return RawOptions.list(props, "transforms").stream()
+                .anyMatch(name ->
+                        RawOptions.text(props, "transforms." + name + ".type").endsWith("ExtractNewRecordState"));
     }
 }

@@ -23,10 +23,22 @@ public interface ColumnType {
      */
     String encode(SelectedValue value, boolean decodesJson, Consumer<String> warnings);
 
+    /** Returns whether the type holds instants, and the session's zone places a timestamp without an offset. */
+    default boolean usesSessionZone() {
+        return false;
+    }
+
     /**
      * Stops the task if this type holds instants, and the value is a local time, which the session's zone would place.
      *
      * @param encoded the result of {@link #encode} for the value
      */
     default void requireZone(SelectedValue value, String encoded) {}
+
+    /**
+     * Rejects NaN and infinity, unless a floating-point value goes into a floating-point type.
+     *
+     * @param encoded the result of {@link #encode} for the value
+     */
+    default void requireFinite(SelectedValue value, String encoded) {}
 }

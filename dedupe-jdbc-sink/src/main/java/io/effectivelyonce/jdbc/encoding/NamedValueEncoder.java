@@ -18,6 +18,7 @@ public final class NamedValueEncoder {
 
     private final Predicate<SelectedValue> decodesJson;
     private final boolean knowsZone;
+    private final boolean acceptsNonFinite;
     private final Set<String> warnedNames = ConcurrentHashMap.newKeySet();
     private final Set<List<String>> loggedNamesAndWarnings = ConcurrentHashMap.newKeySet();
 
@@ -25,10 +26,12 @@ public final class NamedValueEncoder {
      * @param decodesJson whether logical types within JSON values, such as Debezium's timestamps, are decoded as the
      *     other sinks decode them
      * @param knowsZone whether the connector says which zone a time without an offset has
+     * @param acceptsNonFinite whether any record may have NaN or infinity for a numeric type
      */
-    public NamedValueEncoder(Predicate<SelectedValue> decodesJson, boolean knowsZone) {
+    public NamedValueEncoder(Predicate<SelectedValue> decodesJson, boolean knowsZone, boolean acceptsNonFinite) {
         this.decodesJson = decodesJson;
         this.knowsZone = knowsZone;
+        this.acceptsNonFinite = acceptsNonFinite;
     }
 
     /**
@@ -37,14 +40,27 @@ public final class NamedValueEncoder {
      * @throws RecordException if the type can't represent the value
      */
     public String of(SelectedValue selected, ColumnType type, Supplier<String> name) {
+        return of(selected, type, /* isReplicated= */ false, name);
+    }
 
+    /**
+     * Returns the text to bind, or null for a null value.
+     *
+     * @param isReplicated whether the value comes from a source table's column, so that NaN is what that column holds
+     */
+    public String of(SelectedValue selected, ColumnType type, boolean isReplicated, Supplier<String> name) {
         try {
             String text =
                     type.encode(selected, decodesJson.test(selected), warning -> warnOnceOfEach(name.get(), warning));
             if (text != null && !knowsZone) {
                 type.requireZone(selected, text);
             }
-            return text;
+            if (text != null && !isReplicated && !acceptsNonFinite) {
+                type.requireFinite(selected, text);
+            }
+            return text != null && knowsZone && type.usesSessionZone()
+                    ? LocalTimestamps.withoutOffset(selected.schema(), text)
+                    : text;
         } catch (RecordException error) {
             throw error.withContext(name.get());
         } catch (StackOverflowError | OutOfMemoryError e) {

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
 import io.effectivelyonce.jdbc.encoding.KeyType;
+import io.effectivelyonce.jdbc.encoding.LocalTimestamps;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
@@ -68,7 +69,10 @@ public record EncodedChange(
                 }
                 names.add(column.name());
                 textValues.add(text(
-                        change.fromSourceTable() ? withFlagAsNumber(column, shape) : column, shape.type(), encoder));
+                        change.fromSourceTable() ? withFlagAsNumber(column, shape) : column,
+                        shape.type(),
+                        change.fromSourceTable(),
+                        encoder));
             }
         }
         List<String> key = new ArrayList<>(change.key().size());
@@ -76,7 +80,12 @@ public record EncodedChange(
             if (column.convertedHeader()) {
                 checkHeader(column, definition);
             }
-            key.add(text(column, definition.column(column.name()).type(), encoder));
+            // A tombstone doesn't show where its row came from, so any key counts as replicated.
+            key.add(text(
+                    new ColumnValue(column.name(), LocalTimestamps.asKey(column.value())),
+                    definition.column(column.name()).type(),
+                    /* isReplicated= */ true,
+                    encoder));
         }
         return new EncodedChange(
                 index,
@@ -144,8 +153,8 @@ public record EncodedChange(
         }
     }
 
-    private static String text(ColumnValue column, ColumnType type, NamedValueEncoder encoder) {
-        return encoder.of(column.value(), type, () -> "column " + ColumnValue.quoted(column.name()));
+    private static String text(ColumnValue column, ColumnType type, boolean isReplicated, NamedValueEncoder encoder) {
+        return encoder.of(column.value(), type, isReplicated, () -> "column " + ColumnValue.quoted(column.name()));
     }
 
     /**

@@ -66,7 +66,7 @@ class WritePlannerTest {
                         Optional.of(RecordException.Reaction.REJECT),
                         UnavailableValue.NONE,
                         NulBehavior.KEEP,
-                        new NamedValueEncoder(value -> false, /* knowsZone= */ true),
+                        new NamedValueEncoder(value -> false, /* knowsZone= */ true, /* acceptsNonFinite= */ false),
                         List.of(),
                         new TransformedTopicNames(Map.of()),
                         false,

@@ -31,6 +31,9 @@ public enum Risk {
 
     ROUNDED_NUMBERS("a number may lose its fraction or its last digits"),
 
+    NON_FINITE_NUMBERS(
+            "NaN or infinity is stored in a numeric column, although the record is not a change from Debezium"),
+
     ROLLOVER_DUPLICATES("an event that is repeated after a rollover gets a second document"),
 
     REPEATED_REQUESTS("a request is sent again after a timeout, a crash or a replay"),

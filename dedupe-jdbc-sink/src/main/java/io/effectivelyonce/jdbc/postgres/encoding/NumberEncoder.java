@@ -5,12 +5,20 @@ import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.jdbc.encoding.NumberText;
 import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 
 /** Encodes numbers for a PostgreSQL type without losing digits. */
 final class NumberEncoder {
+    private static final Pattern NON_FINITE = Pattern.compile("(?i)\\b(nan|inf|infinity)\\b");
 
     private NumberEncoder() {}
+
+    /** Returns whether the server would read NaN or infinity in this number or array. Each spelling contains an n. */
+    static boolean containsNonFinite(String text) {
+        return (text.indexOf('n') >= 0 || text.indexOf('N') >= 0)
+                && NON_FINITE.matcher(text).find();
+    }
 
     /**
      * Returns the text of a number for this type.

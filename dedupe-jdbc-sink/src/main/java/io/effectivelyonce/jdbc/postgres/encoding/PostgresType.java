@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.encoding;
 
+import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
 import io.effectivelyonce.jdbc.encoding.KeyType;
@@ -7,6 +8,7 @@ import io.effectivelyonce.jdbc.encoding.LeadingZeros;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -119,6 +121,11 @@ public record PostgresType(String name, char decimalSeparator) implements Column
     }
 
     @Override
+    public boolean usesSessionZone() {
+        return name.equals("timestamptz") || name.equals("_timestamptz");
+    }
+
+    @Override
     public void requireZone(SelectedValue value, String encoded) {
         if (ZONED.contains(isArray() ? name.substring(1) : name) && TimeTextEncoder.lacksZone(encoded)) {
             throw new RecordException(
@@ -128,6 +135,27 @@ public record PostgresType(String name, char decimalSeparator) implements Column
                             + " db.timezone=Europe/Berlin, which also shifts now() in a timestamp, and the day of a timestamptz."
                             + " If stored rows are found by this time, choose the zone in which they were written");
         }
+    }
+
+    @Override
+    public void requireFinite(SelectedValue value, String encoded) {
+        boolean isChecked = switch (name) {
+            case "numeric", "_numeric" -> true;
+            case "float4", "float8", "_float4", "_float8" ->
+                containsText(UnionStructs.unwrap(value).value());
+            default -> false;
+        };
+        if (isChecked && NumberEncoder.containsNonFinite(encoded)) {
+            throw new RecordException("the value is NaN or infinite, which would spoil sums and pass a check such as"
+                    + " balance >= 0; correct the record. If the column is meant to hold such values, "
+                    + Risk.NON_FINITE_NUMBERS.howToAccept());
+        }
+    }
+
+    private static boolean containsText(Object value) {
+        return value instanceof List<?> items
+                ? items.stream().anyMatch(PostgresType::containsText)
+                : value instanceof String;
     }
 
     @Override

@@ -20,7 +20,7 @@ record RandomColumn(String type, List<RandomColumn.Spelling> values) {
                     text("{\"b\":1,\"a\":[null]}", "{\"a\": [null], \"b\": 1}"),
                     text("\"x'y\\\\z\"", "\"x'y\\\\z\"")),
             column("uuid", text("3F2504E0-4F89-41D3-9A0C-0305E82C3301", "3f2504e0-4f89-41d3-9a0c-0305e82c3301")),
-            column("numeric(38,18)", text("-1.5", "-1.500000000000000000"), text("NaN", "NaN")),
+            column("numeric(38,18)", text("-1.5", "-1.500000000000000000"), text("1e1", "10.000000000000000000")),
             column("inet", text("10.0.0.1/8", "10.0.0.1/8"), text("::1", "::1/128")),
             column("timestamptz", text("2026-11-30T12:00:00.000001+02:00", "2026-11-30 10:00:00.000001+00")),
             column("date", text("2026-02-28", "2026-02-28"), text("infinity", "infinity")),

@@ -41,7 +41,7 @@ public abstract class AbstractUnlistedErrorsIT extends SuitePart {
         return List.of(
                 new Case("SELECT choose(:v)", 1, 2),
                 new Case("SELECT half(:v)", 1, 2),
-                new Case("SELECT :v::numeric::int", "1", "NaN"),
+                new Case("SELECT :v::text::numeric::int", "1", "NaN"),
                 new Case("SELECT :v::regclass", "accounts", "private"));
     }
 

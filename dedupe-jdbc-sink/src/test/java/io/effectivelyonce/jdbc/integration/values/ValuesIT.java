@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.jdbc.integration.copy.SourceRows;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +100,47 @@ class ValuesIT {
     }
 
     @Test
+    void rejectsNonFiniteNumberUnlessItIsTypedForFloat() {
+        List<Map.Entry<String, Object>> cases = List.of(
+                Map.entry("numeric(10,2)", "NaN"),
+                Map.entry("numeric", " +inf "),
+                Map.entry("numeric", Double.NaN),
+                Map.entry("real", "-Infinity"),
+                Map.entry("numeric[]", "{1,nan}"),
+                Map.entry("float8[]", List.of(1.5, "NaN")));
+        for (Map.Entry<String, Object> each : cases) {
+            assertThat(stored(each.getKey(), Map.of("v", each.getValue())))
+                    .singleElement()
+                    .asString()
+                    .contains("parameter :v", "NaN or infinite", "non-finite-numbers");
+        }
+        assertThat(stored("float8", Map.of("v", Double.NaN), Map.of("v", "1e3")))
+                .containsExactly("NaN", "1000");
+        assertThat(stored("numeric[]", Map.of("v", "{1,NULL}"))).containsExactly("{1,NULL}");
+    }
+
+    @Test
+    void storesNonFiniteNumberOfReplicaOrIfAccepted() {
+        postgres.run(
+                "DROP TABLE IF EXISTS held; CREATE TABLE held (id int PRIMARY KEY, v numeric, kafka_offset bigint)");
+        try (SinkTaskHarness task =
+                SourceRows.sink(postgres, "held").set("offsets.mode", "none").start()) {
+            task.write(new SourceRows("held").put(1, "v", "NAN"));
+        }
+        JdbcSinkProperties accepted =
+                setup("INSERT INTO held VALUES (2, :v)").set("accept.risks", "non-finite-numbers");
+        JdbcSinkProperties unwrapping = setup("INSERT INTO held VALUES (3, :v)")
+                .set("transforms", "row")
+                .set("transforms.row.type", "io.debezium.transforms.ExtractNewRecordState");
+        for (JdbcSinkProperties sink : List.of(accepted, unwrapping)) {
+            try (SinkTaskHarness task = sink.start()) {
+                task.write(event(0, id(0), "X", Map.of("v", "NaN")));
+            }
+        }
+        assertThat(postgres.rows("SELECT v FROM held")).containsExactly("NaN", "NaN", "NaN");
+    }
+
+    @Test
     void aNumberThatConnectsConverterMadeInfiniteIsRejected() {
         assertThat(stored("numeric", read(new JsonConverter(), "{\"v\":1e400}")))
                 .singleElement()
@@ -168,6 +211,38 @@ class ValuesIT {
     })
     void aColumnWithoutAZoneHoldsUtc(String type, String text, String expected) {
         assertThat(stored(type, Map.of("v", text))).containsExactly(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Europe/Berlin, 11:00:00.000001", ", 12:00:00.000001"})
+    void readsLocalTimestampOfDebeziumInConfiguredZoneExceptInKey(String zone, String expected) {
+        postgres.run(
+                "DROP TABLE IF EXISTS held; CREATE TABLE held"
+                        + " (id timestamptz, at timestamptz, ats timestamptz[], kafka_offset bigint, UNIQUE (id, kafka_offset))");
+        postgres.run("DROP TABLE IF EXISTS shifts; CREATE TABLE shifts (LIKE held, PRIMARY KEY (id))");
+        Schema local =
+                SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp").build();
+        long noon = Instant.parse("2026-11-30T12:00:00Z").toEpochMilli() * 1_000 + 1;
+        Struct key = new Struct(SchemaBuilder.struct().field("id", local).build()).put("id", noon);
+        Schema row = SchemaBuilder.struct()
+                .field("id", local)
+                .field("at", local)
+                .field("ats", SchemaBuilder.array(local).build())
+                .build();
+        Struct value = new Struct(row).put("id", noon).put("at", noon).put("ats", List.of(noon));
+
+        for (JdbcSinkProperties sink :
+                List.of(SourceRows.sink(postgres, "shifts"), setup("INSERT INTO held VALUES (:id, :at, :ats)"))) {
+            sink.set("offsets.mode", "none");
+            try (SinkTaskHarness task = (zone == null ? sink : sink.set("db.timezone", zone)).start()) {
+                task.write(SinkRecords.topic("shifts").key(key).value(value));
+            }
+        }
+
+        String times = "12:00:00.000001 " + expected + " " + expected;
+        assertThat(postgres.rows("""
+                SELECT (id AT TIME ZONE 'UTC')::time::text, (at AT TIME ZONE 'UTC')::time::text, (ats[1] AT TIME ZONE 'UTC')::time::text
+                FROM (TABLE held UNION ALL TABLE shifts) AS stored""")).containsExactly(times, times);
     }
 
     @Test
