@@ -200,6 +200,8 @@ class IdempotentHttpSinkConnectorTest {
     @ParameterizedTest
     @CsvSource({
         "request.method, DELETE, would delete everything",
+        "template.text, {{#format.date}}{{at}}{{/format.date}}, template.timezone is required",
+        "template.text, {{# format.datetime }}{{at}}{{/ format.datetime }}, template.timezone is required",
         "template.text, {{#format.money}}1{{/format.money}}, format.money needs"
     })
     void refusesAtStartOfTaskToo(String option, String value, String problem) {

@@ -37,6 +37,7 @@ class SmtpSinkConnectorTest {
                 "smtp.ehlo.name;my host;smtp.ehlo.name;host's name",
                 "mail.bounce.address;a@example.com, b@example.com;mail.bounce.address;one address",
                 "template.locale;German;template.locale;such as de-CH",
+                "template.text.de;{{#format.date}}{{at}}{{/format.date}};template.timezone;is required",
                 "template.timezone;${zone ?? Berlin};template.timezone;Europe/Berlin",
                 "template.currency;€;template.currency;such as EUR",
                 "template.text;{{#format.money}}1{{/format.money}};template.currency;format.money needs",

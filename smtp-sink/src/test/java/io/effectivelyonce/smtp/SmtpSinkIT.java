@@ -72,6 +72,8 @@ class SmtpSinkIT extends AbstractSinkIT {
                 "${file?}",
                 "mail.attachment.name",
                 "file.bin",
+                "template.timezone",
+                "UTC",
                 "template.locale",
                 "${locale ?? en}",
                 "template.text",

@@ -112,7 +112,7 @@ class UpgradeCheckTest {
     }
 
     @Test
-    void addsBehaviorOnUnknownOnlyToHttpSinkWithoutKey() {
+    void addsChoicesOnlyToHttpSinkThatLacksThem() {
         Map<String, String> sink = new HashMap<>(Map.of(
                 "name", "hooks",
                 "connector.class", "io.effectivelyonce.http.IdempotentHttpSinkConnector",
@@ -126,7 +126,10 @@ class UpgradeCheckTest {
         assertThat(check(sink, ALL_CHANGES).add()).containsEntry("behavior.on.unknown", "fail");
 
         sink.put("key.window.ms", "300000");
-        assertThat(check(sink, ALL_CHANGES).add()).doesNotContainKey("behavior.on.unknown");
+        assertThat(check(sink, ALL_CHANGES).add()).doesNotContainKeys("behavior.on.unknown", "template.timezone");
+
+        sink.put("template.text", "{{#format.date}}{{due}}{{/format.date}}");
+        assertThat(check(sink, ALL_CHANGES).add()).containsEntry("template.timezone", "UTC");
     }
 
     @Test

@@ -161,22 +161,21 @@ class FormatsTest {
         assertThat(body(Map.of("at", 1772580600, "zone", ""))).isEqualTo(US.time("2026-03-03T23:30"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"${zone}, REJECT", "'', FAIL"})
-    void refusesTimeWithoutZone(String option, RecordException.Reaction reaction) {
-        options.put("template.timezone", option);
+    @Test
+    void rejectsTimeWithoutZone() {
+        options.put("template.timezone", "${zone}");
         options.put("template.text", within("date", "{{at}}"));
 
         assertThatThrownBy(() -> body(Map.of("at", 1772580600, "zone", "")))
                 .hasMessageContaining("template.timezone")
                 .isInstanceOfSatisfying(
                         RecordException.class,
-                        fault -> assertThat(fault.reaction()).isEqualTo(reaction));
+                        fault -> assertThat(fault.reaction()).isEqualTo(RecordException.Reaction.REJECT));
     }
 
     @Test
-    void needsNoZoneForDateOrLocalTime() {
-        options.remove("template.timezone");
+    void appliesNoZoneToDateOrLocalTime() {
+        options.put("template.timezone", "Pacific/Honolulu");
 
         assertThat(format("date", "\"2026-03-04\"")).isEqualTo(US.time("2026-03-04"));
         assertThat(format("datetime", "\"2026-03-04T00:30\"")).isEqualTo(US.time("2026-03-04T00:30"));

@@ -25,6 +25,7 @@ class LocaleMemoryTest {
             "name", "mails",
             "http.api.url", "https://example.com",
             "request.body", "[\"${template.text}\"]",
+            "template.timezone", "UTC",
             "template.text", "{{#format.date}}2026-03-04{{/format.date}} {{#format.money}}1{{/format.money}}",
             "template.locale", "${locale}",
             "template.currency", "EUR"))));

@@ -3,6 +3,7 @@ package io.effectivelyonce.delivery.template;
 import io.effectivelyonce.sink.RecordException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +24,13 @@ enum Format {
 
     String tag() {
         return PREFIX + name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether a template opens a section of this kind. */
+    boolean occursIn(String template) {
+        return Pattern.compile("#\\s*+" + Pattern.quote(tag()) + "(?![\\w.?])")
+                .matcher(template)
+                .find();
     }
 
     /** Returns the error for a tag that begins like these sections. A question mark would hide that mistake. */

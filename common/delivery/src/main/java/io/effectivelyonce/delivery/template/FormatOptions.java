@@ -38,7 +38,6 @@ public final class FormatOptions {
     private final RecordTemplate locale;
     private final RecordTemplate timezone;
     private final RecordTemplate currency;
-    private final boolean hasTimezone;
 
     /** The constant locale, or the default in the option's placeholder. */
     private final Optional<Locale> fallbackLocale;
@@ -51,7 +50,6 @@ public final class FormatOptions {
         this.locale = RecordTemplate.parse(values.text(LOCALE));
         this.timezone = RecordTemplate.parse(values.text(TIMEZONE));
         this.currency = RecordTemplate.parse(values.text(CURRENCY));
-        this.hasTimezone = values.isSet(TIMEZONE);
         this.fallbackLocale = Locales.parse(withDefaults(locale));
     }
 
@@ -67,18 +65,17 @@ public final class FormatOptions {
                 .text(
                         TIMEZONE,
                         Importance.MEDIUM,
-                        "The time zone for format.date and format.datetime, such as Europe/Berlin or ${timezone ?? UTC}."
-                                + " A missing or unknown zone gets the default after ??. A time without an offset is shown as it stands."
-                                + " Without this option, the task stops at any other time.")
+                        "The time zone that format.date and format.datetime require, such as Europe/Berlin or ${timezone ?? UTC}."
+                                + " A missing or unknown zone gets the default after ??. A time without an offset is shown as it stands.")
                 .text(CURRENCY, Importance.MEDIUM, "The currency that format.money needs, such as EUR or ${currency}.");
     }
 
-    /** Checks the constants and the defaults of placeholders, and that money has a currency. */
+    /** Checks the constants and the defaults of placeholders, and that the formats have a currency and a time zone. */
     public static void check(OptionValues values, OptionRules rules) {
         check(rules, LOCALE, Locales::parse, "a locale such as de-CH");
         check(rules, TIMEZONE, FormatOptions::parseZone, A_TIMEZONE);
         check(rules, CURRENCY, FormatOptions::parseCurrency, A_CURRENCY);
-        requireCurrency(values, rules);
+        requireCurrencyAndZone(values, rules);
     }
 
     private static void check(OptionRules rules, String option, Function<String, Optional<?>> parser, String expected) {
@@ -91,11 +88,22 @@ public final class FormatOptions {
         });
     }
 
-    /** The currency has no default, because the locale's would show a Swiss customer francs for a price in euros. */
-    private static void requireCurrency(OptionValues values, OptionRules rules) {
+    /**
+     * Neither option has a default. The locale's currency would show a Swiss customer francs for a price in euros, and
+     * UTC could show another day.
+     */
+    private static void requireCurrencyAndZone(OptionValues values, OptionRules rules) {
         for (String option : MustacheTemplate.keys(values)) {
-            if (values.text(option).contains("#" + Format.MONEY.tag() + "}")) {
+            if (Format.MONEY.occursIn(values.text(option))) {
                 rules.ifSet(option).requires(CURRENCY, "format.money needs " + A_CURRENCY + ", or ${currency}");
+            }
+            if (Format.DATE.occursIn(values.text(option)) || Format.DATETIME.occursIn(values.text(option))) {
+                rules.ifSet(option)
+                        .requires(
+                                TIMEZONE,
+                                "the day and hour of a timestamp depend on where the reader is. Specify that time zone,"
+                                        + " or ${zone ?? Europe/Berlin} for the record's. For example:\n" + TIMEZONE
+                                        + "=Europe/Berlin");
             }
         }
     }
@@ -129,12 +137,6 @@ public final class FormatOptions {
     }
 
     ZoneId zone(SinkRecord record, ValueWriter values) {
-        if (!hasTimezone) {
-            throw new RecordException(
-                    RecordException.Reaction.FAIL,
-                    "a time needs " + TIMEZONE + ", because its day and hour depend on where the reader is. Set it to "
-                            + A_TIMEZONE + ", or to ${zone ?? Europe/Berlin} for the record's");
-        }
         String text = render(TIMEZONE, timezone, record, values);
         // With a question mark, the user has said that records may lack a zone.
         if (text.isEmpty() && timezone.placeholders().allMatch(Placeholder::isOptional)) {
