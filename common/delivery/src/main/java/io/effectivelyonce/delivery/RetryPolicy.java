@@ -64,6 +64,7 @@ final class RetryPolicy {
 
     private final OptionalInt maxAttempts;
     private final boolean resendsUnknown;
+    private final boolean keepsResponses;
 
     /**
      * {@link #REFUSALS_OF_ROUTE} only if the records come from their topics. A re-drive and the CLI's other writes
@@ -87,6 +88,7 @@ final class RetryPolicy {
         this.keyed = config.reliesOnKeys();
         this.maxAttempts = config.maxAttempts();
         this.resendsUnknown = config.onUnknown() == OnUnknown.RESEND;
+        this.keepsResponses = config.maxErrorLength() > 0;
         this.hasTable = config.deliveryTable().isPresent();
         boolean recordsComeFromTheirTopics = config.expectsOrder();
         this.refusalsOfRoute = recordsComeFromTheirTopics ? REFUSALS_OF_ROUTE : REFUSALS_OF_ADDRESS;
@@ -162,7 +164,12 @@ final class RetryPolicy {
     }
 
     private RecordException rejection(String why, Delivery<?> delivery, AttemptResult result) {
-        return new RecordException(withDoubt(why, delivery, result))
+        boolean hasStatus = Character.isDigit(result.cause().charAt(0));
+        String hint = hasStatus && !keepsResponses
+                ? ". To include the server's reason in future dead letters, set " + DeliveryOptions.ERROR_LENGTH
+                        + "=1000"
+                : "";
+        return new RecordException(withDoubt(why, delivery, result) + hint)
                 .withReason(result.cause())
                 .withDetail(result.excerpt()
                         .map(text -> RecordException.BEFORE_DETAIL + text)

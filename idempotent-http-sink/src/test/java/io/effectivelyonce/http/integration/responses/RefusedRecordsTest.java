@@ -44,7 +44,10 @@ class RefusedRecordsTest {
             assertThat(task.deadLetters()).singleElement().satisfies(letter -> {
                 assertThat(letter.record().value()).isEqualTo("bad");
                 assertThat(letter.reason())
-                        .contains("the receiver refuses the request", "status " + status)
+                        .contains(
+                                "the receiver refuses the request",
+                                "status " + status,
+                                "response.error.max.length=1000")
                         .doesNotContain("Zoe");
             });
             assertThat(receiver.done()).contains("after it").doesNotContain("bad");
