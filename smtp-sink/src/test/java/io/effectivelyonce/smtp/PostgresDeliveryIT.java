@@ -10,8 +10,13 @@ import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.Waiting;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +38,59 @@ class PostgresDeliveryIT extends AbstractDeliveryIT {
     private SinkTaskHarness startBehind(TcpProxy proxy) {
         Map<String, String> proxied = new HashMap<>(config);
         proxied.put("delivery.connection.url", "jdbc:postgresql://127.0.0.1:" + proxy.port() + "/" + database.name());
-        proxied.remove("retry.backoff.max.ms"); // the task keeps trying to record its results after the test
         return SinkTaskHarness.start(SmtpSinkTask::new, proxied);
+    }
+
+    @Test
+    void endsAtStopAlthoughDatabaseRejectsLogin() {
+        String role = database.name();
+        database.run("CREATE ROLE " + role + " SUPERUSER LOGIN PASSWORD 'first'");
+        config.putAll(Map.of("name", role, "delivery.connection.user", role, "delivery.connection.password", "first"));
+
+        try (SinkTaskHarness task = start()) {
+            task.write(List.of(TestConfigs.mail(topic, "ann")));
+            database.run("ALTER ROLE " + role + " PASSWORD 'second'");
+            database.rows(
+                    "SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE usename = '" + role + "'");
+            task.put(List.of(TestConfigs.mail(topic, "bob"))).staysPending(Duration.ofMillis(200));
+            assertThat(threadsOf(role)).isNotEmpty();
+        }
+
+        Waiting.await().untilAsserted(() -> assertThat(threadsOf(role)).isEmpty());
+        assertThat(server.subjects()).containsExactly("ann");
+    }
+
+    @Test
+    void endsAtStopAlthoughMailServerHangs() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            config.putAll(Map.of(
+                    "name",
+                    database.name(),
+                    "smtp.port",
+                    Integer.toString(silent.getLocalPort()),
+                    "smtp.timeout.ms",
+                    "600000",
+                    "record.max.attempts",
+                    "1"));
+            SinkTaskHarness task = start();
+            task.put(List.of(TestConfigs.mail(topic, "ann")));
+
+            try (Socket unused = silent.accept()) {
+                task.close();
+
+                Waiting.await()
+                        .untilAsserted(
+                                () -> assertThat(threadsOf(database.name())).isEmpty());
+            }
+        }
+        assertThat(statuses()).isEmpty();
+    }
+
+    private static List<String> threadsOf(String connector) {
+        return Thread.getAllStackTraces().keySet().stream()
+                .map(Thread::getName)
+                .filter(name -> name.startsWith(connector + "-"))
+                .toList();
     }
 
     /**

@@ -30,10 +30,10 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
     /** How long the JVM's exit waits for results. Kubernetes kills a worker after 30 seconds by default. */
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(25);
 
+    private static final Duration STORE_CHECK_INTERVAL = Duration.ofMillis(500);
+
     private final String name;
     private final Duration longestAttempt;
-
-    private final boolean hasTable;
 
     private final DeliveryThread<R> thread;
     private final Deliveries<R> deliveries;
@@ -58,7 +58,7 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
         super(scheduler);
         this.name = config.name();
         this.longestAttempt = config.longestAttempt();
-        this.hasTable = database.isPresent();
+        boolean hasTable = database.isPresent();
         this.thread = new DeliveryThread<>(scheduler);
 
         DeliveryResults<R> outcomes = new DeliveryResults<>(results, tolerance);
@@ -121,14 +121,13 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
     }
 
     /**
-     * A receiver may take longer to respond than a stop may last. With a delivery table, the results of its requests
-     * are then recorded after the stop, and the worker's exit waits for them. Otherwise each stop would leave some
-     * requests unknown.
+     * Ends the writer within {@code atMost}, unless a working delivery table still awaits the result of an attempt. A
+     * receiver may take longer to respond than a stop may last, so that result is recorded in the background, and the
+     * worker's exit waits for it. Otherwise each stop would leave requests in doubt.
      */
     @Override
     public void close(Duration atMost) {
-        boolean allFinished = stopSending(atMost.multipliedBy(3).dividedBy(4));
-        if (allFinished || !hasTable) {
+        if (stopSending(atMost.multipliedBy(3).dividedBy(4)) || !store.isWritable()) {
             end(atMost.dividedBy(4));
             return;
         }
@@ -136,10 +135,20 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
                 .start(
                         name + "-ending",
                         () -> {
-                            stopSending(longestAttempt);
-                            end(longestAttempt);
+                            awaitResultsWhileWritable();
+                            end(atMost);
                         },
                         results::fail);
+    }
+
+    /** A stopped task doesn't wait out a database outage, because its retries could lock the account. */
+    private void awaitResultsWhileWritable() {
+        long deadline = scheduler().nanoTime() + longestAttempt.toNanos();
+        boolean finished = false;
+        while (!finished && store.isWritable() && scheduler().nanoTime() - deadline < 0) {
+            finished =
+                    stopSending(STORE_CHECK_INTERVAL) || Thread.currentThread().isInterrupted();
+        }
     }
 
     private boolean stopSending(Duration atMost) {

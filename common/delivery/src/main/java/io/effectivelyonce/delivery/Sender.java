@@ -28,4 +28,7 @@ public interface Sender<R extends Request> {
 
     /** Cancels the attempts in flight. Any thread may call this method. */
     void close();
+
+    /** Cancels the attempts that the receiver can't have processed yet, because the task is stopping. */
+    default void cancelHarmlessAttempts() {}
 }

@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -70,6 +72,9 @@ public final class MailSender implements Sender<Mail> {
     private final Duration finalReplyTimeout;
     private final ExecutorService attempts;
 
+    /** The connections whose attempts are in their first step. Whoever removes a connection decides how it goes on. */
+    private final Set<SmtpConnection> uploading = ConcurrentHashMap.newKeySet();
+
     /**
      * @param server is closed with this sender
      * @param thread the delivery thread, which alone may use the store
@@ -107,6 +112,7 @@ public final class MailSender implements Sender<Mail> {
         long start = System.nanoTime();
         Login login = server.logins().current();
         SmtpConnection connection = server.take();
+        uploading.add(connection);
         DeliveryAttempt attempt = delivery.attempt();
         metrics.sending(delivery.request().size());
         CompletableFuture<AttemptResult> running =
@@ -139,13 +145,12 @@ public final class MailSender implements Sender<Mail> {
     /** Takes the three steps. It blocks, so it runs on one of the threads for attempts. */
     private AttemptResult attempt(
             SmtpConnection connection, Delivery<Mail> delivery, DeliveryAttempt attempt, Login login) {
-        try {
-            Optional<Reply> failure = connection.upload(delivery.request(), login, uploadTimeout);
-            if (failure.isPresent()) {
-                return classifier.ofFailure(failure.get());
-            }
-        } catch (ConnectionException e) {
-            return ReplyClassifier.of(e);
+        Optional<AttemptResult> failure = upload(connection, delivery.request(), login);
+        if (!uploading.remove(connection)) {
+            return NOT_CLAIMED;
+        }
+        if (failure.isPresent()) {
+            return failure.get();
         }
         long asked = System.nanoTime();
         boolean claimed = awaitClaim(connection, delivery, attempt);
@@ -163,6 +168,14 @@ public final class MailSender implements Sender<Mail> {
         Reply reply = connection.finish(finalReplyTimeout);
         renewal.cancel(false);
         return reply.isPositive() ? accepted(delivery.request(), reply) : classifier.ofFailure(reply);
+    }
+
+    private Optional<AttemptResult> upload(SmtpConnection connection, Mail mail, Login login) {
+        try {
+            return connection.upload(mail, login, uploadTimeout).map(classifier::ofFailure);
+        } catch (ConnectionException e) {
+            return Optional.of(ReplyClassifier.of(e));
+        }
     }
 
     /** Has the attempt committed, and returns whether it was granted. */
@@ -206,6 +219,11 @@ public final class MailSender implements Sender<Mail> {
     @Override
     public Statuses statuses() {
         return classifier;
+    }
+
+    @Override
+    public void cancelHarmlessAttempts() {
+        uploading.stream().filter(uploading::remove).forEach(SmtpConnection::close);
     }
 
     @Override

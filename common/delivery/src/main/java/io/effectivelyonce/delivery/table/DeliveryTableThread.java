@@ -51,6 +51,8 @@ public final class DeliveryTableThread implements RequestStore {
      */
     private volatile long transactionSince;
 
+    private volatile boolean ended;
+
     /**
      * Starts the thread; it connects when there is something to write.
      *
@@ -110,6 +112,7 @@ public final class DeliveryTableThread implements RequestStore {
                 transactionSince = 0;
             }
         } finally {
+            ended = true;
             connection.close();
         }
     }
@@ -183,6 +186,11 @@ public final class DeliveryTableThread implements RequestStore {
         // server.
         waitCause = failure.waitCause() == WaitCause.UNAVAILABLE ? WaitCause.TARGET : failure.waitCause();
         queue.pause(outage.failed(failure.sqlState(), reason));
+    }
+
+    @Override
+    public boolean isWritable() {
+        return !ended && outage.since() == 0 && slowSince() == 0;
     }
 
     @Override

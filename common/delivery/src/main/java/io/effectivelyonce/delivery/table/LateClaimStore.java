@@ -220,6 +220,11 @@ public final class LateClaimStore implements RequestStore {
     }
 
     @Override
+    public boolean isWritable() {
+        return table.isWritable();
+    }
+
+    @Override
     public void close(Duration atMost) {
         table.close(atMost);
     }

@@ -41,6 +41,11 @@ public interface RequestStore {
     /** Writes all attempts and results since the last call together. */
     default void flush() {}
 
+    /** Returns whether results can be written: the store has a database that neither fails nor hangs. Thread-safe. */
+    default boolean isWritable() {
+        return false;
+    }
+
     /** Closes the store within {@code atMost}, and writes the remaining results if possible. */
     default void close(Duration atMost) {}
 }
