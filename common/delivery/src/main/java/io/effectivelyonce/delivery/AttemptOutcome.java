@@ -41,6 +41,8 @@ public enum AttemptOutcome {
      * announces an outage.
      */
     PAGE,
+    /** The status says success, but the body reports a failure whose meaning no rule gives. The task fails. */
+    CONTRADICTED,
     /** An outage that may affect only some records, and is never their fault, as when a server refuses to relay. */
     BLOCKED,
     /** An outage for which all records wait at once. */

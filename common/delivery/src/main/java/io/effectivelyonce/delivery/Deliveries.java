@@ -170,6 +170,7 @@ final class Deliveries<R extends Request> {
     /** Stops sending requests. */
     void stop() {
         stopping = true;
+        sender.cancelHarmlessAttempts();
     }
 
     boolean hasUnfinished(Set<PartitionAssignment> assignments) {
@@ -431,6 +432,11 @@ final class Deliveries<R extends Request> {
     private void onFailure(Delivery<R> delivery, AttemptResult result, long sent, long now) {
         if (result.mayBeDone()) {
             delivery.addDoubt(sent, now, result);
+        }
+        if (result.outcome() == AttemptOutcome.CONTRADICTED) {
+            RecordException failure = unknownRequests.failureAtContradiction(result);
+            storeFailure(delivery, RequestStatus.UNKNOWN, () -> endTurnWithRejection(delivery, failure));
+            return;
         }
         if (delivery.page().isPresent() && !(hasConfirmedRequest && policy.isHarmlessToSend(delivery, now))) {
             storeUnknownThenFailAtPage(delivery);

@@ -66,15 +66,34 @@ final class UnknownRequests {
 
     /** The failure with which the task stops at an HTML page, if it can't safely send the request again. */
     RecordException failureAtPage(AttemptResult page) {
-        String next = hasTable
-                ? "Then ask the receiver, set the status of each unknown event in the delivery table to sent or to"
-                        + " not_done, and restart the task"
-                : "Then restart the task, which sends the request again";
         return new RecordException(
                 RecordException.Reaction.FAIL,
                 "it is unknown whether the request was processed (" + page.message() + "). If the receiver confirms"
                         + " requests with that page, add success:" + page.cause() + ":TEXT to " + DeliveryOptions.RULES
                         + ", with a text that only that page contains. If it is a maintenance page, add retry:"
-                        + page.cause() + ":TEXT instead, and the sink waits at it. " + next);
+                        + page.cause() + ":TEXT instead, and the sink waits at it. " + howToResume());
+    }
+
+    /**
+     * The failure with which the task stops at a response whose body contradicts its status.
+     *
+     * @param result has the reported failure as its excerpt
+     */
+    RecordException failureAtContradiction(AttemptResult result) {
+        String match = ":" + result.cause() + ":" + result.excerpt().orElseThrow();
+        return new RecordException(
+                RecordException.Reaction.FAIL,
+                "it is unknown whether the request was processed (" + result.message() + "). Add the rule for what"
+                        + " the service means to " + DeliveryOptions.RULES + ": reject" + match + " if the record is"
+                        + " invalid, retry" + match + " if the request may succeed later, wait" + match + " if all"
+                        + " requests must wait, or success" + match + " if the request was processed. "
+                        + howToResume());
+    }
+
+    private String howToResume() {
+        return hasTable
+                ? "Then ask the receiver, set the status of each unknown event in the delivery table to sent or to"
+                        + " not_done, and restart the task"
+                : "Then restart the task, which sends the request again";
     }
 }

@@ -173,8 +173,8 @@ final class Reconciliation {
     }
 
     /**
-     * Whether the status is that of an answer, while the body is an HTML page, or the rules show that it is a failure.
-     * A rule that rejects doesn't show that, because its text can describe a request that was processed.
+     * Whether the status is that of an answer, while the body is an HTML page, reports a failure, or is one by the
+     * rules. A rule that rejects doesn't show that, because its text can describe a request that was processed.
      */
     private boolean mayBeMaintenancePage(HttpResult.Response response, OutcomeQuery query) {
         int status = response.status();
@@ -191,7 +191,10 @@ final class Reconciliation {
         }
         return rules.meaning(status, body)
                 .map(meaning -> meaning != ResponseMeaning.SUCCESS && meaning != ResponseMeaning.REJECT)
-                .orElseGet(() -> HtmlPages.isPage(response) || HtmlPages.isUndecided(response));
+                .orElseGet(() -> HtmlPages.isPage(response)
+                        || HtmlPages.isUndecided(response)
+                        || (query.text().isEmpty()
+                                && ReportedFailures.in(response).isPresent()));
     }
 
     private static String textOf(HttpResult.Response response) {

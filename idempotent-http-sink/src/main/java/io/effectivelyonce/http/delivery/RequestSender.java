@@ -203,9 +203,9 @@ public final class RequestSender implements Sender<DeliveryRequest> {
             return unjudged.withPause(RequestedPause.in(header, clock.instant()));
         }
         if (meaning.outcome() == AttemptOutcome.DELIVERED) {
-            Optional<AttemptResult> page = asPage(response);
-            if (page.isPresent() && rules.meaning(status, body.get()).isEmpty()) {
-                return page.get().withPause(RequestedPause.in(header, clock.instant()));
+            Optional<AttemptResult> doubt = asPage(response).or(() -> asReportedFailure(response));
+            if (doubt.isPresent() && rules.meaning(status, body.get()).isEmpty()) {
+                return doubt.get().withPause(RequestedPause.in(header, clock.instant()));
             }
             return AttemptResult.delivered(cause)
                     .withPause(RequestedPause.afterSuccess(header, clock.instant()))
@@ -224,6 +224,18 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         return failure.withPause(RequestedPause.in(header, clock.instant()))
                 .withExcerpt(excerpts.ofFailure(response.body()))
                 .keyConflictIf(ResponseClassifier.isKeyConflict(status, body));
+    }
+
+    private static Optional<AttemptResult> asReportedFailure(HttpResult.Response response) {
+        String cause = Integer.toString(response.status());
+        // A user who lists another status as a success expects a body that reports a failure.
+        return ReportedFailures.in(response)
+                .filter(field -> response.status() / 100 == 2)
+                .map(field -> AttemptResult.inDoubt(
+                                AttemptOutcome.CONTRADICTED,
+                                cause,
+                                "status " + cause + " with " + field + " in its body")
+                        .withExcerpt(Optional.of(field)));
     }
 
     /** Returns the result for a response that is an HTML page or may be one, and empty for any other response. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -304,6 +305,34 @@ abstract class AbstractUnknownOutcomesIT {
         }
         assertThat(receiver.arrivals()).hasSize(2);
         assertThat(table.statuses()).containsExactlyInAnyOrder("sent", "unknown");
+    }
+
+    @Test
+    void recordsReportedFailureAsUnknownWithoutResending() {
+        replyOnce(Reply.refused(200).saying("{\"ok\":false}"));
+
+        try (SinkTaskHarness task = start("resend", Map.of())) {
+            assertThat(task.awaitFailureAt(mails.mails(1))).hasMessageContaining("reject:200:\"ok\":false");
+        }
+        assertThat(receiver.arrivals()).hasSize(1);
+        assertThat(table.statuses()).containsExactly("unknown");
+    }
+
+    @Test
+    void countsNoLookupThatReportsFailureAsSent() {
+        replyOnce(Reply.refused(500));
+        AtomicInteger lookups = new AtomicInteger();
+        receiver.answeringQuestions(usual -> {
+            lookups.incrementAndGet();
+            return Reply.ok().saying("{\"ok\":false}");
+        });
+        Map<String, String> options = Map.of("reconcile.url", receiver.url() + "/${header.id}");
+
+        try (SinkTaskHarness task = start("reconcile", options)) {
+            task.put(mails.mails(1));
+            await().until(() -> lookups.get() > 1);
+        }
+        assertThat(table.statuses()).containsExactly("unknown");
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,7 +144,39 @@ class AnswersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
+            {"ok":false,"error":"Zoe is unknown"};                "ok":false
+            {"lines": [[], {"ok": true}], "success" : false};     "success" : false
+            {"data": null, "errors": [{"message": "Zoe"}]};       "data": null
+            {"errors":[{"message":"Zoe"}],"extensions":{"a":1}};  "errors":[
+            """)
+    void failsAtReportedFailureUntilRuleGivesItsMeaning(String body, String field) {
+        List<SinkRecord> records = mails.mails(1);
+        try (Receiver receiver =
+                Receiver.start().treating(mail -> Reply.refused(200).saying(body))) {
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of())) {
+                assertThat(task.awaitFailureAt(records))
+                        .hasMessageContainingAll("reject:200:" + field, "retry:200:" + field, "success:200:" + field)
+                        .hasMessageNotContaining("Zoe");
+                assertThat(receiver.arrivals()).hasSize(1);
+            }
+            try (SinkTaskHarness task =
+                    TestConfigs.start(receiver.url(), Map.of("response.rules", "reject:200:" + field))) {
+                assertThat(task.write(records).deadLetters()).hasSize(1);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
             200; OK;                             ''
+            200; {"ok":false};                   success:200:"ok":false
+            200; {"ok":true,"a":{"ok":false}};   ''
+            200; [{"success":false}];            ''
+            200; {"ok":"false","sent":false};    ''
+            200; {"ok":false and more;           ''
+            200; {"data":null,"errors":[]};      ''
+            200; {"data":{},"errors":[{}]};      ''
+            200; {"accepted":1,"errors":[{}]};   ''
             200; {"html": "<html>Hello</html>"}; ''
             200; <?xml version="1.0"?><header/>; ''
             200; <html>Thank you;                success:200:Thank you
