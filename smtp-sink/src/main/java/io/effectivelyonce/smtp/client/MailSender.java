@@ -223,7 +223,11 @@ public final class MailSender implements Sender<Mail> {
 
     @Override
     public void cancelHarmlessAttempts() {
-        uploading.stream().filter(uploading::remove).forEach(SmtpConnection::close);
+        for (SmtpConnection connection : Set.copyOf(uploading)) {
+            if (uploading.remove(connection)) {
+                connection.close();
+            }
+        }
     }
 
     @Override
