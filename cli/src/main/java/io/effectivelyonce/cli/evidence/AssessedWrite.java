@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
  * @param lostColumns the columns that would never arrive, because the record is stale; see {@link LostColumns}
  */
 public record AssessedWrite(
-        Assessment record, LaterRecords later, Optional<String> overtaking, LostColumns.Loss lostColumns) {
+        Assessment record, LaterRecords later, Optional<String> overtaking, List<String> lostColumns) {
     AssessedWrite(Assessment record, LaterRecords later, Optional<String> overtaking) {
-        this(record, later, overtaking, LostColumns.Loss.NONE);
+        this(record, later, overtaking, List.of());
     }
 
     /** Returns the write of a record that has been waiting since it arrived, so that no later record has passed it. */

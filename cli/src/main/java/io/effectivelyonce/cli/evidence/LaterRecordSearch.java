@@ -43,7 +43,7 @@ final class LaterRecordSearch {
 
     /** @param known the write, as far as it is known before the topics are read */
     private record Added(AssessedWrite known, Optional<Candidate> ofKey, Optional<Candidate> ofAnyKey) {
-        AssessedWrite result(Map<RecordPosition, LostColumns.Loss> lostColumns) {
+        AssessedWrite result(Map<RecordPosition, List<String>> lostColumns) {
             LaterRecords later = new LaterRecords(
                     known.later().scope(),
                     ofKey.flatMap(Candidate::found),
@@ -51,7 +51,7 @@ final class LaterRecordSearch {
                     ofAnyKey.flatMap(Candidate::found),
                     known.later().otherTopic(),
                     known.later().unversionedRow());
-            LostColumns.Loss lost = lostColumns.getOrDefault(known.record().position(), LostColumns.Loss.NONE);
+            List<String> lost = lostColumns.getOrDefault(known.record().position(), List.of());
             return new AssessedWrite(known.record().given(later.ofKey()), later, known.overtaking(), lost);
         }
     }
@@ -239,7 +239,7 @@ final class LaterRecordSearch {
                     .anyMatch(each -> includesKey(each.known().later().scope()));
             scan.run(candidates, comparesKeys, isSearched);
         }
-        Map<RecordPosition, LostColumns.Loss> lostColumns = LostColumns.of(stale, sink);
+        Map<RecordPosition, List<String>> lostColumns = LostColumns.of(stale, sink);
         List<AssessedWrite> finished =
                 added.stream().map(each -> each.result(lostColumns)).toList();
         added.clear();

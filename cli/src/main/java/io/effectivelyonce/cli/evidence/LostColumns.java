@@ -18,24 +18,10 @@ import org.apache.kafka.common.TopicPartition;
  * and version 5 only a name, the price is lost once the row has version 5.
  *
  * <p>The row doesn't show which record has written a column, so this compares the records in the topics. Kafka may have
- * removed a newer record that has written a column, so a finding never proves that the stale value is current.
+ * removed a newer record that has written a column, so a finding never proves that the stale value is current. If it
+ * has removed them all, every column counts as lost, unless the source is known to send whole rows.
  */
 final class LostColumns {
-    /**
-     * The columns of a stale record that no newer record in the topics writes.
-     *
-     * @param hasNewerRecord whether the topics have any newer record of the row. If not, the loss is only possible
-     */
-    record Loss(List<String> columns, boolean hasNewerRecord) {
-        static final Loss NONE = new Loss(List.of(), false);
-
-        /** Names the columns and the remedy. */
-        String describe() {
-            return String.join(", ", columns)
-                    + ". Publish the source's current values of them with a higher version, not those of this record";
-        }
-    }
-
     /** The highest versions that other records have written to one row. */
     private static final class Versions {
         final Map<String, Long> ofColumn = new HashMap<>();
@@ -71,7 +57,7 @@ final class LostColumns {
     }
 
     /** Returns the lost columns of each of these stale records that has any. */
-    static Map<RecordPosition, Loss> of(Map<RecordPosition, WriteSet> stale, SinkEvidence sink) {
+    static Map<RecordPosition, List<String>> of(Map<RecordPosition, WriteSet> stale, SinkEvidence sink) {
         Map<RecordPosition, WriteSet> unexplained = new HashMap<>(stale);
         unexplained.values().removeIf(write -> write.columns().names().isEmpty());
         Map<Set<Object>, Versions> rows = new HashMap<>();
@@ -97,13 +83,13 @@ final class LostColumns {
                 return !unexplained.isEmpty();
             });
         }
-        Map<RecordPosition, Loss> lost = new HashMap<>();
+        Map<RecordPosition, List<String>> lost = new HashMap<>();
         unexplained.forEach((position, write) -> {
             Versions row = rows.get(write.touches());
             boolean hasNewerRecord = row.ofAnyColumn > write.version().orElseThrow();
             // If the source sends whole rows, the removed newer record has replaced every column.
             if (hasNewerRecord || !write.columns().areAll()) {
-                lost.put(position, new Loss(row.notReplaced(write), hasNewerRecord));
+                lost.put(position, row.notReplaced(write));
             }
         });
         return lost;

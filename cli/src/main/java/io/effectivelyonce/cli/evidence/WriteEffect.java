@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.sink.inspect.WriteSet.Scope;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -11,10 +12,8 @@ import java.util.stream.Stream;
  * @param why the reason for this kind of effect
  * @param outOfOrder why the record would be applied out of order, if it would
  * @param remark what the plan says of later events that are no risk
- * @param warning what the record may lose, if the topics can't show whether it does
  */
-public record WriteEffect(
-        EffectKind kind, String why, Optional<String> outOfOrder, Optional<String> remark, Optional<String> warning) {
+public record WriteEffect(EffectKind kind, String why, Optional<String> outOfOrder, Optional<String> remark) {
     /** Who writes the record, which decides what counts as a risk. */
     public enum Writer {
         /** A task reads the record from its topic, without a correction, and then the records that follow it. */
@@ -40,15 +39,15 @@ public record WriteEffect(
                     rules.isWrittenLateByTask() && !write.record().evidence().staysRejected();
             Optional<String> outOfOrder =
                     later.whyOutOfOrder().or(write::overtaking).filter(why -> isLate);
-            return new WriteEffect(own.kind(), own.why(), outOfOrder, later.remark(), warningOf(write));
+            return new WriteEffect(own.kind(), own.why(), outOfOrder, later.remark());
         }
         if (rules.writesNothing()) {
-            return new WriteEffect(own.kind(), own.why(), Optional.empty(), Optional.empty(), warningOf(write));
+            return new WriteEffect(own.kind(), own.why(), Optional.empty(), Optional.empty());
         }
         Optional<String> outOfOrder = write.overtaking()
                 .or(() -> riskOfUndoing(write.record(), later))
                 .or(() -> riskOfBeingUndone(write, writer));
-        return new WriteEffect(own.kind(), own.why(), outOfOrder, later.remark(), warningOf(write));
+        return new WriteEffect(own.kind(), own.why(), outOfOrder, later.remark());
     }
 
     public RiskFlag neededFlag() {
@@ -64,22 +63,13 @@ public record WriteEffect(
                 .reduce((first, second) -> first + ". Also, " + second);
     }
 
-    /** This is no risk, because nothing shows whether the records of such a source have only some columns. */
-    private static Optional<String> warningOf(AssessedWrite write) {
-        return Optional.of(write.lostColumns())
-                .filter(lost -> !lost.columns().isEmpty() && !lost.hasNewerRecord())
-                .map(lost -> write.record().position() + " is dropped as stale, and the topics have no newer record of"
-                        + " its row. If its source sends partial records, these columns may be lost: "
-                        + lost.describe());
-    }
-
-    private static WriteRules.Result withLostColumns(WriteRules.Result own, LostColumns.Loss lost) {
-        if (lost.columns().isEmpty() || !lost.hasNewerRecord()) {
+    private static WriteRules.Result withLostColumns(WriteRules.Result own, List<String> lost) {
+        if (lost.isEmpty()) {
             return own;
         }
-        String why =
-                "its row has a newer version, so the record would be dropped, and no newer record in the topics writes"
-                        + " these columns: " + lost.describe() + ", or dismiss the record";
+        String why = "its row has a newer version, so the record would be dropped, and no newer record in the topics"
+                + " writes these columns: " + String.join(", ", lost) + ". Publish the source's current values of them"
+                + " with a higher version, not those of this record. If the row is right, dismiss the record";
         return own.kind().isSafe()
                 ? new WriteRules.Result(EffectKind.LOSE_COLUMNS, why)
                 : new WriteRules.Result(own.kind(), own.why() + ". Also, " + why);

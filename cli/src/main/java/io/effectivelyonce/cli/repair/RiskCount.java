@@ -10,14 +10,10 @@ import java.util.Optional;
 /** Counts the flags that the events of a plan need. The texts of their risks would take too much memory to keep. */
 final class RiskCount {
     private final List<RiskFlag> needed = new ArrayList<>(List.of(RiskFlag.NONE));
-    private Optional<String> firstWarning = Optional.empty();
-    private int warnings;
     private Optional<String> remark = Optional.empty();
 
     /** Counts the event, and returns the text of its risks. */
     Optional<String> add(WriteEffect event) {
-        firstWarning = firstWarning.or(event::warning);
-        warnings += event.warning().isPresent() ? 1 : 0;
         needed.add(event.neededFlag());
         remark = remark.or(event::remark);
         return event.risk();
@@ -27,8 +23,6 @@ final class RiskCount {
     Plan.Risk finish(int events, RepairRequest request) {
         RiskFlag strongest = Collections.max(needed);
         remark.filter(any -> strongest == RiskFlag.NONE).ifPresent(request.report()::message);
-        firstWarning.ifPresent(first -> request.report()
-                .message(first + "." + (warnings > 1 ? " This holds for " + warnings + " records in all." : "")));
         long refused = needed.stream()
                 .filter(flag -> !request.accepted().includes(flag))
                 .count();

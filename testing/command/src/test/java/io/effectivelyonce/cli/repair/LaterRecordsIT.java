@@ -141,10 +141,15 @@ class LaterRecordsIT extends AbstractVerifyIT {
         awaitOffset(5);
         // The row is from a record that the topic no longer has.
         sql("insert into NAME values (2, 9, 'd', 1, 9)");
-        run("dead-letters redrive NAME --record NAME:0:4 --execute --value-file "
-                        + stack.file("{\"id\":2,\"v\":4,\"price\":7}"))
-                .exits(0)
-                .prints("these columns may be lost: price", "superseded");
+        String lastRecord = " --record NAME:0:4 --execute --value-file " + stack.file("{\"id\":2,\"v\":4,\"price\":7}");
+        for (String command : List.of(
+                "dead-letters redrive NAME" + lastRecord,
+                "reapply NAME" + lastRecord,
+                "replay NAME --from beginning --execute")) {
+            run(command).exits(1).prints("writes these columns: price, v.");
+        }
+        run("dead-letters dismiss NAME --record NAME:0:4 --execute").exits(0);
+        run("dead-letters list NAME").exits(0);
     }
 
     @Test
