@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.RiskFlag;
 import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.repair.FileTarget;
 import io.effectivelyonce.cli.repair.RepairRequest;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
@@ -49,8 +50,7 @@ abstract class AbstractRepairCommand extends AbstractCommand {
         return repair(sink, report);
     }
 
-    final RepairRequest request(Sink sink, Report report, RiskFlag accepted, boolean isRehearsal) {
-        return new RepairRequest(
-                sink, connector, report, new Decision.Author(by, note), accepted, isRehearsal, execute.given);
+    final RepairRequest request(Sink sink, RiskFlag accepted, FileTarget target) {
+        return new RepairRequest(sink, connector, new Decision.Author(by, note), accepted, target, execute.given);
     }
 }

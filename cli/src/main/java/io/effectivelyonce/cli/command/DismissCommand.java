@@ -24,7 +24,7 @@ final class DismissCommand extends AbstractRepairCommand {
 
     @Override
     int repair(Sink sink, Report report) {
-        RepairRequest request = request(sink, report, RiskFlag.NONE, fileTarget.check(sink, report));
-        return RepairRunner.run(request, new DismissPlanner(request, selection).plan());
+        RepairRequest request = request(sink, RiskFlag.NONE, fileTarget.given());
+        return RepairRunner.run(request, report, new DismissPlanner(request, selection));
     }
 }

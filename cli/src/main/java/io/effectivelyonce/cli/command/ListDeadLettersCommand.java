@@ -72,7 +72,10 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
         boolean known = true;
         for (Sink sink : cluster.sinks(connectors)) {
             List<Open> open = new ArrayList<>();
-            DeadLetterSelection.Found found = selection.find(sink, report, each -> {
+            DeadLetterSelection.Queue queue = selection.read(sink);
+            queue.notes().forEach(report::message);
+            SinkEvidence evidence = queue.evidence();
+            DeadLetterSelection.Found found = selection.assess(sink, evidence, each -> {
                 if (each.isOpen()) {
                     open.add(new Open(
                             sink,
@@ -83,12 +86,11 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
                             each.hold().isPresent() && each.evidence().isFollower()));
                 }
             });
-            SinkEvidence evidence = found.evidence();
             open.sort(
                     Comparator.comparingLong(each -> each.rejection().original().offset()));
             bySink.put(sink, open);
             if (sink.holdsKeys() || !open.isEmpty()) {
-                held.addAll(heldKeys(sink, evidence, selection.held(sink, evidence, found.rows())));
+                held.addAll(heldKeys(sink, evidence, selection.rows(sink, evidence, found)));
             }
             if (evidence.decisions().readError().isPresent() && !found.states().isEmpty()) {
                 known = false;

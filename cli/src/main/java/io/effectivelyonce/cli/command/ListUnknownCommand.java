@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
@@ -27,7 +26,7 @@ final class ListUnknownCommand extends AbstractQueryCommand {
         Map<Sink, List<RequestsInDoubt.Request>> bySink = new LinkedHashMap<>();
         for (Sink sink : cluster.sinks(connectors)) {
             if (!connectors.isEmpty() || !sink.option("delivery.table").isEmpty()) {
-                bySink.put(sink, requests(sink).list());
+                bySink.put(sink, sink.requestsInDoubt().list());
             }
         }
         int count = bySink.values().stream().mapToInt(List::size).sum();
@@ -48,16 +47,9 @@ final class ListUnknownCommand extends AbstractQueryCommand {
             return row;
         }
         // Of a mail, the delivery table has only some headers, which aren't made from the templates of its body.
-        String body = requests(sink).bodyOf(request);
+        String body = sink.requestsInDoubt().bodyOf(request);
         return sink.deliveryKind() == DeliveryKind.MAIL
                 ? row.below("headers", sink.secrets().mask(body))
                 : row.below("body", sink.secrets().maskBody(body));
-    }
-
-    static RequestsInDoubt requests(Sink sink) {
-        return sink.inspector()
-                .requestsInDoubt()
-                .orElseThrow(() -> new CommandException(sink.name()
-                        + " records no requests or mails; name an HTTP sink with a delivery.table, or an SMTP sink"));
     }
 }

@@ -3,9 +3,6 @@ package io.effectivelyonce.cli.command;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.repair.CorrectionPlanner;
-import io.effectivelyonce.cli.repair.FailedRecords;
-import io.effectivelyonce.cli.repair.Plan;
 import io.effectivelyonce.cli.repair.ReapplyPlanner;
 import io.effectivelyonce.cli.repair.RepairRequest;
 import io.effectivelyonce.cli.repair.RepairRunner;
@@ -15,10 +12,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,58 +65,13 @@ final class ReapplyCommand extends AbstractRepairCommand {
 
     @Override
     int repair(Sink sink, Report report) {
-        if (valueFile.isPresent() && search.isEmpty()) {
-            throw CommandException.usage("name the record to correct with --record" + failedRecord(sink));
-        }
-        search.requireChoice();
-        RepairRequest request = request(sink, report, risks.accepted(), fileTarget.check(sink, report));
-        checkRepeatOptions(sink);
-        List<ConsumerRecord<byte[], byte[]>> records = findRecords(sink);
-        Plan plan = valueFile.isPresent()
-                ? new CorrectionPlanner(request, recordToCorrect(records, sink), valueFile.get()).plan()
-                : new ReapplyPlanner(request, search, appliedBefore.map(OffsetDateTime::toInstant), repeated)
-                        .plan(records, values);
-        return RepairRunner.run(request, plan);
-    }
-
-    /** The record is never chosen for the operator, because a second run would then correct the next failed one. */
-    private RecordPosition recordToCorrect(List<ConsumerRecord<byte[], byte[]>> records, Sink sink) {
-        if (records.size() > 1) {
-            throw CommandException.usage("--value-file corrects one record, and " + records.size()
-                    + " are chosen; use --record" + failedRecord(sink));
-        }
-        if (!repeated.isEmpty()) {
-            throw CommandException.usage("--value-file corrects no event that was applied; leave out --repeat");
-        }
-        return RecordPosition.of(records.get(0));
-    }
-
-    private static String failedRecord(Sink sink) {
-        return FailedRecords.of(sink, sink.offsets(), sink.ranges()).stream()
-                .findFirst()
-                .map(position -> "; a task has stopped at " + position)
-                .orElse("");
-    }
-
-    private void checkRepeatOptions(Sink sink) {
-        if (!repeated.isEmpty() && !ReapplyPlanner.canRemoveClaims(sink)) {
-            throw CommandException.usage(sink.name() + " has no claims to remove; leave out --repeat");
-        }
-        if (appliedBefore
-                .filter(time -> time.toInstant().isAfter(Instant.now()))
-                .isPresent()) {
+        Optional<Instant> before = appliedBefore.map(OffsetDateTime::toInstant);
+        if (before.filter(Instant.now()::isBefore).isPresent()) {
             throw CommandException.usage(
                     "--applied-before is in the future, so each run would repeat the events; take the time from the plan");
         }
-    }
-
-    private List<ConsumerRecord<byte[], byte[]>> findRecords(Sink sink) {
-        List<ConsumerRecord<byte[], byte[]>> records = sink.topics().stream()
-                .flatMap(topic -> search.in(topic, sink.reader(), List.of(sink.records())).stream())
-                .toList();
-        if (records.isEmpty()) {
-            throw CommandException.refused("no such event is in " + sink.topics() + "; see trace");
-        }
-        return records;
+        RepairRequest request = request(sink, risks.accepted(), fileTarget.given());
+        ReapplyPlanner planner = new ReapplyPlanner(request, search, before, repeated, values);
+        return RepairRunner.run(request, report, events -> planner.plan(valueFile));
     }
 }

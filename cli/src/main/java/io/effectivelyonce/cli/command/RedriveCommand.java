@@ -34,7 +34,8 @@ final class RedriveCommand extends AbstractRepairCommand {
 
     @Override
     int repair(Sink sink, Report report) {
-        RepairRequest request = request(sink, report, risks.accepted(), fileTarget.check(sink, report));
-        return RepairRunner.run(request, new RedrivePlanner(request, selection, valueFile).plan());
+        RepairRequest request = request(sink, risks.accepted(), fileTarget.given());
+        return RepairRunner.run(
+                request, report, events -> new RedrivePlanner(request, selection, valueFile).plan(events));
     }
 }

@@ -6,6 +6,7 @@ import io.effectivelyonce.cli.kafka.ConsumerGroup;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.repair.FileTarget;
 import io.effectivelyonce.cli.repair.RepairRequest;
 import io.effectivelyonce.cli.repair.RepairRunner;
 import io.effectivelyonce.cli.repair.RewindPlanner;
@@ -67,8 +68,8 @@ final class ReplayCommand extends AbstractRepairCommand {
             switchGroup(sink, report);
             return ExitCodes.OK;
         }
-        RepairRequest request = request(sink, report, risks.accepted(), /* isRehearsal= */ false);
-        return RepairRunner.run(request, new RewindPlanner(request, position.from).plan());
+        RepairRequest request = request(sink, risks.accepted(), FileTarget.SAME);
+        return RepairRunner.run(request, report, events -> new RewindPlanner(request, position.from).plan());
     }
 
     private void switchGroup(Sink sink, Report report) {

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.repair.FileTarget;
 import io.effectivelyonce.cli.repair.RepairRequest;
 import io.effectivelyonce.cli.repair.RepairRunner;
 import io.effectivelyonce.cli.repair.SkipPlanner;
@@ -36,7 +37,7 @@ final class SkipCommand extends AbstractRepairCommand {
 
     @Override
     int repair(Sink sink, Report report) {
-        RepairRequest request = request(sink, report, risks.accepted(), /* isRehearsal= */ false);
-        return RepairRunner.run(request, SkipPlanner.plan(request, givenRecord));
+        RepairRequest request = request(sink, risks.accepted(), FileTarget.SAME);
+        return RepairRunner.run(request, report, events -> SkipPlanner.plan(request, givenRecord));
     }
 }

@@ -20,6 +20,10 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * The part of a {@link TopicScan} that serves the records of blocked keys. An applied event has the place of its first
  * record, so neither a duplicate of an earlier event is later, nor a corrected event under the blocking record's ID.
+ *
+ * <p>The main scan can't decide that. It reads forwards from a candidate, judges each record by itself, and stops at
+ * the first later one. Whether a record is the first of its event depends on the records before the candidate, and on
+ * other partitions. This class reads those only if it has found an applied record, which a blocked key rarely has.
  */
 final class AppliedEvents {
     private record KeyInPartition(Object key, TopicPartition partition) {

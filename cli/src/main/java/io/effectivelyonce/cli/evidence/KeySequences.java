@@ -84,6 +84,13 @@ public final class KeySequences {
         return new Holds(rows);
     }
 
+    /** Returns the sequences with these records, which the operator has chosen from their topics, in their places. */
+    public Holds including(List<Assessment> chosen) {
+        Set<RecordPosition> positions =
+                chosen.stream().map(Assessment::position).collect(Collectors.toSet());
+        return read(positions::contains, chosen, Map.of());
+    }
+
     /** A position that has several dead letters, because its topic was created again, has no place in a sequence. */
     private List<Rejection> mayBeOpen(Predicate<RecordPosition> isChosen) {
         DeadLetterQueue queue = evidence.queue();
@@ -142,11 +149,15 @@ public final class KeySequences {
                 Instant.EPOCH);
     }
 
-    /**
-     * Returns the record's key. A transform that fails leaves only the key's bytes, so records with equal bytes have
-     * the same key. This must not be called while a topic is being read.
-     */
-    public Optional<HeldKey> keyOf(Assessment record) {
+    /** Returns the record's key if the sink has blocked it. This must not be called while a topic is being read. */
+    public Optional<HeldKey> blockedKeyOf(Assessment record) {
+        return evidence.holds().isEmpty()
+                ? Optional.empty()
+                : keyOf(record).filter(evidence.holds().keys()::contains);
+    }
+
+    /** A transform that fails leaves only the key's bytes, so records with equal bytes have the same key. */
+    private Optional<HeldKey> keyOf(Assessment record) {
         Optional<HeldKey> decoded =
                 record.hold().map(HeldRecord::key).or(() -> evidence.source().heldKey(record.raw()));
         if (record.raw().key() == null

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.repair;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import java.time.Instant;
@@ -19,21 +20,25 @@ import java.util.function.Predicate;
  * <p>Connect doesn't say who has stopped a connector. So the stop is stored as a decision before it is requested, and
  * again with the committed offsets once the tasks have ended. A later run resumes the connector only if it finds that
  * decision, and the connector hasn't run since. The decision is withdrawn only when Connect shows that the stop is
- * over, so that a later run can repeat a resume that has failed.
+ * over, so that a later run can repeat a resume that has failed; see {@link EarlierStop}.
  */
 final class BriefStop {
     private BriefStop() {}
 
     /** Runs the work while no task of the connector runs. Without Connect, the work runs beside the tasks. */
-    static void run(RepairRequest request, LiveRepairSteps changes, Runnable work) {
+    static void run(RepairRequest request, Report report, LiveRepairSteps changes, Runnable work) {
         Sink sink = request.sink();
-        Optional<Connector> running = deployed(sink).filter(connector -> connector.is("RUNNING"));
+        Optional<Connector> running = sink.check(
+                        "the state",
+                        () -> Optional.of(sink.connect().connector(sink.name())),
+                        Optional.<Connector>empty())
+                .filter(connector -> connector.is("RUNNING"));
         if (running.isEmpty()) {
             work.run();
             return;
         }
         // A restarted task forgets that Kafka has removed unread records, so such losses are stored first.
-        new RemovedRecords(sink).storeNewLosses().ifPresent(request.report()::message);
+        new RemovedRecords(sink).storeNewLosses().ifPresent(report::message);
         List<Decision> stops = new ArrayList<>();
         Consumer<Map<String, Long>> store = offsets -> {
             Decision stop = Decision.intended(
@@ -61,7 +66,7 @@ final class BriefStop {
             throw e;
         }
         stops.forEach(changes::withdraw);
-        request.report().message("More records had arrived, so " + sink.name() + " was stopped for them, and resumed.");
+        report.message("More records had arrived, so " + sink.name() + " was stopped for them, and resumed.");
     }
 
     /** Returns whether the connector has run since this stop. While Connect doesn't answer, that is not known. */
@@ -71,10 +76,6 @@ final class BriefStop {
         return hasCommitted
                 || sink.check(
                         "the state", () -> sink.connect().connectors().stream().noneMatch(isStopped), false);
-    }
-
-    private static Optional<Connector> deployed(Sink sink) {
-        return sink.check("the state", () -> Optional.of(sink.connect().connector(sink.name())), Optional.empty());
     }
 
     private static Map<String, Long> committedOffsets(Sink sink) {

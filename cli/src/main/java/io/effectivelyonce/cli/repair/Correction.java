@@ -3,8 +3,6 @@ package io.effectivelyonce.cli.repair;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.Preview;
 import io.effectivelyonce.cli.sink.Sink;
@@ -52,25 +50,35 @@ final class Correction {
 
     /** Returns the evidence for the record with this value. */
     Assessment applyTo(Assessment original) {
-        Assessment corrected = original.evidence().sink().withCorrection(original.evidence(), value);
-        if (original.id().isPresent()
-                && corrected.evidence().invalid().isEmpty()
-                && !original.id().equals(sink.records().id(corrected.recordToWrite()))) {
-            throw CommandException.refused("the corrected value must keep the event id "
-                    + original.id().get() + ", or a replay could apply the event again");
-        }
-        return corrected;
+        return original.evidence().sink().withCorrection(original.evidence(), value);
     }
 
-    /** This refuses even with --force, because the sink would send the stored body for certain. */
-    void refuseIfBodyIsStored(Assessment record) {
-        if (record.evidence().hasAttemptWithoutResult() && sink.deliveryKind() == DeliveryKind.REQUEST) {
-            throw inDoubt(record, "the sink would send its stored body, and not the corrected one");
-        }
+    Optional<String> whyIdDiffers(Assessment original, Assessment corrected) {
+        return original.id()
+                .filter(id -> corrected.evidence().invalid().isEmpty())
+                .filter(id -> !original.id().equals(sink.records().id(corrected.recordToWrite())))
+                .map(id -> "the corrected value must keep the event id " + id
+                        + ", or a replay could apply the event again");
     }
 
-    CommandException inDoubt(Assessment record, String consequence) {
-        return CommandException.refused("nothing was changed: the request of " + record.position()
+    static Optional<String> whyInvalid(Assessment corrected) {
+        return corrected
+                .evidence()
+                .invalid()
+                .map("nothing was changed, because the corrected record is invalid too: "::concat);
+    }
+
+    /** Not even --force lifts this refusal, because the sink would send the stored body for certain. */
+    Optional<String> whyBodyIsStored(Assessment record) {
+        return whyInDoubt(record, "the sink would send its stored body, and not the corrected one")
+                .filter(why -> sink.deliveryKind() == DeliveryKind.REQUEST);
+    }
+
+    Optional<String> whyInDoubt(Assessment record, String consequence) {
+        if (!record.evidence().hasAttemptWithoutResult()) {
+            return Optional.empty();
+        }
+        return Optional.of("nothing was changed: the request of " + record.position()
                 + " is in doubt, so " + consequence + ". Ask the service."
                 + " Only if it hasn't carried out the request, first run: "
                 + PrintedCommand.of("unknown decide", connector, "not-done")
@@ -78,8 +86,8 @@ final class Correction {
                         .with("--execute"));
     }
 
-    void printEffects(Assessment corrected, Report report) {
+    Section effects(Assessment corrected) {
         Preview preview = new Preview(sink, /* showsValues= */ true);
-        report.table("effects", preview.of(corrected.recordToWrite()).orElse(List.of()));
+        return Section.table("effects", preview.of(corrected.recordToWrite()).orElse(List.of()));
     }
 }

@@ -8,6 +8,7 @@ import io.effectivelyonce.cli.evidence.AssessedWrite;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
 import io.effectivelyonce.cli.evidence.Holds;
+import io.effectivelyonce.cli.evidence.KeySequences;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.evidence.WriteAssessor;
@@ -38,27 +39,44 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * <p>The decision is stored before the connector is stopped. So a run after an interruption knows that a task had
  * failed at the record, although Connect has forgotten it. That run leaves out what the target has already.
  */
-public final class CorrectionPlanner {
+final class CorrectionPlanner {
+    private record Event(List<Section> sections, Plan.Refusal risk) {}
+
     private final RepairRequest request;
     private final Sink sink;
     private final RecordPosition position;
     private final Correction correction;
     private final SkipPlanner skip;
 
-    public CorrectionPlanner(RepairRequest request, RecordPosition position, Path valueFile) {
+    private CorrectionPlanner(RepairRequest request, Correction correction, SkipPlanner skip) {
         this.request = request;
         this.sink = request.sink();
-        this.position = position;
-        this.correction = new Correction(request, valueFile);
-        this.skip = new SkipPlanner(request, Optional.of(position), /* corrects= */ true);
+        this.position = skip.record.position();
+        this.correction = correction;
+        this.skip = skip;
     }
 
-    public Plan plan() {
+    static Plan plan(RepairRequest request, RecordPosition position, Path valueFile) {
+        Correction correction = new Correction(request, valueFile);
+        return SkipPlanner.atRecord(
+                request,
+                Optional.of(position),
+                /* corrects= */ true,
+                skip -> new CorrectionPlanner(request, correction, skip).planCorrection());
+    }
+
+    private Plan planCorrection() {
         Assessment original = skip.record;
         correction.requireFormatOfTopic(original);
         boolean isStored = correction.isStoredFor(original);
         Assessment corrected = correction.applyTo(original);
-        refuseIfUnwritable(corrected, isStored);
+        Optional<String> refusal = correction
+                .whyIdDiffers(original, corrected)
+                .or(() -> Correction.whyInvalid(corrected))
+                .or(() -> whyUnwritable(corrected, isStored));
+        if (refusal.isPresent()) {
+            return Plan.refused(refusal.get());
+        }
         Optional<Long> resumeOffset = skip.resumeOffset();
         boolean isPassed = original.hold().isPresent()
                 || resumeOffset.filter(offset -> offset > position.offset()).isPresent();
@@ -75,63 +93,60 @@ public final class CorrectionPlanner {
         boolean mayApplyIt =
                 sink.connector().is("RUNNING") && sink.connector().failures().isEmpty();
         if (mayApplyIt && !skip.wasBeingCorrected()) {
-            throw CommandException.refused("nothing was changed: " + sink.name() + " is running, and may apply "
-                    + position + " as it is; wait until its task has failed, or stop the connector");
+            return Plan.refused("nothing was changed: " + sink.name() + " is running, and may apply " + position
+                    + " as it is; wait until its task has failed, or stop the connector");
         }
-        SkipPlanner.Reading reading = skip.reportReading();
-        Assessment inPlace = correction.applyTo(
-                reading.evidence().assess(List.of(original.raw())).get(0));
-        return isWritten ? planRestOfInterruptedRun(inPlace, reading) : planInPlace(inPlace, reading);
+        return skip.afterReading(reading -> {
+            Assessment inPlace = correction.applyTo(
+                    reading.evidence().assess(List.of(original.raw())).get(0));
+            return isWritten ? planRestOfInterruptedRun(inPlace, reading) : planInPlace(inPlace, reading);
+        });
     }
 
-    private void refuseIfUnwritable(Assessment corrected, boolean isStored) {
-        if (corrected.evidence().invalid().isPresent()) {
-            throw CommandException.refused("nothing was changed, because the corrected record is invalid too: "
-                    + corrected.evidence().invalid().get());
-        }
+    private Optional<String> whyUnwritable(Assessment corrected, boolean isStored) {
         if (sink.records().writeSet(corrected.recordToWrite()).isEmpty()) {
-            throw CommandException.refused(
+            return Optional.of(
                     "nothing was changed, because the sink would filter the corrected record; use skip instead");
         }
         // With a stored correction, an effect or an attempt is that of an earlier run.
         if (isStored) {
-            return;
+            return Optional.empty();
         }
         RecordState state = corrected.state();
         if (corrected.isClaimed() || (state.isDone() && state != RecordState.SUPERSEDED)) {
-            throw CommandException.refused("nothing was changed, because the event is " + Texts.word(state)
+            return Optional.of("nothing was changed, because the event is " + Texts.word(state)
                     + " already, and a correction can't replace that. If the record stops a task, use skip");
         }
-        if (corrected.evidence().hasAttemptWithoutResult()) {
-            throw correction.inDoubt(corrected, "the uncorrected one may have had its effect");
-        }
+        return correction.whyInDoubt(corrected, "the uncorrected one may have had its effect");
     }
 
     private Plan planLateWrite(Assessment corrected, boolean isWritten) {
         if (isWritten) {
-            request.report().message("It has had its effect with this value, so nothing is left to do.");
-            return Plan.nothing(ExitCodes.OK);
+            return Plan.nothing(
+                    ExitCodes.OK, Section.message("It has had its effect with this value, so nothing is left to do."));
         }
         SinkEvidence evidence = corrected.evidence().sink();
-        Holds sequences = ReapplyPlanner.sequencesOf(request, evidence, List.of(corrected));
-        Plan.Risk risk = reportEvent(
+        Holds sequences = new KeySequences(evidence, sink.reader()).including(List.of(corrected));
+        Event event = describe(
                 WriteAssessor.assess(evidence, sequences, List.of(corrected)).get(0), Writer.REAPPLY);
         List<Step> steps = new ArrayList<>(List.of(new Step.RequireDecisions(), startTask()));
         steps.addAll(ReapplyPlanner.write(
-                request,
+                sink,
                 sequences,
                 List.of(corrected),
                 each -> new Writes.Apply(each.evidence(), Decision.Kind.CORRECTED)));
-        return Plan.of(List.of(risk), "write the corrected record as " + sink.name() + " from this machine", steps);
+        return Plan.of(
+                        List.of(event.risk()),
+                        "write the corrected record as " + sink.name() + " from this machine",
+                        steps)
+                .after(event.sections());
     }
 
     private Plan planInPlace(Assessment corrected, SkipPlanner.Reading reading) {
-        Plan.Risk risk =
-                reportEvent(WriteAssessor.inPlace(corrected, openRecords(reading.evidence())), Writer.IN_PLACE);
+        Event event = describe(WriteAssessor.inPlace(corrected, openRecords(reading.evidence())), Writer.IN_PLACE);
         Decision decision =
                 interrupted(corrected).orElseGet(() -> request.intend(Decision.Kind.CORRECTED, corrected.evidence()));
-        // The task for the earlier records may refuse a request that the service has rejected before, so another
-        // starts.
+        // A new task starts, because the one for the earlier records may refuse a request that was rejected before.
         List<Step> atRecord = List.of(startTask(), new Step.Correct(corrected.evidence(), decision), skip.moveOffset());
         List<Step> ifPassed = List.of(
                 new Step.Withdraw(List.of(decision)),
@@ -140,7 +155,8 @@ public final class CorrectionPlanner {
                                 + PrintedCommand.of("trace").with("--record", position)));
         List<Step> steps = new ArrayList<>(List.of(new Step.RequireDecisions()));
         steps.addAll(skip.steps(reading, List.of(decision), atRecord, ifPassed));
-        return Plan.of(List.of(risk, reading.risk()), skip.summary(reading, "write the correction, "), steps);
+        return Plan.of(List.of(event.risk(), reading.risk()), skip.summary(reading, "write the correction, "), steps)
+                .after(event.sections());
     }
 
     private Plan planRestOfInterruptedRun(Assessment corrected, SkipPlanner.Reading reading) {
@@ -164,12 +180,13 @@ public final class CorrectionPlanner {
         return new Step.StartTask(TaskPurpose.REPAIR, /* appliesTooOld= */ request.isForced());
     }
 
-    private Plan.Risk reportEvent(AssessedWrite write, Writer writer) {
-        RiskCount risks = new RiskCount();
+    private Event describe(AssessedWrite write, Writer writer) {
+        RiskCount risks = new RiskCount(request.accepted());
         ReportRow row = write.record().evidence().row().below("risk", risks.add(WriteEffect.of(write, writer)));
-        request.report().table("events", List.of(row));
-        correction.printEffects(write.record(), request.report());
-        return risks.finish(/* events= */ 1, request);
+        List<Section> sections =
+                new ArrayList<>(List.of(Section.table("events", List.of(row)), correction.effects(write.record())));
+        sections.addAll(risks.remark());
+        return new Event(sections, risks.refusal(/* events= */ 1));
     }
 
     /** Returns the records of the topic that await their repair, as dead letters or after a skip. */

@@ -7,6 +7,7 @@ import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.ReportTable;
+import io.effectivelyonce.cli.repair.ChosenRecords.Purpose;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.inspect.HeldRecord;
@@ -16,65 +17,63 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Plans to close the chosen dead letters without applying them, and then to apply the records that waited for them. */
-public record DismissPlanner(RepairRequest request, DeadLetterSelection selection) {
+public record DismissPlanner(RepairRequest request, DeadLetterSelection selection) implements Planner {
 
-    public Plan plan() {
+    @Override
+    public Plan plan(Supplier<ReportTable> events) {
+        ChosenRecords chosen = ChosenRecords.of(request.sink(), selection, Purpose.DISMISS);
+        return chosen.planIfDecisionsAreKnown(() -> plan(chosen, events));
+    }
+
+    private Plan plan(ChosenRecords chosen, Supplier<ReportTable> events) {
         Sink sink = request.sink();
-        DeadLetterSelection.Choice choice =
-                selection.choose(request, DismissPlanner::isDue, DeadLetterSelection.Purpose.DISMISS);
-        SinkEvidence evidence = choice.evidence();
+        SinkEvidence evidence = chosen.evidence();
         List<Assessment> named = withoutDeadLetter(evidence);
-        Set<HeldRecord> rows = selection.withoutUnnamedFollowers(choice.rows(), sink);
+        Set<HeldRecord> rows = chosen.withoutUnnamedWaiting(sink);
         OpenRecords records = new OpenRecords(
                 evidence,
                 sink.reader(),
-                choice.sequences(),
-                choice.deadLetters(),
+                chosen.sequences(),
+                chosen.deadLetters(),
                 named.stream()
-                        .filter(each -> isDue(each) && each.hold().isEmpty())
+                        .filter(each ->
+                                Purpose.DISMISS.isDue(each) && each.hold().isEmpty())
                         .toList(),
-                choice.sequences().all().stream().filter(rows::contains).toList());
-        try (ReportTable table = request.report().beginSummary("events", row -> false)) {
+                chosen.sequences().all().stream().filter(rows::contains).toList());
+        try (ReportTable table = events.get()) {
             records.read()
                     .forEach(item -> table.add(item.record()
                             .map(record -> row(record.evidence()))
                             .orElseGet(
                                     () -> item.reportRow().cell("afterwards", "it is lost, as Kafka has removed it"))));
         }
-        BlockedKeys keys = new BlockedKeys(request, choice);
-        int followers = choice.sequences().without(rows).readyAmong(keys.keys()).size();
+        BlockedKeys keys = new BlockedKeys(request, chosen);
+        int followers = chosen.sequences().without(rows).readyAmong(keys.keys()).size();
         if (records.size() == 0 && followers == 0) {
-            return keys.onlyResume(noneIsOpen(choice, named));
+            return keys.finishAfter(noneIsOpen(chosen, named));
         }
         List<Step> steps = new ArrayList<>(List.of(new Step.RequireDecisions()));
         if (keys.keys().isEmpty()) {
             steps.add(new Step.Dismiss(records));
-            if (keys.resumesEarlierStop() && request.executes()) {
+            if (keys.summary().isPresent()) {
                 // The JSON of a dismissal that may stop or resume the connector always has this member.
-                request.report().json("outcomes", List.of());
+                steps.add(new Step.Print(report -> report.json("outcomes", List.of())));
             }
         } else {
             steps.add(new Step.StartTask(TaskPurpose.REPAIR, /* appliesTooOld= */ false));
             steps.add(new Step.Dismiss(records));
-            steps.add(keys.writeWaiting());
+            steps.add(keys.writeBacklog());
         }
         steps.addAll(keys.finish());
         return Plan.of(List.of(), summary(records.size(), followers, keys), steps);
     }
 
-    static boolean isDue(Assessment record) {
-        return record.isOpen()
-                || record.isMissing()
-                || (record.state() == RecordState.DISMISSED
-                        && (record.evidence().interruptedDismissal().isPresent()
-                                || record.evidence().hasLostClaimOfDismissal()));
-    }
-
     /** A record that is named with --record can be dismissed without a dead letter, for example if it was skipped. */
     private List<Assessment> withoutDeadLetter(SinkEvidence evidence) {
-        List<RecordPosition> named = new ArrayList<>(selection.namedPositions());
+        List<RecordPosition> named = new ArrayList<>(selection.search().recordPositions());
         evidence.queue().wanted().forEach(each -> named.remove(each.original()));
         return named.stream()
                 .filter(position ->
@@ -85,14 +84,14 @@ public record DismissPlanner(RepairRequest request, DeadLetterSelection selectio
     }
 
     /** A run that has dismissed a blocking record has also applied the records that waited for it. */
-    private int noneIsOpen(DeadLetterSelection.Choice choice, List<Assessment> named) {
-        Map<RecordState, Long> states = new TreeMap<>(choice.states());
+    private Plan noneIsOpen(ChosenRecords chosen, List<Assessment> named) {
+        Map<RecordState, Long> states = new TreeMap<>(chosen.states());
         named.forEach(each -> states.merge(each.state(), 1L, Long::sum));
         Predicate<RecordState> isLeftByEarlierRun = state -> state == RecordState.DISMISSED
                 || (state.isDone()
                         && request.sink().inspector().preservesKeyOrder()
                         && states.containsKey(RecordState.DISMISSED));
-        return selection.noneIsOpen(choice, states, isLeftByEarlierRun, request.report());
+        return chosen.noneIsOpen(states, isLeftByEarlierRun);
     }
 
     private static String summary(int count, int followers, BlockedKeys keys) {
@@ -114,8 +113,7 @@ public record DismissPlanner(RepairRequest request, DeadLetterSelection selectio
         String again = request.sink().inspector().table().isPresent()
                 ? "tries it again, because it has no event id by which the sink could recognise it"
                 : "tries it again, because this sink stores no event ids";
-        return selection
-                .rowOf(record, request)
+        return request.rowOf(record, selection.search())
                 .cell("afterwards", "a replay " + (recorded ? "skips it" : again))
                 .field("replay", recorded ? "passes it" : again);
     }

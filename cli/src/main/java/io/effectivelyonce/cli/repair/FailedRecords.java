@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Finds the records at which a sink's tasks have stopped. */
-public final class FailedRecords {
+final class FailedRecords {
     /**
      * Connect doesn't name the record on which a converter failed, so this many offsets after the committed one are
      * searched.
@@ -28,7 +28,7 @@ public final class FailedRecords {
      * counts only if a task has failed with the same cause, because a schema registry that only this machine can't
      * reach makes every record unreadable.
      */
-    public static List<RecordPosition> of(Sink sink, SinkOffsets offsets, List<OffsetRange> all) {
+    static List<RecordPosition> of(Sink sink, SinkOffsets offsets, List<OffsetRange> all) {
         List<RecordPosition> named = List.copyOf(sink.connector().stoppedAt().keySet());
         if (!named.isEmpty() || !sink.connector().failedBeforeTheSink()) {
             return named;

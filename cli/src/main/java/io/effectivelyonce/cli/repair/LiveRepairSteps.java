@@ -25,7 +25,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * Runs the steps of a repair on a sink's real servers. A task inside the CLI writes the records, so no topic or other
  * connector sees them.
  */
-public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
+final class LiveRepairSteps implements RepairSteps, AutoCloseable {
 
     private static final Duration PER_RECORD = Duration.ofMinutes(1);
 
@@ -45,9 +45,9 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     /** Becomes false after the first failure to store a decision. */
     private boolean stores;
 
-    public LiveRepairSteps(RepairRequest request) {
+    LiveRepairSteps(RepairRequest request, Report report) {
         this.sink = request.sink();
-        this.report = request.report();
+        this.report = report;
         this.isRehearsal = request.isRehearsal();
         this.stores = !isRehearsal;
         this.topic = new DecisionTopic(sink);

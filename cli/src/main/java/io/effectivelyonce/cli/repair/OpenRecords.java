@@ -11,6 +11,7 @@ import io.effectivelyonce.cli.evidence.WriteAssessor;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.HeldRecord;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,12 @@ record OpenRecords(
                             .cell("record", Holds.positionOf(held))
                             .cell("id", held.eventId()))
                     .orElseGet(() -> record.orElseThrow().evidence().row());
+        }
+
+        String whyMissing(Sink sink) {
+            return "Kafka has removed the record and its dead letter, so its key stays held. Let its producer send the"
+                    + " event again under its id and re-drive the key, or give the event up: "
+                    + Holds.dismissalOf(row.orElseThrow(), sink);
         }
     }
 

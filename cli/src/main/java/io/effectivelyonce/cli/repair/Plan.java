@@ -4,20 +4,32 @@ import io.effectivelyonce.cli.evidence.RiskFlag;
 import io.effectivelyonce.cli.output.ExitCodes;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What a repair is going to do.
+ * What a planner has found, and what the repair is going to do.
  *
  * @param summary the sentence that the operator confirms with --execute; empty if there is nothing to announce
  * @param missingOptions is present if --execute isn't enough, and says what the operator must add
  * @param exitCode applies unless a step fails
  */
-public record Plan(List<Risk> risks, String summary, List<Step> steps, Optional<String> missingOptions, int exitCode) {
-    /** A risk, with the error that refuses the plan unless the operator has given the flag. */
-    public record Risk(RiskFlag neededFlag, String refusal) {}
+public record Plan(
+        List<Section> sections,
+        List<Refusal> refusals,
+        String summary,
+        List<Step> steps,
+        Optional<String> missingOptions,
+        int exitCode) {
 
-    public static Plan of(List<Risk> risks, String summary, List<Step> steps) {
-        return new Plan(risks, summary, steps, Optional.empty(), ExitCodes.OK);
+    /** @param unless the flag with which the operator can accept the risk, if there is one */
+    record Refusal(Optional<RiskFlag> unless, String reason) {
+        static Refusal unless(RiskFlag flag, String reason) {
+            return new Refusal(Optional.of(flag), reason);
+        }
+    }
+
+    static Plan of(List<Refusal> refusals, String summary, List<Step> steps) {
+        return new Plan(List.of(), refusals, summary, steps, Optional.empty(), ExitCodes.OK);
     }
 
     /** Returns the continuation of a plan that the operator has confirmed. */
@@ -25,11 +37,22 @@ public record Plan(List<Risk> risks, String summary, List<Step> steps, Optional<
         return of(List.of(), "", steps);
     }
 
-    static Plan nothing(int exitCode) {
-        return new Plan(List.of(), "", List.of(), Optional.empty(), exitCode);
+    static Plan nothing(int exitCode, Section... sections) {
+        return new Plan(List.of(sections), List.of(), "", List.of(), Optional.empty(), exitCode);
     }
 
-    static Plan incomplete(List<Risk> risks, String missingOptions, int exitCode) {
-        return new Plan(risks, "", List.of(), Optional.of(missingOptions), exitCode);
+    /** Returns a plan that the runner refuses, whatever flags it has. */
+    static Plan refused(String reason) {
+        return of(List.of(new Refusal(Optional.empty(), reason)), "", List.of());
+    }
+
+    static Plan incomplete(List<Refusal> refusals, String missingOptions, int exitCode) {
+        return new Plan(List.of(), refusals, "", List.of(), Optional.of(missingOptions), exitCode);
+    }
+
+    /** Returns the same plan, with these sections before its own. */
+    Plan after(List<Section> earlier) {
+        List<Section> all = Stream.concat(earlier.stream(), sections.stream()).toList();
+        return new Plan(all, refusals, summary, steps, missingOptions, exitCode);
     }
 }

@@ -13,6 +13,7 @@ import io.effectivelyonce.cli.evidence.WriteAssessor;
 import io.effectivelyonce.cli.evidence.WriteEffect;
 import io.effectivelyonce.cli.evidence.WriteEffect.Writer;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
@@ -23,7 +24,9 @@ import io.effectivelyonce.core.PrintedCommand;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.inspect.DedupeTable;
+import io.effectivelyonce.sink.inspect.HeldKey;
 import io.effectivelyonce.sink.inspect.HeldRecord;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -37,7 +40,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
@@ -51,94 +53,87 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * @param repeated the records of --repeat
  */
 public record ReapplyPlanner(
-        RepairRequest request, EventSearch search, Optional<Instant> appliedBefore, Set<RecordPosition> repeated) {
+        RepairRequest request,
+        EventSearch search,
+        Optional<Instant> appliedBefore,
+        Set<RecordPosition> repeated,
+        boolean showsValues) {
 
-    public static boolean canRemoveClaims(Sink sink) {
-        return sink.inspector().table().filter(DedupeTable::canRemoveClaims).isPresent();
-    }
-
-    /**
-     * Returns the steps that write a few records. Those that are in a sequence are written in its order, and the
-     * records that wait behind them stay open.
-     */
-    static List<Step> write(
-            RepairRequest request,
-            Holds sequences,
-            List<Assessment> records,
-            Function<Assessment, Writes.Action> action) {
+    /** Finds the chosen records. With a corrected value, a {@link CorrectionPlanner} plans for the one record. */
+    public Plan plan(Optional<Path> valueFile) {
         Sink sink = request.sink();
-        SinkEvidence evidence = records.get(0).evidence().sink();
-        Map<HeldRecord, Assessment> held = new HashMap<>();
-        records.forEach(record -> sequences.at(record.position()).ifPresent(row -> held.put(row, record)));
-        List<Assessment> ordered = Stream.concat(
-                        records.stream()
-                                .filter(record ->
-                                        sequences.at(record.position()).isEmpty()),
-                        sequences.inOrder(held.keySet()).stream().map(held::get))
+        if (valueFile.isPresent() && search.isEmpty()) {
+            throw CommandException.usage("name the record to correct with --record" + failedRecord());
+        }
+        search.requireChoice();
+        if (!repeated.isEmpty() && !canRemoveClaims()) {
+            throw CommandException.usage(sink.name() + " has no claims to remove; leave out --repeat");
+        }
+        List<ConsumerRecord<byte[], byte[]>> records = sink.topics().stream()
+                .flatMap(topic -> search.in(topic, sink.reader(), List.of(sink.records())).stream())
                 .toList();
-        Step write = new Step.Write(
-                new OpenRecords(evidence, sink.reader(), sequences, List.of(), ordered, List.of()), action);
-        Step nameWaitingRecords = new Step.Replan(failed -> {
-            Holds.of(sink).readyAmong(Holds.keysOf(held.keySet())).stream()
-                    .findFirst()
-                    .ifPresent(next -> request.report()
-                            .message("Later records still hold the key. Write them with: "
-                                    + PrintedCommand.of("dead-letters redrive", sink.name())
-                                            .with("--record", Holds.positionOf(next))));
-            return Plan.nothing(ExitCodes.OK);
-        });
-        return held.isEmpty() ? List.of(write) : List.of(write, nameWaitingRecords);
+        if (records.isEmpty()) {
+            return Plan.refused("no such event is in " + sink.topics() + "; see trace");
+        }
+        return valueFile.isPresent()
+                ? CorrectionPlanner.plan(request, recordToCorrect(records), valueFile.get())
+                : planFor(records);
     }
 
-    /** Returns the sequences of open records, with these chosen records in their places. */
-    static Holds sequencesOf(RepairRequest request, SinkEvidence evidence, List<Assessment> records) {
-        Set<RecordPosition> chosen = records.stream().map(Assessment::position).collect(Collectors.toSet());
-        return new KeySequences(evidence, request.sink().reader()).read(chosen::contains, records, Map.of());
+    /** The record is never chosen for the operator, because a second run would then correct the next failed one. */
+    private RecordPosition recordToCorrect(List<ConsumerRecord<byte[], byte[]>> records) {
+        if (records.size() > 1) {
+            throw CommandException.usage("--value-file corrects one record, and " + records.size()
+                    + " are chosen; use --record" + failedRecord());
+        }
+        if (!repeated.isEmpty()) {
+            throw CommandException.usage("--value-file corrects no event that was applied; leave out --repeat");
+        }
+        return RecordPosition.of(records.get(0));
     }
 
-    /** Prints what writing the records would do, and returns the plan. */
-    public Plan plan(List<ConsumerRecord<byte[], byte[]>> records, boolean showsValues) {
+    private String failedRecord() {
+        Sink sink = request.sink();
+        return FailedRecords.of(sink, sink.offsets(), sink.ranges()).stream()
+                .findFirst()
+                .map(position -> "; a task has stopped at " + position)
+                .orElse("");
+    }
+
+    private boolean canRemoveClaims() {
+        return request.sink()
+                .inspector()
+                .table()
+                .filter(DedupeTable::canRemoveClaims)
+                .isPresent();
+    }
+
+    private Plan planFor(List<ConsumerRecord<byte[], byte[]>> records) {
         Set<RecordPosition> chosen = records.stream().map(RecordPosition::of).collect(Collectors.toSet());
         SinkEvidence evidence =
                 new SinkEvidence(request.sink(), original -> chosen.contains(RecordPosition.of(original)));
         List<Assessment> found = evidence.assess(records);
         Map<RecordState, Long> states =
                 found.stream().collect(Collectors.groupingBy(Assessment::state, TreeMap::new, Collectors.counting()));
-        request.report().table("found", ReplayPlan.states(states));
-        List<Assessment> possible = writable(found);
-        Holds sequences = sequencesOf(request, evidence, possible);
+        List<Assessment> possible = new ArrayList<>();
+        List<ReportRow> leftOut = new ArrayList<>();
+        for (Assessment each : found) {
+            reasonToLeaveOut(each)
+                    .ifPresentOrElse(
+                            why -> leftOut.add(each.evidence().row().below("why", "it is left out: " + why)),
+                            () -> possible.add(each));
+        }
+        Holds sequences = new KeySequences(evidence, request.sink().reader()).including(possible);
         List<AssessedWrite> writes = firstOfEachEvent(WriteAssessor.assess(evidence, sequences, possible));
-        if (writes.isEmpty()) {
-            return Plan.nothing(ExitCodes.okIf(
-                    found.stream().allMatch(each -> each.state().isDone() || isConfirmedForRepeat(each))));
-        }
-        List<Plan.Risk> risks = List.of(reportEvents(writes, showsValues));
-        List<Assessment> toWrite = writes.stream().map(AssessedWrite::record).toList();
-        List<Assessment> claimed =
-                toWrite.stream().filter(Assessment::isClaimed).toList();
-        if (!claimed.stream().allMatch(this::isConfirmedForRepeat)) {
-            String advice = "Nothing was changed. To run ALL of this a second time, add: " + optionsToRepeat(claimed);
-            return Plan.incomplete(risks, advice, ExitCodes.OK);
-        }
-        List<Step> steps = new ArrayList<>();
-        if (toWrite.stream().anyMatch(each -> !each.evidence().decisions().isEmpty())) {
-            steps.add(new Step.RequireDecisions());
-        }
-        // The risks let a record that is too old for the sink through only as a repeat or with --force.
-        steps.add(new Step.StartTask(TaskPurpose.REPAIR, /* appliesTooOld= */ true));
-        steps.addAll(write(
-                request,
-                sequences,
-                toWrite,
-                each -> isConfirmedForRepeat(each)
-                        ? new Writes.Repeat(appliedBefore.orElseThrow())
-                        : new Writes.Apply(each.evidence(), Decision.Kind.REAPPLIED)));
-        return Plan.of(risks, "write all of this as " + request.sink().name() + " from this machine", steps);
+        boolean areDone = found.stream().allMatch(each -> each.state().isDone() || isConfirmedForRepeat(each));
+        Plan plan = writes.isEmpty() ? Plan.nothing(ExitCodes.okIf(areDone)) : planWrites(writes, sequences);
+        return plan.after(
+                List.of(Section.table("found", ReplayPlan.states(states)), Section.summary("omitted", leftOut)));
     }
 
-    /** Prints a row for each record and for each of its effects, and returns their risk. */
-    private Plan.Risk reportEvents(List<AssessedWrite> writes, boolean showsValues) {
-        RiskCount risks = new RiskCount();
+    /** The plan has a row for each record and for each of its effects. */
+    private Plan planWrites(List<AssessedWrite> writes, Holds sequences) {
+        RiskCount risks = new RiskCount(request.accepted());
         List<ReportRow> events = new ArrayList<>();
         List<ReportRow> effects = new ArrayList<>();
         for (AssessedWrite write : writes) {
@@ -154,23 +149,61 @@ public record ReapplyPlanner(
                     .of(record.recordToWrite())
                     .orElseThrow());
         }
-        request.report().summary("events", events, /* urgent= */ row -> row.has("risk"));
-        request.report().summary("effects", effects, /* urgent= */ row -> false);
-        return risks.finish(writes.size(), request);
+        List<Assessment> toWrite = writes.stream().map(AssessedWrite::record).toList();
+        return planSteps(toWrite, sequences, List.of(risks.refusal(writes.size())))
+                .after(risks.remark())
+                .after(List.of(Section.summary("events", events), Section.summary("effects", effects)));
     }
 
-    /** Returns the records that would have an effect, and reports why the others are left out. */
-    private List<Assessment> writable(List<Assessment> found) {
-        List<Assessment> possible = new ArrayList<>();
-        List<ReportRow> leftOut = new ArrayList<>();
-        for (Assessment each : found) {
-            reasonToLeaveOut(each)
-                    .ifPresentOrElse(
-                            why -> leftOut.add(each.evidence().row().below("why", "it is left out: " + why)),
-                            () -> possible.add(each));
+    private Plan planSteps(List<Assessment> toWrite, Holds sequences, List<Plan.Refusal> risks) {
+        List<Assessment> claimed =
+                toWrite.stream().filter(Assessment::isClaimed).toList();
+        if (!claimed.stream().allMatch(this::isConfirmedForRepeat)) {
+            String advice = "Nothing was changed. To run ALL of this a second time, add: " + optionsToRepeat(claimed);
+            return Plan.incomplete(risks, advice, ExitCodes.OK);
         }
-        request.report().summary("omitted", leftOut, /* urgent= */ row -> false);
-        return possible;
+        List<Step> steps = new ArrayList<>();
+        if (toWrite.stream().anyMatch(each -> !each.evidence().decisions().isEmpty())) {
+            steps.add(new Step.RequireDecisions());
+        }
+        // The risks let a record that is too old for the sink through only as a repeat or with --force.
+        steps.add(new Step.StartTask(TaskPurpose.REPAIR, /* appliesTooOld= */ true));
+        steps.addAll(write(
+                request.sink(),
+                sequences,
+                toWrite,
+                each -> isConfirmedForRepeat(each)
+                        ? new Writes.Repeat(appliedBefore.orElseThrow())
+                        : new Writes.Apply(each.evidence(), Decision.Kind.REAPPLIED)));
+        return Plan.of(risks, "write all of this as " + request.sink().name() + " from this machine", steps);
+    }
+
+    /**
+     * Returns the steps that write a few records. Those that are in a sequence are written in its order, and the
+     * records that wait behind them stay open.
+     */
+    static List<Step> write(
+            Sink sink, Holds sequences, List<Assessment> records, Function<Assessment, Writes.Action> action) {
+        SinkEvidence evidence = records.get(0).evidence().sink();
+        Map<HeldRecord, Assessment> held = new HashMap<>();
+        List<Assessment> ordered = new ArrayList<>();
+        for (Assessment record : records) {
+            sequences.at(record.position()).ifPresentOrElse(row -> held.put(row, record), () -> ordered.add(record));
+        }
+        sequences.inOrder(held.keySet()).forEach(row -> ordered.add(held.get(row)));
+        Step write = new Step.Write(
+                new OpenRecords(evidence, sink.reader(), sequences, List.of(), ordered, List.of()), action);
+        Step nameWaitingRecord = new Step.Replan(failed -> nameWaitingRecord(sink, Holds.keysOf(held.keySet())));
+        return held.isEmpty() ? List.of(write) : List.of(write, nameWaitingRecord);
+    }
+
+    private static Plan nameWaitingRecord(Sink sink, Set<HeldKey> keys) {
+        return Plan.nothing(ExitCodes.OK)
+                .after(Holds.of(sink).readyAmong(keys).stream()
+                        .limit(1)
+                        .map(next -> Section.message("Later records still hold the key. Write them with: "
+                                + BlockedKeys.redriveOf(Holds.positionOf(next), sink)))
+                        .toList());
     }
 
     /**
@@ -219,7 +252,7 @@ public record ReapplyPlanner(
         // The sink would drop the record as a duplicate or as stale, unless this run may remove its claim.
         if (record.wouldBeDropped()) {
             Optional<Instant> appliedAt = record.target().at();
-            if (appliedAt.isEmpty() || !canRemoveClaims(sink)) {
+            if (appliedAt.isEmpty() || !canRemoveClaims()) {
                 return Optional.of("this sink would take it for a duplicate ("
                         + record.target().reason() + ")");
             }

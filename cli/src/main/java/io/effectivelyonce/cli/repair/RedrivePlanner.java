@@ -13,9 +13,9 @@ import io.effectivelyonce.cli.evidence.WriteEffect;
 import io.effectivelyonce.cli.evidence.WriteEffect.Writer;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.ReportTable;
+import io.effectivelyonce.cli.repair.ChosenRecords.Purpose;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.PrintedCommand;
 import io.effectivelyonce.sink.config.TaskPurpose;
@@ -23,7 +23,6 @@ import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.inspect.HeldRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +38,16 @@ import java.util.stream.Stream;
  * catches up with the records that have arrived meanwhile.
  */
 public final class RedrivePlanner {
+    /**
+     * @param restamped the records whose timestamp the queue may have replaced, although the sink needs the original
+     */
+    private record Totals(RiskCount risks, Map<RecordState, Long> states, List<RecordPosition> restamped) {}
+
     private final RepairRequest request;
     private final Sink sink;
-    private final Report report;
     private final DeadLetterSelection selection;
     private final Optional<Correction> correction;
-    private final DeadLetterSelection.Choice choice;
+    private final ChosenRecords chosen;
     private final OpenRecords records;
 
     /** Those rows that get the corrected value, if there is one. Every chosen dead letter without a row gets it too. */
@@ -53,37 +56,80 @@ public final class RedrivePlanner {
     public RedrivePlanner(RepairRequest request, DeadLetterSelection selection, Optional<Path> valueFile) {
         this.request = request;
         this.sink = request.sink();
-        this.report = request.report();
         this.selection = selection;
         this.correction = valueFile.map(file -> new Correction(request, file));
-        this.choice = selection.choose(
-                request,
-                Assessment::isOpen,
-                correction.isPresent() ? DeadLetterSelection.Purpose.CORRECT : DeadLetterSelection.Purpose.REDRIVE);
-        this.records = withRows(choice.sequences().withFollowers(choice.rows()));
-        this.rowsToCorrect = selection.withoutUnnamedFollowers(choice.rows(), sink);
+        this.chosen = ChosenRecords.of(sink, selection, correction.isPresent() ? Purpose.CORRECT : Purpose.REDRIVE);
+        this.records = withRows(chosen.sequences().withFollowers(chosen.rows()));
+        this.rowsToCorrect = chosen.withoutUnnamedWaiting(sink);
     }
 
-    public Plan plan() {
-        BlockedKeys keys = new BlockedKeys(request, choice);
-        if (records.size() == 0) {
-            // Naming dead letters that are all applied is a success, so that the command can be repeated.
-            return keys.onlyResume(selection.noneIsOpen(choice, choice.states(), RecordState::isDone, report));
+    /** Returns the plan, as {@link Planner#plan} does. */
+    public Plan plan(Supplier<ReportTable> events) {
+        return chosen.planIfDecisionsAreKnown(() -> {
+            BlockedKeys keys = new BlockedKeys(request, chosen);
+            if (records.size() == 0) {
+                // Naming dead letters that are all applied is a success, so that the command can be repeated.
+                return keys.finishAfter(chosen.noneIsOpen(chosen.states(), RecordState::isDone));
+            }
+            return correction.isPresent()
+                    ? planCorrection(correction.get(), keys, events)
+                    : planWrite(Optional.empty(), keys, events);
+        });
+    }
+
+    private Plan planCorrection(Correction value, BlockedKeys keys, Supplier<ReportTable> events) {
+        Optional<Assessment> first = toCorrect().findFirst();
+        if (first.isEmpty()) {
+            String note = "No open record gets the corrected value. Only --record or --id chooses a follower for it.";
+            return planWrite(Optional.empty(), keys, events).after(List.of(Section.message(note)));
         }
-        Optional<Assessment> corrected = correction.flatMap(this::checkCorrection);
-        if (corrected.filter(this::keepsWaiting).isPresent()) {
-            return planAmendment(corrected.get());
+        value.requireFormatOfTopic(first.get());
+        if (!toCorrect().skip(1).allMatch(other -> areDuplicates(first.get(), other, value.value))) {
+            throw CommandException.usage("--value-file corrects one event, and "
+                    + (chosen.deadLetters().size() + rowsToCorrect.size()) + " dead letters are chosen; use --record");
         }
-        RiskCount risks = reportEvents();
-        corrected
-                .filter(first -> first.evidence().invalid().isEmpty())
-                .ifPresent(first -> correction.orElseThrow().printEffects(first, report));
-        List<Step> steps = new ArrayList<>(List.of(
-                new Step.RequireDecisions(),
-                new Step.StartTask(TaskPurpose.REPAIR, /* appliesTooOld= */ request.isForced()),
-                new Step.Write(records, this::actionFor)));
-        steps.addAll(keys.finish());
-        return Plan.of(List.of(risks.finish(records.size(), request)), summary(corrected.isPresent(), keys), steps);
+        Optional<String> refusal = whyUsedBefore(value, first.get()).or(() -> whyUncorrectable(value));
+        if (refusal.isPresent()) {
+            return Plan.refused(refusal.get());
+        }
+        Assessment corrected = value.applyTo(first.get());
+        return keepsWaiting(corrected)
+                ? planAmendment(value, corrected)
+                : planWrite(Optional.of(corrected), keys, events);
+    }
+
+    /** Reads the open records that get the corrected value. They must all be duplicates of one event. */
+    private Stream<Assessment> toCorrect() {
+        return withRows(chosen.sequences().inOrder(rowsToCorrect))
+                .read()
+                .flatMap(item -> item.record().stream())
+                .filter(Assessment::isOpen);
+    }
+
+    /** A repeated command must not give its value to a waiting record that the first run has made the blocking one. */
+    private Optional<String> whyUsedBefore(Correction value, Assessment first) {
+        if (first.hold().filter(row -> !selection.names(row, sink)).isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> selected = chosen.evidence().queue().wantedFingerprints();
+        return chosen.evidence().decisions().all().stream()
+                .filter(decision -> decision.kind() != Decision.Kind.REJECTED && value.isValueOf(decision))
+                .filter(decision ->
+                        decision.recordFingerprint().filter(selected::contains).isPresent())
+                .flatMap(decision -> decision.position().stream())
+                .filter(position -> !position.equals(first.position()))
+                .findFirst()
+                .map(position -> "nothing was changed, because this value has already corrected " + position
+                        + ". If it is right for " + first.position() + " too, use --record");
+    }
+
+    private Optional<String> whyUncorrectable(Correction value) {
+        return toCorrect()
+                .flatMap(original -> {
+                    Assessment corrected = value.applyTo(original);
+                    return value.whyIdDiffers(original, corrected).or(() -> value.whyBodyIsStored(corrected)).stream();
+                })
+                .findFirst();
     }
 
     /** Returns whether only a waiting record is chosen, which must not overtake an earlier record of its key. */
@@ -93,34 +139,35 @@ public final class RedrivePlanner {
                 && !request.accepted().includes(RiskFlag.OUT_OF_ORDER)
                 && corrected
                         .hold()
-                        .filter(row -> !Holds.eventOf(choice.sequences().first(row.key()))
+                        .filter(row -> !Holds.eventOf(chosen.sequences().first(row.key()))
                                 .equals(Holds.eventOf(row)))
                         .isPresent();
     }
 
-    private Plan planAmendment(Assessment corrected) {
-        corrected.evidence().invalid().ifPresent(why -> {
-            throw CommandException.refused("nothing was changed, because the corrected record is invalid too: " + why);
-        });
-        correction.orElseThrow().printEffects(corrected, report);
+    private Plan planAmendment(Correction value, Assessment corrected) {
+        Optional<String> invalid = Correction.whyInvalid(corrected);
+        if (invalid.isPresent()) {
+            return Plan.refused(invalid.get());
+        }
         HeldRecord first =
-                choice.sequences().first(corrected.hold().orElseThrow().key());
+                chosen.sequences().first(corrected.hold().orElseThrow().key());
         Decision amendment =
                 request.intend(Decision.Kind.AMENDED, corrected.evidence()).done();
-        String summary = "store the value in " + correction.get().file + " for " + corrected.position()
+        String summary = "store the value in " + value.file + " for " + corrected.position()
                 + ", which keeps waiting. It is applied with that value when you redrive or dismiss "
                 + Holds.positionOf(first);
-        return Plan.of(List.of(), summary, List.of(new Step.RequireDecisions(), new Step.Store(List.of(amendment))));
+        return Plan.of(List.of(), summary, List.of(new Step.RequireDecisions(), new Step.Store(List.of(amendment))))
+                .after(List.of(value.effects(corrected)));
     }
 
     private OpenRecords withRows(List<HeldRecord> rows) {
         return new OpenRecords(
-                choice.evidence(), sink.reader(), choice.sequences(), choice.deadLetters(), List.of(), rows);
+                chosen.evidence(), sink.reader(), chosen.sequences(), chosen.deadLetters(), List.of(), rows);
     }
 
     private boolean getsCorrection(Assessment record) {
         return correction.isPresent()
-                && choice.sequences()
+                && chosen.sequences()
                         .at(record.position())
                         .map(rowsToCorrect::contains)
                         .orElse(true);
@@ -149,17 +196,38 @@ public final class RedrivePlanner {
                         .orElse(writer + ", after any later events of the same key");
     }
 
-    /** Prints a row for each record, and returns their risks. */
-    private RiskCount reportEvents() {
-        RiskCount risks = new RiskCount();
+    /** @param corrected the first record that gets the corrected value, if any does */
+    private Plan planWrite(Optional<Assessment> corrected, BlockedKeys keys, Supplier<ReportTable> events) {
+        Totals totals = assessWrites(events);
+        List<Map<String, Object>> states =
+                ReplayPlan.states(totals.states()).stream().map(ReportRow::json).toList();
+        List<Section> sections = new ArrayList<>(List.of(report -> report.json("found", states)));
+        if (!totals.restamped().isEmpty()) {
+            return Plan.refused(refusalOfTimestamps(totals.restamped())).after(sections);
+        }
+        corrected
+                .filter(first -> first.evidence().invalid().isEmpty())
+                .ifPresent(first -> sections.add(correction.orElseThrow().effects(first)));
+        sections.addAll(totals.risks().remark());
+        List<Step> steps = new ArrayList<>(List.of(
+                new Step.RequireDecisions(),
+                new Step.StartTask(TaskPurpose.REPAIR, /* appliesTooOld= */ request.isForced()),
+                new Step.Write(records, this::actionFor)));
+        steps.addAll(keys.finish());
+        return Plan.of(List.of(totals.risks().refusal(records.size())), summary(corrected.isPresent(), keys), steps)
+                .after(sections);
+    }
+
+    /** Adds a row for each record to the table. */
+    private Totals assessWrites(Supplier<ReportTable> table) {
+        RiskCount risks = new RiskCount(request.accepted());
         Map<RecordState, Long> states = new EnumMap<>(RecordState.class);
         List<RecordPosition> restamped = new ArrayList<>();
-        try (ReportTable events = report.beginSummary("events", row -> row.has("risk") || row.has("why"))) {
+        try (ReportTable events = table.get()) {
             Function<OpenRecords.Item, Optional<Assessment>> toWrite = item -> {
                 Optional<Assessment> record = item.record().map(this::toWrite);
                 if (record.isEmpty()) {
-                    events.add(item.reportRow()
-                            .below("why", BlockedKeys.whyMissing(item.row().orElseThrow(), sink)));
+                    events.add(item.reportRow().below("why", item.whyMissing(sink)));
                 } else if (sink.records().refusesTimestampOf(record.get().recordToWrite())) {
                     restamped.add(record.get().position());
                 }
@@ -170,67 +238,23 @@ public final class RedrivePlanner {
                 Optional<String> risk =
                         write.record().isOpen() ? risks.add(WriteEffect.of(write, Writer.REDRIVE)) : Optional.empty();
                 states.merge(write.record().state(), 1L, Long::sum);
-                events.add(selection
-                        .rowOf(record, request)
+                events.add(request.rowOf(record, selection.search())
                         .below("risk", risk)
                         .below("invalid", record.invalid().orElse(""))
                         .below("correction", record.correction().map(value -> "it is written with a corrected value")));
             });
         }
-        report.json(
-                "found", ReplayPlan.states(states).stream().map(ReportRow::json).toList());
-        refuseTimestampsOfQueue(restamped, records.size());
-        return risks;
+        return new Totals(risks, states, restamped);
     }
 
-    /**
-     * Refuses records whose timestamp the dead letter queue may have replaced, if the sink needs the original one. This
-     * refuses even with --force, because the sink would write a wrong version, day or name for certain.
-     */
-    private void refuseTimestampsOfQueue(List<RecordPosition> refused, int chosen) {
-        if (!refused.isEmpty()) {
-            throw CommandException.refused("nothing was changed, because " + refused.size() + " of " + chosen
-                    + " dead letters may have the timestamp of a queue, and the sink needs the record's own. Write each"
-                    + " of them from its topic, and dismiss it if it is superseded: "
-                    + PrintedCommand.of("reapply", sink.name())
-                            .with("--record", refused.get(0))
-                            .with("--execute"));
-        }
-    }
-
-    /**
-     * Returns the first record that gets the corrected value, or empty if only waiting records are left. All that get
-     * it must be duplicates of one event.
-     */
-    private Optional<Assessment> checkCorrection(Correction value) {
-        OpenRecords chosen = withRows(choice.sequences().inOrder(rowsToCorrect));
-        Supplier<Stream<Assessment>> toCorrect =
-                () -> chosen.read().flatMap(item -> item.record().stream()).filter(Assessment::isOpen);
-        Optional<Assessment> first = toCorrect.get().findFirst();
-        if (first.isEmpty()) {
-            report.message("No open record gets the corrected value. Only --record or --id chooses a follower for it.");
-            return first;
-        }
-        value.requireFormatOfTopic(first.get());
-        if (!toCorrect.get().skip(1).allMatch(other -> areDuplicates(first.get(), other, value.value))) {
-            throw CommandException.usage(
-                    "--value-file corrects one event, and " + chosen.size() + " dead letters are chosen; use --record");
-        }
-        // A repeated command would otherwise give its value to a waiting record that the first run has made the
-        // blocking one.
-        boolean isNewHead =
-                first.get().hold().filter(row -> !selection.names(row, sink)).isPresent();
-        Optional<RecordPosition> correctedBefore = choice.corrections().entrySet().stream()
-                .filter(stored -> Arrays.equals(stored.getValue(), value.value))
-                .map(Map.Entry::getKey)
-                .findFirst();
-        if (isNewHead && correctedBefore.isPresent()) {
-            throw CommandException.refused("nothing was changed, because this value has already corrected "
-                    + correctedBefore.get() + ". If it is right for "
-                    + first.get().position() + " too, use --record");
-        }
-        toCorrect.get().map(value::applyTo).forEach(value::refuseIfBodyIsStored);
-        return first.map(value::applyTo);
+    /** Not even --force lifts this refusal, because the sink would write a wrong version, day or name for certain. */
+    private String refusalOfTimestamps(List<RecordPosition> restamped) {
+        return "nothing was changed, because " + restamped.size() + " of " + records.size()
+                + " dead letters may have the timestamp of a queue, and the sink needs the record's own. Write each"
+                + " of them from its topic, and dismiss it if it is superseded: "
+                + PrintedCommand.of("reapply", sink.name())
+                        .with("--record", restamped.get(0))
+                        .with("--execute");
     }
 
     /** Returns whether two records are equal, and the sink would give only one of their corrections an effect. */

@@ -3,7 +3,6 @@ package io.effectivelyonce.cli.repair;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RiskFlag;
-import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Sink;
@@ -14,17 +13,14 @@ import java.time.Instant;
  *
  * @param connector the name or the file by which the operator has specified the sink
  * @param accepted the strongest flag that accepts risks
- * @param isRehearsal whether the sink writes to a copy, so that no decision is stored and no key is released
  * @param executes false for a dry run
  */
 public record RepairRequest(
-        Sink sink,
-        String connector,
-        Report report,
-        Decision.Author author,
-        RiskFlag accepted,
-        boolean isRehearsal,
-        boolean executes) {
+        Sink sink, String connector, Decision.Author author, RiskFlag accepted, FileTarget target, boolean executes) {
+
+    boolean isRehearsal() {
+        return target == FileTarget.COPY;
+    }
 
     boolean isForced() {
         return accepted == RiskFlag.FORCE;

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.repair;
 
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.EarlierRecord;
 import io.effectivelyonce.cli.evidence.Holds;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
@@ -13,14 +14,17 @@ import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import io.effectivelyonce.sink.task.DetachedTask;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Carries out every repair: it refuses the risks that the flags don't accept, prints the plan, and with --execute runs
- * its steps. The CLI may be killed between any two changes, after which the planner leaves out what is done.
+ * Carries out every repair: it prints the plan, refuses it for a risk that the flags don't accept, and with --execute
+ * runs its steps. The CLI may be killed between any two changes, after which the planner leaves out what is done.
  */
 public final class RepairRunner {
     private final RepairRequest request;
@@ -38,30 +42,39 @@ public final class RepairRunner {
 
     private int exitCode = ExitCodes.OK;
 
-    private RepairRunner(RepairRequest request, LiveRepairSteps changes, Writes writes) {
+    private RepairRunner(RepairRequest request, Report report, LiveRepairSteps changes, Writes writes) {
         this.request = request;
         this.sink = request.sink();
-        this.report = request.report();
+        this.report = report;
         this.changes = changes;
         this.writes = writes;
     }
 
     /** Returns the exit code. */
-    public static int run(RepairRequest request, Plan plan) {
-        refuseRisks(request, plan);
-        if (plan.missingOptions().isPresent()) {
-            request.report().message(plan.missingOptions().get());
-            return request.executes() ? ExitCodes.USAGE : plan.exitCode();
-        }
-        if (!confirms(plan.summary(), request.executes(), request.report())) {
-            return plan.exitCode();
-        }
-        try (LiveRepairSteps changes = new LiveRepairSteps(request);
-                Writes writes = new Writes(request, changes)) {
-            RepairRunner runner = new RepairRunner(request, changes, writes);
-            runner.carryOut(plan);
+    public static int run(RepairRequest request, Report report, Planner planner) {
+        try (LiveRepairSteps changes = new LiveRepairSteps(request, report);
+                Writes writes = new Writes(request, report, changes)) {
+            RepairRunner runner = new RepairRunner(request, report, changes, writes);
+            // A step leaves the queue when it runs, so that its records take no memory while a later step plans again.
+            Queue<Step> steps = new ArrayDeque<>(runner.confirmedSteps(planner));
+            while (!steps.isEmpty()) {
+                runner.take(steps.remove());
+            }
             return Math.max(runner.exitCode, writes.finish());
         }
+    }
+
+    /** Returns no step for a dry run. */
+    private List<Step> confirmedSteps(Planner planner) {
+        printAndCheck(request.target().check(sink));
+        Plan plan = planner.plan(() -> report.beginSummary("events", row -> row.has("risk") || row.has("why")));
+        printAndCheck(plan);
+        if (plan.missingOptions().isPresent()) {
+            report.message(plan.missingOptions().get());
+            exitCode = request.executes() ? ExitCodes.USAGE : exitCode;
+            return List.of();
+        }
+        return confirms(plan.summary(), request.executes(), report) ? plan.steps() : List.of();
     }
 
     /** Prints a plan's summary, and returns whether to carry the plan out. */
@@ -72,17 +85,14 @@ public final class RepairRunner {
         return executes;
     }
 
-    private static void refuseRisks(RepairRequest request, Plan plan) {
-        for (Plan.Risk risk : plan.risks()) {
-            if (!request.accepted().includes(risk.neededFlag())) {
-                throw CommandException.refused(risk.refusal());
+    private void printAndCheck(Plan plan) {
+        exitCode = Math.max(exitCode, plan.exitCode());
+        plan.sections().forEach(section -> section.print(report));
+        for (Plan.Refusal refusal : plan.refusals()) {
+            if (refusal.unless().filter(request.accepted()::includes).isEmpty()) {
+                throw CommandException.refused(refusal.reason());
             }
         }
-    }
-
-    private void carryOut(Plan plan) {
-        exitCode = Math.max(exitCode, plan.exitCode());
-        plan.steps().forEach(this::take);
     }
 
     private void take(Step step) {
@@ -102,6 +112,8 @@ public final class RepairRunner {
             writes.write(write.records(), write.action());
         } else if (step instanceof Step.Dismiss dismiss) {
             dismiss(dismiss.records());
+        } else if (step instanceof Step.Decide decide) {
+            decide(decide);
         } else if (step instanceof Step.WriteEarlier earlier) {
             earlier.records().get().forEach(record -> writeEarlier(record, earlier));
         } else if (step instanceof Step.Correct correct) {
@@ -113,13 +125,17 @@ public final class RepairRunner {
         } else if (step instanceof Step.AllowResume) {
             mayResume = true;
         } else if (step instanceof Step.StopBriefly stop) {
-            BriefStop.run(request, changes, () -> stop.steps().forEach(this::take));
+            BriefStop.run(request, report, changes, () -> stop.steps().forEach(this::take));
         } else if (step instanceof Step.Replan replan) {
             Plan next = replan.planner().apply(writes.failedKeys());
-            refuseRisks(request, next);
-            carryOut(next);
+            printAndCheck(next);
+            next.steps().forEach(this::take);
         } else if (step instanceof Step.Resume resume) {
             resume(resume);
+        } else if (step instanceof Step.RestartFailed) {
+            sink.connect().restartFailed(sink.name());
+        } else if (step instanceof Step.Print print) {
+            print.section().print(report);
         } else if (step instanceof Step.Refuse refuse) {
             throw CommandException.refused(refuse.reason());
         } else {
@@ -142,7 +158,8 @@ public final class RepairRunner {
             OffsetRange lost = Holds.positionOf(item.row().orElseThrow()).range();
             changes.store(List.of(Decision.aboutLoss(Decision.Kind.ACKNOWLEDGED, lost, request.author())));
         }
-        Optional<Assessment> due = item.record().filter(record -> item.row().isEmpty() || DismissPlanner.isDue(record));
+        Optional<Assessment> due =
+                item.record().filter(record -> item.row().isEmpty() || ChosenRecords.Purpose.DISMISS.isDue(record));
         if (due.isEmpty()) {
             changes.release(item.row().orElseThrow());
             return;
@@ -153,10 +170,29 @@ public final class RepairRunner {
                 .ifPresent(why -> report.message(problem + why));
     }
 
+    private void decide(Step.Decide step) {
+        for (RequestsInDoubt.Request each : step.requests()) {
+            if (!sink.requestsInDoubt().decide(each, step.wereSent())) {
+                throw CommandException.refused(
+                        "a task has tried event " + each.eventId() + " again meanwhile; see 'unknown list'");
+            }
+        }
+        changes.store(step.requests().stream()
+                .map(each -> Decision.aboutRequest(each.eventId(), step.wereSent(), request.author()))
+                .toList());
+    }
+
     private void writeEarlier(Assessment record, Step.WriteEarlier step) {
-        mayResume = false;
-        if (changes.write(record.recordToWrite(), Optional.empty()).outcome() == Outcome.REJECTED) {
-            throw step.refusal().apply(record);
+        EarlierRecord treatment = step.treatment().apply(record);
+        if (treatment.isObstacle()) {
+            throw CommandException.refused(step.refusal().apply(record.position(), treatment.obstacle()));
+        }
+        if (treatment == EarlierRecord.WRITE) {
+            mayResume = false;
+            if (changes.write(record.recordToWrite(), Optional.empty()).outcome() == Outcome.REJECTED) {
+                throw CommandException.refused(
+                        step.refusal().apply(record.position(), "it was rejected; skip that first"));
+            }
         }
     }
 

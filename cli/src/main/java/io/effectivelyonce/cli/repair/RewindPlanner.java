@@ -9,7 +9,6 @@ import io.effectivelyonce.cli.evidence.RiskFlag;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
@@ -31,7 +30,6 @@ public final class RewindPlanner {
     private final RepairRequest request;
     private final Sink sink;
     private final String connector;
-    private final Report report;
     private final SinkEvidence evidence;
     private final Instant from;
 
@@ -47,7 +45,6 @@ public final class RewindPlanner {
         this.request = request;
         this.sink = request.sink();
         this.connector = request.connector();
-        this.report = request.report();
         this.evidence = new SinkEvidence(sink);
         this.from = from;
     }
@@ -60,14 +57,14 @@ public final class RewindPlanner {
         List<OffsetRange> read = sink.connector().isStandingStill() ? ranges.toTheEnd() : moved;
         Reading reading = plan(
                 new ReplayPlanner(evidence, read, new KeySequences(evidence, sink.reader()).overtakenByReplay(read)));
-        reading.plan().print(report);
-        printEdits(reading.oldestTimestamp());
-        printOffsets(moved, evidence.offsets());
-        warnOfLostCommits(moved);
+        List<Section> sections = new ArrayList<>(List.of(reading.plan()::print));
+        editsSince(reading.oldestTimestamp()).ifPresent(sections::add);
+        sections.addAll(describeOffsets(moved, evidence.offsets()));
+        sections.addAll(lostCommits(moved));
         if (!request.author().note().isEmpty() && reading.outdated().isEmpty()) {
-            report.warn(
+            sections.add(Section.warning(
                     "--note is not kept, because a replay stores a decision only for a record that has a dead letter"
-                            + " or an earlier decision");
+                            + " or an earlier decision"));
         }
         Step move = new Step.Replan(failed -> planMove(moved, reading.outdated()));
         Step change = moved.isEmpty()
@@ -76,11 +73,10 @@ public final class RewindPlanner {
         Step resume = new Step.Resume(
                 "Resumed. Follow it with: " + PrintedCommand.of("status", connector),
                 connector + " stays paused, and reads from there when you resume it.");
-        RiskFlag needed = reading.plan().neededFlag();
-        List<Plan.Risk> risks = needed == RiskFlag.NONE
-                ? List.of()
-                : List.of(new Plan.Risk(needed, "nothing was changed; " + adviceIfUnsafe(moved, reading.plan())));
-        return Plan.of(risks, describe(moved, sink.connector().is("PAUSED")), List.of(change, resume));
+        Plan.Refusal risk = Plan.Refusal.unless(
+                reading.plan().neededFlag(), "nothing was changed; " + adviceIfUnsafe(moved, reading.plan()));
+        return Plan.of(List.of(risk), describe(moved, sink.connector().is("PAUSED")), List.of(change, resume))
+                .after(sections);
     }
 
     private Reading plan(ReplayPlanner planner) {
@@ -97,37 +93,37 @@ public final class RewindPlanner {
     }
 
     /**
-     * Prints the harmful edits of the configuration since the oldest record. Most logins can't read the config topic,
+     * Returns the harmful edits of the configuration since the oldest record. Most logins can't read the config topic,
      * so this warns of that only if versions are the sink's sole protection.
      */
-    private void printEdits(long oldestTimestamp) {
+    private Optional<Section> editsSince(long oldestTimestamp) {
         Optional<List<String>> edits = evidence.editsSince(oldestTimestamp);
-        edits.ifPresent(lines -> report.lines("changed", lines));
         if (edits.isEmpty()
                 && !sink.writesIndex()
                 && sink.traits().idTable().isEmpty()
                 && sink.traits().hasVersions()) {
-            report.warn("the workers' config topic can't be read, so the verdict assumes that version.from hasn't"
-                    + " changed since --from; check that yourself, or ask again with the properties and login of a"
-                    + " distributed worker");
+            return Optional.of(Section.warning(
+                    "the workers' config topic can't be read, so the verdict assumes that version.from hasn't"
+                            + " changed since --from; check that yourself, or ask again with the properties and login of a"
+                            + " distributed worker"));
         }
+        return edits.map(lines -> report -> report.lines("changed", lines));
     }
 
     /** The move replaces the offset in the database, after which no task would notice that a restore has lowered it. */
-    private void warnOfLostCommits(List<OffsetRange> moved) {
+    private List<Section> lostCommits(List<OffsetRange> moved) {
         List<TopicPartition> partitions =
                 moved.stream().map(OffsetRange::partition).toList();
         Map<TopicPartition, Long> stored = moved.isEmpty()
                 ? Map.of()
                 : sink.check("the stored offsets", () -> sink.inspector().storedOffsets(partitions), Map.of());
-        for (OffsetRange range : moved) {
-            long offset = stored.getOrDefault(range.partition(), range.from());
-            if (offset < range.from()) {
-                report.warn("the database has only reached " + new RecordPosition(range.partition(), offset)
+        return moved.stream()
+                .filter(range -> stored.getOrDefault(range.partition(), range.from()) < range.from())
+                .map(range -> Section.warning("the database has only reached "
+                        + new RecordPosition(range.partition(), stored.get(range.partition()))
                         + ", and the replay begins at offset " + range.from() + ". If the database was restored,"
-                        + " choose an earlier --from, or the records in between stay lost");
-            }
-        }
+                        + " choose an earlier --from, or the records in between stay lost"))
+                .toList();
     }
 
     private String adviceIfUnsafe(List<OffsetRange> moved, ReplayPlan plan) {
@@ -148,35 +144,38 @@ public final class RewindPlanner {
                 + plan.neededFlag().option();
     }
 
-    private void printOffsets(List<OffsetRange> moved, SinkOffsets offsets) {
+    private List<Section> describeOffsets(List<OffsetRange> moved, SinkOffsets offsets) {
         List<ReportRow> rows = moved.stream()
                 .map(range -> new ReportRow()
                         .cell("partition", range.partition())
                         .cell("committed", offsets.committed().get(range.partition()))
                         .cell("new", range.from()))
                 .toList();
+        List<Section> sections = new ArrayList<>();
         if (!rows.isEmpty()) {
-            report.caption("The sink's committed offsets, and the new ones from which it would read:");
+            sections.add(report ->
+                    report.caption("The sink's committed offsets, and the new ones from which it would read:"));
         }
-        report.summary("offsets", rows, row -> false);
-        reportRemovedStart(moved);
+        sections.add(Section.summary("offsets", rows));
+        removedStart(moved).ifPresent(sections::add);
         if (sink.connector().isStandingStill() && offsets.committed().isEmpty() && moved.isEmpty()) {
-            report.message(
+            sections.add(Section.message(
                     connector + " has no committed offsets: it is new, or they have expired. Kafka lets it begin at "
-                            + offsets.reset() + " (auto.offset.reset), whatever --from says.");
+                            + offsets.reset() + " (auto.offset.reset), whatever --from says."));
         }
+        return sections;
     }
 
     /** Says so if a partition is replayed from its first remaining record, because Kafka has removed earlier ones. */
-    private void reportRemovedStart(List<OffsetRange> moved) {
+    private Optional<Section> removedStart(List<OffsetRange> moved) {
         List<OffsetRange> all = sink.ranges();
-        moved.stream()
+        return moved.stream()
                 .filter(range -> from.isAfter(Instant.EPOCH)
                         && range.from() > 0
                         && all.stream().anyMatch(whole -> whole.first().equals(range.first())))
                 .flatMap(range -> sink.reader().firstOfEach(List.of(range)).stream())
                 .max(Comparator.comparingLong(ConsumerRecord::timestamp))
-                .ifPresent(first -> report.message("Kafka has removed the records before " + RecordPosition.of(first)
+                .map(first -> Section.message("Kafka has removed the records before " + RecordPosition.of(first)
                         + " of " + Instant.ofEpochMilli(first.timestamp())
                         + ", so the replay begins later than --from."));
     }
@@ -200,15 +199,13 @@ public final class RewindPlanner {
                 .toList();
         Reading reading = plan(new ReplayPlanner(later.isEmpty() ? evidence : new SinkEvidence(sink), later));
         RiskFlag needed = reading.plan().neededFlag();
-        if (!request.accepted().includes(needed)) {
-            reading.plan().print(report);
-        }
         String refusal = "the offsets were not moved, because of what " + connector + " has read since the check; "
                 + flagIfHarmless(reading.plan());
         List<Step> steps = List.of(
                 new Step.Store(outdated),
                 new Step.Store(reading.outdated()),
                 new Step.MoveOffsets(moved.stream().map(OffsetRange::first).toList()));
-        return Plan.of(List.of(new Plan.Risk(needed, refusal)), "", steps);
+        Plan plan = Plan.of(List.of(Plan.Refusal.unless(needed, refusal)), "", steps);
+        return request.accepted().includes(needed) ? plan : plan.after(List.of(reading.plan()::print));
     }
 }

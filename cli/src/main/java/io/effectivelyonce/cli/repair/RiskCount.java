@@ -2,33 +2,38 @@ package io.effectivelyonce.cli.repair;
 
 import io.effectivelyonce.cli.evidence.RiskFlag;
 import io.effectivelyonce.cli.evidence.WriteEffect;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Counts the flags that the events of a plan need. The texts of their risks would take too much memory to keep. */
+/** Counts the events of a plan that need a flag. The texts of their risks would take too much memory to keep. */
 final class RiskCount {
-    private final List<RiskFlag> needed = new ArrayList<>(List.of(RiskFlag.NONE));
+    private final RiskFlag accepted;
+    private RiskFlag strongest = RiskFlag.NONE;
+    private int unaccepted;
     private Optional<String> remark = Optional.empty();
+
+    RiskCount(RiskFlag accepted) {
+        this.accepted = accepted;
+    }
 
     /** Counts the event, and returns the text of its risks. */
     Optional<String> add(WriteEffect event) {
-        needed.add(event.neededFlag());
+        strongest = strongest.includes(event.neededFlag()) ? strongest : event.neededFlag();
+        unaccepted += accepted.includes(event.neededFlag()) ? 0 : 1;
         remark = remark.or(event::remark);
         return event.risk();
     }
 
-    /** Returns the risk of the whole plan. If there is none, this reports why later events don't matter. */
-    Plan.Risk finish(int events, RepairRequest request) {
-        RiskFlag strongest = Collections.max(needed);
-        remark.filter(any -> strongest == RiskFlag.NONE).ifPresent(request.report()::message);
-        long refused = needed.stream()
-                .filter(flag -> !request.accepted().includes(flag))
-                .count();
-        return new Plan.Risk(
+    /** Says why later events don't matter, if there are any and the plan has no risk. */
+    List<Section> remark() {
+        return remark.filter(any -> strongest == RiskFlag.NONE).map(Section::message).stream()
+                .toList();
+    }
+
+    Plan.Refusal refusal(int events) {
+        return Plan.Refusal.unless(
                 strongest,
-                "nothing was changed, because " + refused + " of " + events
+                "nothing was changed, because " + unaccepted + " of " + events
                         + (strongest == RiskFlag.FORCE
                                 ? " events have a risk; look for their effects in the target"
                                 : " events would be written out of order")

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
@@ -39,8 +40,8 @@ import org.apache.kafka.common.TopicPartition;
  * resume at 35, so the CLI stops the connector, writes what the target lacks of 35 to 40, and moves the offset to 42.
  * If both offsets are 42 already, as after an interrupted skip, it only resumes the connector.
  *
- * <p>--force accepts the risk of the other records, and lifts the refusals in {@link #refuseIfOnlyWaiting},
- * {@link #refuseIfOffsetMayBeReused} and {@link #assumeOffsetAfterReset}. It lifts no other refusal.
+ * <p>--force accepts the risk of the other records, and lifts the refusals in {@link #whyOnlyWaiting},
+ * {@link #whyOffsetMayBeReused} and {@link #whyMayNeverBeRead}. It lifts no other refusal.
  */
 public final class SkipPlanner {
     /**
@@ -50,8 +51,8 @@ public final class SkipPlanner {
      * @param resumesPastRecord whether those offsets are past the record already, so that the connector is only resumed
      */
     record Reading(SinkEvidence evidence, ReplayPlan plan, boolean resumesPastRecord) {
-        Plan.Risk risk() {
-            return new Plan.Risk(
+        Plan.Refusal risk() {
+            return Plan.Refusal.unless(
                     plan.neededFlag(),
                     "nothing was changed, because the sink would also read the records above; only if you have checked"
                             + " that they do no harm, add " + plan.neededFlag().option());
@@ -74,17 +75,16 @@ public final class SkipPlanner {
     private final List<RecordPosition> failedRecords;
 
     /**
-     * Finds the record, and prints its position and its event ID.
+     * Finds the record.
      *
      * @param given is empty to choose the record at which a task has stopped
      * @param corrects whether the operator corrects the record, and so would rather not skip an earlier one
      */
-    SkipPlanner(RepairRequest request, Optional<RecordPosition> given, boolean corrects) {
+    private SkipPlanner(RepairRequest request, Optional<RecordPosition> given, boolean corrects) {
         this.request = request;
         this.sink = request.sink();
         this.connector = request.connector();
         this.corrects = corrects;
-        refuseIfTopicsCollide();
         this.evidence = new SinkEvidence(sink);
         this.partitionRanges = sink.ranges();
         List<RecordPosition> failed = FailedRecords.of(sink, evidence.offsets(), partitionRanges);
@@ -95,48 +95,65 @@ public final class SkipPlanner {
             throw new CommandException(connector + " doesn't read " + position + "; its topics are " + sink.topics());
         }
         this.record = evidence.assess(List.of(sink.reader().at(position))).get(0);
-        request.report().field("record", position);
-        request.report().field("id", record.id());
         // After an interrupted correction has stopped the connector, Connect has forgotten the task's failure, and a
-        // sink
-        // that has committed nothing looks like one whose offsets have expired. The decision shows that it had only
-        // begun.
+        // sink that has committed nothing looks like one whose offsets have expired. Only the decision tells them
+        // apart.
         boolean continuesCorrection = wasBeingCorrected() || precedesInterruptedCorrection();
         this.failedRecords = continuesCorrection && failed.isEmpty() ? List.of(position) : failed;
         this.kafkaOffsets = continuesCorrection ? withEarliestOffsets() : evidence.offsets();
     }
 
+    /** Finds the record, and returns the plan that the planner makes for it, headed by its position and event ID. */
+    static Plan atRecord(
+            RepairRequest request,
+            Optional<RecordPosition> given,
+            boolean corrects,
+            Function<SkipPlanner, Plan> planner) {
+        if (request.sink().connector().failedWith(MessageParts.COLLIDING_TOPICS)) {
+            return Plan.refused("nothing was changed: " + request.connector() + " has stopped because two topics"
+                    + " have the same ids, so a skip would lose a new event; follow " + MessageParts.COLLIDING_TOPICS);
+        }
+        SkipPlanner skip = new SkipPlanner(request, given, corrects);
+        return planner.apply(skip)
+                .after(List.of(Section.field("record", skip.position), Section.field("id", skip.record.id())));
+    }
+
     /** Plans a skip. Without a given record, the plan only names the record, so that a second run skips no other. */
     public static Plan plan(RepairRequest request, Optional<RecordPosition> given) {
-        SkipPlanner planner = new SkipPlanner(request, given, /* corrects= */ false);
-        planner.refuseIfOnlyWaiting();
-        Reading reading = planner.reportReading();
-        if (given.isEmpty()) {
-            return planner.nameCommand(reading.plan().neededFlag());
-        }
-        Decision skip = request.intend(Decision.Kind.SKIPPED, planner.record.evidence());
+        return atRecord(
+                request,
+                given,
+                /* corrects= */ false,
+                skip -> skip.whyOnlyWaiting()
+                        .map(Plan::refused)
+                        .orElseGet(() -> skip.afterReading(given.isPresent() ? skip::planSkip : skip::nameCommand)));
+    }
+
+    private Plan planSkip(Reading reading) {
+        Decision skip = request.intend(Decision.Kind.SKIPPED, record.evidence());
         List<Step> skipRecord =
-                List.of(new Step.Store(List.of(skip)), planner.moveOffset(), new Step.Store(List.of(skip.done())));
+                List.of(new Step.Store(List.of(skip)), moveOffset(), new Step.Store(List.of(skip.done())));
         return Plan.of(
                 List.of(reading.risk()),
-                planner.summary(reading, ""),
-                planner.steps(reading, List.of(), skipRecord, /* ifPassed= */ List.of()));
+                summary(reading, ""),
+                steps(reading, List.of(), skipRecord, /* ifPassed= */ List.of()));
     }
 
     /** Connect forgets a failure when the connector is stopped, so the record's key counts too. */
-    private void refuseIfOnlyWaiting() {
+    private Optional<String> whyOnlyWaiting() {
         boolean waits = record.why().contains(MessageParts.HOLD_LIMIT)
                 || EarlierRecord.of(record, sink.settings()) == EarlierRecord.BEHIND_HOLD;
-        if (waits && !request.isForced() && !isPast(kafkaOffsets, position)) {
-            throw CommandException.refused(
-                    "nothing was changed: " + position + " only waits for the repair of blocked keys,"
-                            + " and a skip would let later events of its key overtake it. To give the event up, add --force. Otherwise"
-                            + " redrive or dismiss the blocked keys; see: "
-                            + PrintedCommand.of("dead-letters list", connector));
+        if (!waits || request.isForced() || isPast(kafkaOffsets, position)) {
+            return Optional.empty();
         }
+        return Optional.of("nothing was changed: " + position + " only waits for the repair of blocked keys,"
+                + " and a skip would let later events of its key overtake it. To give the event up, add --force. Otherwise"
+                + " redrive or dismiss the blocked keys; see: "
+                + PrintedCommand.of("dead-letters list", connector));
     }
 
-    private Plan nameCommand(RiskFlag needed) {
+    private Plan nameCommand(Reading reading) {
+        RiskFlag needed = reading.plan().neededFlag();
         boolean unsafe = !request.accepted().includes(needed);
         String advice = "Nothing was changed. To skip it"
                 + (unsafe ? ", if you have checked that the above does no harm: " : ": ")
@@ -189,11 +206,29 @@ public final class SkipPlanner {
         return isRunningPast() ? kafkaOffsets : loweredToStoredOffsets(kafkaOffsets);
     }
 
-    /** Prints what the other records would do, and refuses if the offset must not be moved past this one. */
-    Reading reportReading() {
-        SinkOffsets resumeOffsets = resumeOffsets();
-        SinkEvidence planned = evidence.withOffsets(
-                isPast(resumeOffsets, position) ? resumeOffsets : checkSkipAndApplyOffsetReset(resumeOffsets));
+    /**
+     * Checks that the offset may be moved past the record, and finds out what the other records would do. Returns a
+     * refusal, or the plan that the planner makes of that.
+     */
+    Plan afterReading(Function<Reading, Plan> planner) {
+        SinkOffsets offsets = resumeOffsets();
+        boolean resumesPastRecord = isPast(offsets, position);
+        Optional<String> refusal = resumesPastRecord ? Optional.empty() : whyNotSkippable(offsets);
+        if (refusal.isPresent()) {
+            return Plan.refused(refusal.get());
+        }
+        if (resumesPastRecord || !offsets.skipsRecords(partitionRange())) {
+            return readOtherRecords(offsets, resumesPastRecord, planner);
+        }
+        // The CLI can't know which earlier records the task was meant to read, so the plan begins at the record.
+        String note = withoutOffset(offsets)
+                + ", so no earlier record is written. For those that came since its start, use replay.";
+        return readOtherRecords(offsets.committedAt(position), /* resumesPastRecord= */ false, planner)
+                .after(List.of(Section.message(note)));
+    }
+
+    private Plan readOtherRecords(SinkOffsets offsets, boolean resumesPastRecord, Function<Reading, Plan> planner) {
+        SinkEvidence planned = evidence.withOffsets(offsets);
         AtomicReference<Assessment> obstacle = new AtomicReference<>();
         Consumer<Assessment> keepFirstObstacle = each -> {
             // The obstacle with the lowest offset is named, and records may arrive out of order.
@@ -206,10 +241,10 @@ public final class SkipPlanner {
         ReplayPlan plan = new ReplayPlanner(planned, isRunningPast() ? List.of() : otherRecords(planned.offsets()))
                 .plan(/* isLeftOpen= */ each -> each.position().precedes(position) && each.isOpen(), keepFirstObstacle);
         if (obstacle.get() != null) {
-            throw blockedBy(obstacle.get(), treatmentOf(obstacle.get()).obstacle());
+            return Plan.refused(blockedBy(
+                    obstacle.get().position(), treatmentOf(obstacle.get()).obstacle()));
         }
-        plan.print(request.report());
-        return new Reading(planned, plan, isPast(resumeOffsets, position));
+        return planner.apply(new Reading(planned, plan, resumesPastRecord)).after(List.of(plan::print));
     }
 
     /** @param atRecord the words for what is done with the record itself, which end with a comma and a space */
@@ -267,28 +302,20 @@ public final class SkipPlanner {
             steps.add(new Step.MoveOffsets(List.of(earlier.first())));
         }
         steps.add(new Step.WriteEarlier(
-                () -> toWrite(earlier, stopped.withOffsets(offsets)),
-                rejected -> blockedBy(rejected, "it was rejected; skip that first")));
+                () -> read(earlier, stopped.withOffsets(offsets)), this::treatmentOf, this::blockedBy));
         steps.addAll(atRecord);
         return steps;
     }
 
-    /** Reads the earlier records batch by batch, and fails at an obstacle. */
-    private Stream<Assessment> toWrite(OffsetRange earlier, SinkEvidence resuming) {
+    /** Reads the earlier records batch by batch. */
+    private Stream<Assessment> read(OffsetRange earlier, SinkEvidence resuming) {
         return Stream.iterate(
                         sink.reader().firstBatch(earlier),
                         batch -> !batch.isEmpty(),
                         batch -> sink.reader()
                                 .firstBatch(earlier.notBefore(
                                         batch.get(batch.size() - 1).offset() + 1)))
-                .flatMap(batch -> resuming.assess(batch).stream())
-                .filter(each -> {
-                    EarlierRecord treatment = treatmentOf(each);
-                    if (treatment.isObstacle()) {
-                        throw blockedBy(each, treatment.obstacle());
-                    }
-                    return treatment == EarlierRecord.WRITE;
-                });
+                .flatMap(batch -> resuming.assess(batch).stream());
     }
 
     /**
@@ -306,88 +333,71 @@ public final class SkipPlanner {
         return wasDroppedByWorker ? EarlierRecord.NOTHING_TO_WRITE : treatment;
     }
 
-    /** Refuses if the record must not be skipped, and otherwise returns the offsets at which the plan begins. */
-    private SinkOffsets checkSkipAndApplyOffsetReset(SinkOffsets offsets) {
+    private Optional<String> whyNotSkippable(SinkOffsets offsets) {
         // A converter can fail on a later record of a batch before the task has seen the record that it would reject.
         boolean blocksSkipOfFailedRecord = failedRecords.stream().anyMatch(failed -> position.precedes(failed))
                 && EarlierRecord.of(record, sink.settings()).isRejectedByWorker();
-        if (!blocksSkipOfFailedRecord) {
-            requireAmong(failedRecords, position);
-        }
-        SinkOffsets assumed = offsets.usesOffsetReset(partitionRange()) ? assumeOffsetAfterReset(offsets) : offsets;
-        if (failedRecords.isEmpty() && !request.isForced()) {
-            refuseIfOffsetMayBeReused();
-        }
-        return assumed;
-    }
-
-    /**
-     * The partition has no offset, or one outside of its range. With {@code earliest}, this returns the offsets
-     * unchanged. Otherwise they begin at the record, because the CLI can't know which earlier records the task was
-     * meant to read.
-     */
-    private SinkOffsets assumeOffsetAfterReset(SinkOffsets offsets) {
-        if (sink.offsetReset().isEmpty()) {
-            throw CommandException.usage(connector + " has no offset in " + position.partition()
-                    + ", so the worker's auto.offset.reset says where it begins; give --worker-config");
-        }
-        if (!offsets.skipsRecords(partitionRange())) {
-            return offsets;
-        }
-        String situation = connector + " has no offset in " + position.partition() + ", and auto.offset.reset is "
-                + offsets.reset();
-        if (!failedRecords.contains(position) && !request.isForced()) {
-            throw CommandException.refused("nothing was changed: " + situation
-                    + ", so it may never read this record. To let it read all that follow, add --force");
-        }
-        request.report()
-                .message(situation
-                        + ", so no earlier record is written. For those that came since its start, use replay.");
-        return offsets.committedAt(position);
+        return whyNotAmong(failedRecords, position)
+                .filter(why -> !blocksSkipOfFailedRecord)
+                .or(() -> whyMayNeverBeRead(offsets))
+                .or(this::whyOffsetMayBeReused);
     }
 
     /**
      * Refuses a record at which no task has failed, because a typo would lose a valid record. Without any failure,
      * every record is accepted.
      */
-    static void requireAmong(List<RecordPosition> failedRecords, RecordPosition position) {
-        if (!failedRecords.isEmpty() && !failedRecords.contains(position)) {
-            throw CommandException.refused(
-                    "nothing was changed: a task has stopped at " + failedRecords.get(0) + ", not at " + position
-                            + "; correct --record, or stop the connector first to skip another record");
+    static Optional<String> whyNotAmong(List<RecordPosition> failedRecords, RecordPosition position) {
+        if (failedRecords.isEmpty() || failedRecords.contains(position)) {
+            return Optional.empty();
         }
+        return Optional.of("nothing was changed: a task has stopped at " + failedRecords.get(0) + ", not at " + position
+                + "; correct --record, or stop the connector first to skip another record");
+    }
+
+    /** If the partition has no offset, or one outside of its range, a task may begin after the record. */
+    private Optional<String> whyMayNeverBeRead(SinkOffsets offsets) {
+        if (offsets.usesOffsetReset(partitionRange()) && sink.offsetReset().isEmpty()) {
+            throw CommandException.usage(connector + " has no offset in " + position.partition()
+                    + ", so the worker's auto.offset.reset says where it begins; give --worker-config");
+        }
+        if (!offsets.skipsRecords(partitionRange()) || failedRecords.contains(position) || request.isForced()) {
+            return Optional.empty();
+        }
+        return Optional.of("nothing was changed: " + withoutOffset(offsets)
+                + ", so it may never read this record. To let it read all that follow, add --force");
+    }
+
+    private String withoutOffset(SinkOffsets offsets) {
+        return connector + " has no offset in " + position.partition() + ", and auto.offset.reset is "
+                + offsets.reset();
     }
 
     /**
      * Refuses if the record may be a new event at an offset that the sink has seen before, as in a recreated topic. The
      * task's failure would show that, but Connect forgets failures when a connector is stopped.
      */
-    private void refuseIfOffsetMayBeReused() {
-        if (new RepairAdvice(record).mayHaveReusedOffset()
-                && !sink.connector().is("RUNNING")
-                && sink.traits().mayStopAtReusedOffset()) {
-            throw CommandException.refused("nothing was changed: " + connector
-                    + " isn't running, so Connect doesn't show whether a reused offset has stopped it at "
-                    + record.position()
-                    + ". A skip would then lose a new event. Add --force only if the topic was neither recreated nor moved; otherwise "
-                    + ReusedOffsets.REMEDY);
+    private Optional<String> whyOffsetMayBeReused() {
+        boolean mayHideFailure = failedRecords.isEmpty() && !sink.connector().is("RUNNING");
+        if (!mayHideFailure
+                || request.isForced()
+                || !new RepairAdvice(record).mayHaveReusedOffset()
+                || !sink.traits().mayStopAtReusedOffset()) {
+            return Optional.empty();
         }
+        return Optional.of("nothing was changed: " + connector
+                + " isn't running, so Connect doesn't show whether a reused offset has stopped it at " + position
+                + ". A skip would then lose a new event. Add --force only if the topic was neither recreated nor moved; otherwise "
+                + ReusedOffsets.REMEDY);
     }
 
-    private void refuseIfTopicsCollide() {
-        if (sink.connector().failedWith(MessageParts.COLLIDING_TOPICS)) {
-            throw CommandException.refused("nothing was changed: " + connector + " has stopped because two topics"
-                    + " have the same ids, so a skip would lose a new event; follow " + MessageParts.COLLIDING_TOPICS);
-        }
-    }
-
-    private CommandException blockedBy(Assessment earlier, String obstacle) {
+    private String blockedBy(RecordPosition earlier, String obstacle) {
         PrintedCommand correction = PrintedCommand.of("reapply", connector)
-                .with("--record", earlier.position())
+                .with("--record", earlier)
                 .with("--value-file FILE");
-        return CommandException.refused("the earlier record " + earlier.position() + " can't be written either: "
-                + obstacle + ": " + PrintedCommand.of("skip", connector).with("--record", earlier.position())
-                + (corrects ? ". To keep its place in the order, correct it instead: " + correction : ""));
+        return "the earlier record " + earlier + " can't be written either: "
+                + obstacle + ": " + PrintedCommand.of("skip", connector).with("--record", earlier)
+                + (corrects ? ". To keep its place in the order, correct it instead: " + correction : "");
     }
 
     /** Returns the ranges that the sink will read when it resumes, without the skipped record. */

@@ -2,19 +2,21 @@ package io.effectivelyonce.cli.repair;
 
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.EarlierRecord;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.inspect.HeldKey;
+import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** One step of a {@link Plan}. A step with many records holds their positions, and reads their values when it runs. */
-public sealed interface Step {
+sealed interface Step {
     /** Fails now if decisions can't be stored. Without this step, such a failure is only reported. */
     record RequireDecisions() implements Step {}
 
@@ -33,8 +35,18 @@ public sealed interface Step {
 
     record Dismiss(OpenRecords records) implements Step {}
 
-    /** Writes the uncommitted records that a move of the offset would lose, and fails at one that is rejected. */
-    record WriteEarlier(Supplier<Stream<Assessment>> records, Function<Assessment, CommandException> refusal)
+    /** Stores in the delivery table whether the server has accepted these requests, and then who has decided that. */
+    record Decide(List<RequestsInDoubt.Request> requests, boolean wereSent) implements Step {}
+
+    /**
+     * Writes the uncommitted records that a move of the offset would lose, and fails at one that can't be written.
+     *
+     * @param refusal returns the error for such a record and its obstacle
+     */
+    record WriteEarlier(
+            Supplier<Stream<Assessment>> records,
+            Function<Assessment, EarlierRecord> treatment,
+            BiFunction<RecordPosition, String, String> refusal)
             implements Step {}
 
     /** Writes the correction of the record at which the sink has stopped, and fails if that is rejected too. */
@@ -57,7 +69,7 @@ public sealed interface Step {
     record StopBriefly(List<Step> steps) implements Step {}
 
     /**
-     * Plans the next steps from what the earlier ones and the tasks have left. The new plan's risks are checked too.
+     * Plans the next steps from what the earlier ones and the tasks have left. The runner may refuse that plan too.
      *
      * @param planner gets the keys at which a write has failed
      */
@@ -65,6 +77,10 @@ public sealed interface Step {
 
     /** Pauses the connector if it was paused when the command began, otherwise makes it run, and prints a message. */
     record Resume(String ifRunning, String ifPaused) implements Step {}
+
+    record RestartFailed() implements Step {}
+
+    record Print(Section section) implements Step {}
 
     record Refuse(String reason) implements Step {}
 }

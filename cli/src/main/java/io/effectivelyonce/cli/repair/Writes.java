@@ -54,10 +54,10 @@ final class Writes implements AutoCloseable {
     private int untried;
     private int done;
 
-    Writes(RepairRequest request, LiveRepairSteps changes) {
+    Writes(RepairRequest request, Report report, LiveRepairSteps changes) {
         this.request = request;
         this.sink = request.sink();
-        this.report = request.report();
+        this.report = report;
         this.changes = changes;
     }
 
@@ -84,7 +84,7 @@ final class Writes implements AutoCloseable {
             } else if (event.filter(writtenEvents::contains).isPresent()) {
                 release(item, RecordState.DUPLICATE);
             } else if (item.record().isEmpty()) {
-                leaveOpen(item, BlockedKeys.whyMissing(item.row().orElseThrow(), sink));
+                leaveOpen(item, item.whyMissing(sink));
                 key.ifPresent(failedKeys::add);
             } else if (item.row().isPresent() && !item.record().get().isOpen()) {
                 release(item, item.record().get().state());

@@ -1,5 +1,6 @@
 /**
- * The repairs. A subcommand parses its flags and calls a planner, which reads the evidence, reports what it finds and
- * returns a {@code Plan}. Only the {@code RepairRunner} changes anything, in steps that are safe to interrupt.
+ * The repairs. A subcommand parses its flags, and passes a {@code Planner} to the {@code RepairRunner}. The planner
+ * reads the evidence and returns a {@code Plan}. Only the runner prints or refuses that plan, and only the runner
+ * changes anything, in steps that are safe to interrupt.
  */
 package io.effectivelyonce.cli.repair;

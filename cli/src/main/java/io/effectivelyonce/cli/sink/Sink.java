@@ -14,6 +14,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
+import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.traits.SinkTraits;
@@ -124,6 +125,13 @@ public final class Sink implements AutoCloseable {
     /** Returns what the sink sends if it has a delivery table. This needs none of its secrets. */
     public DeliveryKind deliveryKind() {
         return connector.kind() == ConnectorKind.SMTP_SINK ? DeliveryKind.MAIL : DeliveryKind.REQUEST;
+    }
+
+    public RequestsInDoubt requestsInDoubt() {
+        return inspector()
+                .requestsInDoubt()
+                .orElseThrow(() -> new CommandException(name()
+                        + " records no requests or mails; name an HTTP sink with a delivery.table, or an SMTP sink"));
     }
 
     /** Returns the sink's code for reading its target. This needs the sink's secrets. */

@@ -1,7 +1,6 @@
 package io.effectivelyonce.cli.repair;
 
-import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import java.util.List;
@@ -13,13 +12,15 @@ class SkipPlannerTest {
 
     @Test
     void onlyARecordAtWhichATaskHasFailedIsTaken() {
-        assertThatNoException().isThrownBy(() -> SkipPlanner.requireAmong(List.of(failed, other), other));
-        assertThatThrownBy(() -> SkipPlanner.requireAmong(List.of(failed), other))
-                .hasMessageContaining("stopped at orders:0:41, not at orders:1:41");
+        assertThat(SkipPlanner.whyNotAmong(List.of(failed, other), other)).isEmpty();
+        assertThat(SkipPlanner.whyNotAmong(List.of(failed), other))
+                .get()
+                .asString()
+                .contains("stopped at orders:0:41, not at orders:1:41");
     }
 
     @Test
     void withoutAFailureAnyRecordIsTaken() {
-        assertThatNoException().isThrownBy(() -> SkipPlanner.requireAmong(List.of(), other));
+        assertThat(SkipPlanner.whyNotAmong(List.of(), other)).isEmpty();
     }
 }

@@ -1,0 +1,201 @@
+package io.effectivelyonce.cli.repair;
+
+import io.effectivelyonce.cli.deadletters.Rejection;
+import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.Holds;
+import io.effectivelyonce.cli.evidence.KeySequences;
+import io.effectivelyonce.cli.evidence.RecordState;
+import io.effectivelyonce.cli.evidence.ReplayPlan;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.inspect.HeldKey;
+import io.effectivelyonce.sink.inspect.HeldRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The records on which a redrive or a dismissal acts. They come from a {@link DeadLetterSelection} by these rules:
+ *
+ * <ul>
+ *   <li>A selected dead letter is chosen if it is due for the {@link Purpose}, which usually means that it is open.
+ *   <li>A dismissal or a correction applies to a waiting record only if --record or --id names that record.
+ *   <li>A closed dead letter stands for the waiting records that it has left behind. So the same command finishes a
+ *       repair that was interrupted after the blocking record.
+ * </ul>
+ *
+ * <p>A chosen record whose order counts is in {@code rows}, and any other in {@code deadLetters}.
+ *
+ * @param states how many selected dead letters are in each state
+ * @param sequences the open records of each key whose order counts, from {@link KeySequences}
+ * @param starts the record at which the repair of each selected blocked key starts, even if it is closed
+ * @param omitsWaitingRecord whether a waiting record was left out, because the operator has not named it
+ */
+record ChosenRecords(
+        DeadLetterSelection selection,
+        DeadLetterSelection.Queue queue,
+        Map<RecordState, Long> states,
+        Holds sequences,
+        Map<HeldKey, RecordPosition> starts,
+        List<Rejection> deadLetters,
+        Set<HeldRecord> rows,
+        boolean omitsWaitingRecord) {
+
+    enum Purpose {
+        REDRIVE,
+        CORRECT,
+        DISMISS;
+
+        /** A dismissal also covers a record that the target lacks, and repeats a dismissal that has left no claim. */
+        boolean isDue(Assessment record) {
+            boolean lacksClaimOfDismissal = record.state() == RecordState.DISMISSED
+                    && (record.evidence().interruptedDismissal().isPresent()
+                            || record.evidence().hasLostClaimOfDismissal());
+            return record.isOpen() || (this == DISMISS && (record.isMissing() || lacksClaimOfDismissal));
+        }
+    }
+
+    private enum Standing {
+        NOT_DUE,
+        UNNAMED_WAITING,
+        DUE_WITH_ROW,
+        DUE_WITHOUT_ROW
+    }
+
+    /** What is kept of a selected dead letter. Its value and headers would take too much memory. */
+    private record Selected(Rejection deadLetter, Standing standing, Optional<HeldKey> blockedKey, boolean isOpen) {}
+
+    static ChosenRecords of(Sink sink, DeadLetterSelection selection, Purpose purpose) {
+        if (!selection.isGiven()) {
+            throw CommandException.usage("choose dead letters with --id, --key, --record, --reason or --all");
+        }
+        DeadLetterSelection.Queue queue = selection.read(sink);
+        SinkEvidence evidence = queue.evidence();
+        KeySequences keys = new KeySequences(evidence, sink.reader());
+        Predicate<Assessment> isNamed = record -> selection.search().names(record.raw(), sink.records());
+        List<Selected> selected = new ArrayList<>();
+        DeadLetterSelection.Found found = selection.assess(
+                sink,
+                evidence,
+                record -> selected.add(new Selected(
+                        record.rejection().orElseThrow(),
+                        standingOf(record, purpose, isNamed),
+                        keys.blockedKeyOf(record),
+                        record.isOpen())));
+        Set<HeldRecord> rows = selection.rows(sink, evidence, found);
+        Map<HeldKey, RecordPosition> starts = startsOf(selected, rows, purpose, evidence.holds());
+
+        List<Rejection> withoutRow = selected.stream()
+                .filter(each -> each.standing() == Standing.DUE_WITHOUT_ROW)
+                .map(Selected::deadLetter)
+                .toList();
+        Set<RecordPosition> positions =
+                withoutRow.stream().map(Rejection::original).collect(Collectors.toSet());
+        Holds sequences = keys.read(positions::contains, List.of(), starts);
+        List<Rejection> unordered = new ArrayList<>();
+        for (Rejection each : withoutRow) {
+            // A stored row at this position would belong to another record, from before the topic was recreated.
+            sequences
+                    .at(each.original())
+                    .filter(row -> evidence.holds().at(each.original()).isEmpty())
+                    .ifPresentOrElse(rows::add, () -> unordered.add(each));
+        }
+        rows.addAll(leftBehind(selected, sequences));
+        boolean omitsWaitingRecord = selected.stream().anyMatch(each -> each.standing() == Standing.UNNAMED_WAITING);
+        return new ChosenRecords(
+                selection, queue, found.states(), sequences, starts, unordered, rows, omitsWaitingRecord);
+    }
+
+    private static Standing standingOf(Assessment record, Purpose purpose, Predicate<Assessment> isNamed) {
+        if (!purpose.isDue(record)) {
+            return Standing.NOT_DUE;
+        }
+        if (purpose != Purpose.REDRIVE && record.evidence().isFollower() && !isNamed.test(record)) {
+            return Standing.UNNAMED_WAITING;
+        }
+        return record.hold().isPresent() ? Standing.DUE_WITH_ROW : Standing.DUE_WITHOUT_ROW;
+    }
+
+    /** A repair starts at the key's first selected record. A dismissal starts no earlier than at the blocking one. */
+    private static Map<HeldKey, RecordPosition> startsOf(
+            List<Selected> selected, Set<HeldRecord> rows, Purpose purpose, Holds stored) {
+        Map<HeldKey, RecordPosition> starts = new HashMap<>();
+        for (Selected each : selected) {
+            each.blockedKey()
+                    .ifPresent(key -> starts.merge(key, each.deadLetter().original(), ChosenRecords::earlier));
+        }
+        rows.forEach(row -> starts.merge(row.key(), Holds.positionOf(row), ChosenRecords::earlier));
+        if (purpose == Purpose.DISMISS) {
+            stored.all().stream()
+                    .filter(row -> !row.isFollower())
+                    .forEach(row ->
+                            starts.computeIfPresent(row.key(), (key, start) -> later(start, Holds.positionOf(row))));
+        }
+        return starts;
+    }
+
+    private static RecordPosition earlier(RecordPosition one, RecordPosition other) {
+        return other.precedes(one) ? other : one;
+    }
+
+    private static RecordPosition later(RecordPosition one, RecordPosition other) {
+        return one.precedes(other) ? other : one;
+    }
+
+    /** Returns the first waiting record of each key that has a closed dead letter, unless an open one precedes it. */
+    private static List<HeldRecord> leftBehind(List<Selected> selected, Holds sequences) {
+        return selected.stream()
+                .filter(each -> !each.isOpen())
+                .flatMap(each -> each.blockedKey().stream())
+                .map(sequences::first)
+                .filter(HeldRecord::isFollower)
+                .toList();
+    }
+
+    SinkEvidence evidence() {
+        return queue.evidence();
+    }
+
+    /** Returns the rows to dismiss or to correct. */
+    Set<HeldRecord> withoutUnnamedWaiting(Sink sink) {
+        return rows.stream()
+                .filter(row -> !row.isFollower() || selection.names(row, sink))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the plan with the selection's notes. A repair is refused unless all earlier decisions can be read. */
+    Plan planIfDecisionsAreKnown(Supplier<Plan> planner) {
+        return evidence()
+                .decisions()
+                .readError()
+                .map(why -> Plan.refused("nothing was changed: " + why))
+                .orElseGet(planner)
+                .after(queue.notes().stream().map(Section::message).toList());
+    }
+
+    /**
+     * Returns the plan if nothing is chosen. That is a success only if the operator has named nothing, or only records
+     * that an earlier run has closed.
+     */
+    Plan noneIsOpen(Map<RecordState, Long> found, Predicate<RecordState> isLeftByEarlierRun) {
+        Section table = Section.table("found", ReplayPlan.states(found));
+        if (omitsWaitingRecord) {
+            String note = "Only followers are chosen, and only --record or --id dismisses or corrects a follower.";
+            return Plan.nothing(ExitCodes.ATTENTION, table, Section.message(note));
+        }
+        boolean isRepeated = !found.isEmpty() && found.keySet().stream().allMatch(isLeftByEarlierRun);
+        return Plan.nothing(
+                ExitCodes.okIf(!selection.isNarrowed() || isRepeated),
+                table,
+                Section.message("No such dead letter is open."));
+    }
+}
