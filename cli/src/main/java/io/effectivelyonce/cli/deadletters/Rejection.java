@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.deadletters;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.sink.RecordException;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A summary of all dead letters of one record.
@@ -22,6 +23,9 @@ public record Rejection(
         Optional<String> eventId,
         int times,
         Doubt doubt) {
+
+    private static final Pattern BEFORE_SINK =
+            Pattern.compile("(transformation|\\w+\\.converter)" + DeadLetter.FAILS_WITH);
 
     /** The constants go from the weakest sign to the strongest. */
     public enum Doubt {
@@ -47,6 +51,11 @@ public record Rejection(
     /** Returns whether the error is one that a sink has thrown, but none of ours. */
     public boolean isByAnotherSink() {
         return reason.startsWith("task.put" + DeadLetter.FAILS_WITH);
+    }
+
+    /** Returns whether a converter or a transform has rejected the record, which therefore has blocked no key. */
+    public boolean precedesSink() {
+        return BEFORE_SINK.matcher(reason).lookingAt();
     }
 
     /** Returns whether the record was not tried, because its key was held. */

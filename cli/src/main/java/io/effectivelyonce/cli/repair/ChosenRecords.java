@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.Holds;
 import io.effectivelyonce.cli.evidence.KeySequences;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
@@ -71,8 +72,17 @@ record ChosenRecords(
         DUE_WITHOUT_ROW
     }
 
-    /** What is kept of a selected dead letter. Its value and headers would take too much memory. */
-    private record Selected(Rejection deadLetter, Standing standing, Optional<HeldKey> blockedKey, boolean isOpen) {}
+    /**
+     * What is kept of a selected dead letter. Its value and headers would take too much memory.
+     *
+     * @param hasBlocked whether the sink itself has rejected the record, so that it blocks or has blocked its key
+     */
+    private record Selected(
+            Rejection deadLetter,
+            Standing standing,
+            Optional<HeldKey> blockedKey,
+            boolean isOpen,
+            boolean hasBlocked) {}
 
     static ChosenRecords of(Sink sink, DeadLetterSelection selection, Purpose purpose) {
         if (!selection.isGiven()) {
@@ -90,9 +100,12 @@ record ChosenRecords(
                         record.rejection().orElseThrow(),
                         standingOf(record, purpose, isNamed),
                         keys.blockedKeyOf(record),
-                        record.isOpen())));
+                        record.isOpen(),
+                        hasBlocked(record.evidence()))));
         Set<HeldRecord> rows = selection.rows(sink, evidence, found);
-        Map<HeldKey, RecordPosition> starts = startsOf(selected, rows, purpose, evidence.holds());
+        Map<HeldKey, RecordPosition> starts = purpose == Purpose.DISMISS
+                ? startsOfDismissal(selected, rows, evidence.holds())
+                : firstOfEachKey(selected, rows);
 
         List<Rejection> withoutRow = selected.stream()
                 .filter(each -> each.standing() == Standing.DUE_WITHOUT_ROW)
@@ -125,20 +138,44 @@ record ChosenRecords(
         return record.hold().isPresent() ? Standing.DUE_WITH_ROW : Standing.DUE_WITHOUT_ROW;
     }
 
-    /** A repair starts at the key's first selected record. A dismissal starts no earlier than at the blocking one. */
-    private static Map<HeldKey, RecordPosition> startsOf(
-            List<Selected> selected, Set<HeldRecord> rows, Purpose purpose, Holds stored) {
+    /** The queue has the task's own reason, which a failed redrive replaces in the record's evidence. */
+    private static boolean hasBlocked(RecordEvidence record) {
+        return !record.isFollower()
+                && !record.sink()
+                        .queue()
+                        .rejection(record.fingerprint())
+                        .orElseThrow()
+                        .precedesSink();
+    }
+
+    /** A redrive starts at the first selected record of each blocked key. */
+    private static Map<HeldKey, RecordPosition> firstOfEachKey(List<Selected> selected, Set<HeldRecord> rows) {
+        Map<HeldKey, RecordPosition> first = new HashMap<>();
+        for (Selected each : selected) {
+            each.blockedKey()
+                    .ifPresent(key -> first.merge(key, each.deadLetter().original(), ChosenRecords::earlier));
+        }
+        rows.forEach(row -> first.merge(row.key(), Holds.positionOf(row), ChosenRecords::earlier));
+        return first;
+    }
+
+    /**
+     * A dismissal applies only what has waited behind a blocking record, so it starts at that record, open or closed.
+     * If the blocking record is closed and not selected, the dismissal starts at the first waiting record.
+     */
+    private static Map<HeldKey, RecordPosition> startsOfDismissal(
+            List<Selected> selected, Set<HeldRecord> rows, Holds stored) {
         Map<HeldKey, RecordPosition> starts = new HashMap<>();
         for (Selected each : selected) {
             each.blockedKey()
-                    .ifPresent(key -> starts.merge(key, each.deadLetter().original(), ChosenRecords::earlier));
+                    .filter(key -> each.hasBlocked())
+                    .ifPresent(key -> starts.merge(key, each.deadLetter().original(), ChosenRecords::later));
         }
-        rows.forEach(row -> starts.merge(row.key(), Holds.positionOf(row), ChosenRecords::earlier));
-        if (purpose == Purpose.DISMISS) {
-            stored.all().stream()
+        for (HeldKey key : firstOfEachKey(selected, rows).keySet()) {
+            stored.of(key).stream()
                     .filter(row -> !row.isFollower())
-                    .forEach(row ->
-                            starts.computeIfPresent(row.key(), (key, start) -> later(start, Holds.positionOf(row))));
+                    .forEach(row -> starts.merge(key, Holds.positionOf(row), ChosenRecords::later));
+            starts.putIfAbsent(key, Holds.positionOf(stored.first(key)));
         }
         return starts;
     }

@@ -191,9 +191,10 @@ class HeldKeysIT extends AbstractWalletsIT {
 
         run("dead-letters dismiss NAME --record NAME:0:0 --execute").exits(0);
         assertThat(balances("ann")).isEmpty();
-        run("dead-letters dismiss NAME --id bob-1 --id bob-3 --execute")
-                .exits(1)
-                .prints(name + ":0:5 is still open");
+        String dismiss = "dead-letters dismiss NAME --id bob-1 --id bob-3 --execute";
+        run(dismiss).exits(1).prints(name + ":0:5 is still open");
+        run(dismiss).exits(1).prints(name + ":0:5 is still open");
+        run("dead-letters dismiss NAME --id bob-1 --execute").exits(1).prints(name + ":0:5 is still open");
         assertThat(balances("bob")).isEmpty();
 
         run("dead-letters redrive NAME --record NAME:0:1 --execute").exits(0);
@@ -214,7 +215,9 @@ class HeldKeysIT extends AbstractWalletsIT {
         run("dead-letters redrive NAME --id bob-3 --out-of-order --execute")
                 .exits(1)
                 .prints("its earlier record " + name + ":0:4 is still open");
-        run("dead-letters dismiss NAME --id bob-1 --id bob-2 --execute").exits(0);
+        run("dead-letters dismiss NAME --id bob-1 --execute").exits(1).prints(name + ":0:5 is still open");
+        assertThat(balances("bob")).containsExactly("7000");
+        run("dead-letters dismiss NAME --id bob-2 --execute").exits(0);
         assertThat(balances("bob")).containsExactly("7000", "7004");
         assertThat(heldRows()).isZero();
     }
