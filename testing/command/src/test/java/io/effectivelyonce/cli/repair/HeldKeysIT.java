@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.effectivelyonce.cli.Run;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
 import java.util.List;
@@ -491,11 +492,47 @@ class HeldKeysIT extends AbstractWalletsIT {
             run(dismiss + failing.option()).exits(3).prints("may still be stopped");
             run(dismiss + failing.option()).exits(3).prints("may still be stopped");
         }
+        Run.of(("dead-letters dismiss " + configFile() + " --key ann --same-target --execute --worker-config "
+                                + stack.plainWorkerConfig())
+                        .split(" ", -1))
+                .exits(1)
+                .prints("run this command again with --connect");
+        assertThat(state()).isEqualTo("STOPPED");
         run(dismiss).exits(0).prints("Resumed");
 
         awaitCount("NAME", 2);
         assertThat(balances("ann")).containsExactly("1", "2");
         run("decisions NAME").hides("stopped");
+    }
+
+    @Test
+    void reportsEmptyOutcomesOfDismissalThatAppliesNothing() throws Exception {
+        rejectCodes();
+        bookWithCode("bob", 1, 1);
+        set("holds.max.records=2");
+        bookAll("ann", BAD, 1);
+        deploy();
+        awaitOffset(3);
+        book("ann", 3, 1).get();
+        awaitFailure();
+        try (FailingConnect failing = new FailingConnect(stack, "PUT /connectors/" + name + "/resume")) {
+            run("dead-letters dismiss NAME --key ann --execute" + WORKERS_JARS + failing.option())
+                    .exits(3);
+        }
+
+        // This record blocks no key, but its dismissal resumes the connector.
+        assertThat(dismissalOutcomes("bob")).isEqualTo("[]");
+        bookAll("cem", BAD);
+        awaitOffset(5);
+        assertThat(dismissalOutcomes("cem")).isEqualTo("[]");
+    }
+
+    private String dismissalOutcomes(String wallet) {
+        JsonNode result = run("dead-letters dismiss NAME --execute --json --key " + wallet + WORKERS_JARS)
+                .exits(0)
+                .json();
+        assertThat(result.path("dismissed").asInt()).isOne();
+        return result.path("outcomes").toString();
     }
 
     /**
