@@ -111,7 +111,14 @@ record SinkHealth(
     }
 
     private Health explainWithResponse(CommitMetadata wait, ConsumerRecord<byte[], byte[]> record) {
-        Health health = explain(wait, record);
+        boolean lacksSecret = wait.origin()
+                .filter(origin -> origin.server() == WaitOrigin.Server.CREDENTIAL_SOURCE)
+                .isPresent();
+        Health health = lacksSecret
+                ? Health.stuck(
+                        "the task can't obtain its OAuth token or secret for " + servers.targetName(),
+                        "check the token server or the secret, as the worker's log says; the task tries again on its own")
+                : explain(wait, record);
         String response = wait.origin()
                 .filter(origin -> !origin.code().isEmpty())
                 .map(origin -> (origin.server() == WaitOrigin.Server.DATABASE ? " (error code " : " (status ")
@@ -120,17 +127,14 @@ record SinkHealth(
         return new Health(health.state(), health.why() + response, health.remedy()).withSince(wait.since());
     }
 
-    /** Only a sink with several servers says which of them it waits for. */
+    /** A check from this machine tells more than a server's name, but not which of two servers the task waits for. */
     private String refusedCredentials(Optional<WaitOrigin> origin) {
         String refuses = "the server refuses the credentials: ";
-        if (origin.isEmpty()) {
+        if (origin.isEmpty() || sink.option("delivery.table").isEmpty()) {
             return refuses + serverProblem().orElse(servers.names());
         }
-        return switch (origin.get().server()) {
-            case SERVICE -> refuses + servers.targetName();
-            case DATABASE -> refuses + servers.storeName();
-            case CREDENTIAL_SOURCE -> "the task can't obtain its OAuth token or secret for " + servers.targetName();
-        };
+        return refuses
+                + (origin.get().server() == WaitOrigin.Server.DATABASE ? servers.storeName() : servers.targetName());
     }
 
     private Health explain(CommitMetadata wait, ConsumerRecord<byte[], byte[]> record) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.delivery;
 
 import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.core.metrics.WaitOrigin;
 import io.effectivelyonce.delivery.oauth.NoCredentialsException;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param keyConflict whether the response may mean that the idempotency key was used with another body
  * @param atOnce whether the next attempt needs no pause, and this one doesn't count as a failure
  * @param waitCause why records wait, if the cause would say something else
+ * @param origin the server that has caused a failure, and its response code
  */
 public record AttemptResult(
         AttemptOutcome outcome,
@@ -26,7 +28,8 @@ public record AttemptResult(
         Optional<String> excerpt,
         boolean keyConflict,
         boolean atOnce,
-        Optional<WaitCause> waitCause) {
+        Optional<WaitCause> waitCause,
+        WaitOrigin origin) {
 
     /** The cause of an attempt that was not made, because the sink has no credentials. */
     public static final String NO_CREDENTIALS = "credentials";
@@ -49,12 +52,24 @@ public record AttemptResult(
     /** The result of an attempt that could not begin without a token or a secret. */
     public static AttemptResult withoutCredentials(NoCredentialsException why) {
         AttemptOutcome outcome = why.isThrottled() ? AttemptOutcome.THROTTLED : AttemptOutcome.PAUSED;
-        return of(outcome, NO_CREDENTIALS, why.getMessage()).waitingFor(why.waitCause());
+        return of(outcome, NO_CREDENTIALS, why.getMessage())
+                .waitingFor(why.waitCause())
+                .from(WaitOrigin.Server.CREDENTIAL_SOURCE, why.status());
     }
 
     private static AttemptResult create(AttemptOutcome outcome, boolean mayBeDone, String cause, String message) {
+        WaitOrigin origin = new WaitOrigin(WaitOrigin.Server.SERVICE, cause);
         return new AttemptResult(
-                outcome, mayBeDone, cause, message, Optional.empty(), Optional.empty(), false, false, Optional.empty());
+                outcome,
+                mayBeDone,
+                cause,
+                message,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                Optional.empty(),
+                origin);
     }
 
     /** Whether the receiver has only asked the sink to wait, for all records or for those with this key. */
@@ -67,23 +82,33 @@ public record AttemptResult(
 
     public AttemptResult waitingFor(WaitCause why) {
         return new AttemptResult(
-                outcome, mayBeDone, cause, message, pause, excerpt, keyConflict, atOnce, Optional.of(why));
+                outcome, mayBeDone, cause, message, pause, excerpt, keyConflict, atOnce, Optional.of(why), origin);
+    }
+
+    /** Names the server and its response code, if the cause is not the service's status. */
+    public AttemptResult from(WaitOrigin.Server server, int code) {
+        WaitOrigin named = new WaitOrigin(server, Integer.toString(code));
+        return new AttemptResult(
+                outcome, mayBeDone, cause, message, pause, excerpt, keyConflict, atOnce, waitCause, named);
     }
 
     public AttemptResult withExcerpt(Optional<String> kept) {
-        return new AttemptResult(outcome, mayBeDone, cause, message, pause, kept, keyConflict, atOnce, waitCause);
+        return new AttemptResult(
+                outcome, mayBeDone, cause, message, pause, kept, keyConflict, atOnce, waitCause, origin);
     }
 
     public AttemptResult keyConflictIf(boolean condition) {
-        return new AttemptResult(outcome, mayBeDone, cause, message, pause, excerpt, condition, atOnce, waitCause);
+        return new AttemptResult(
+                outcome, mayBeDone, cause, message, pause, excerpt, condition, atOnce, waitCause, origin);
     }
 
     public AttemptResult atOnceIf(boolean condition) {
-        return new AttemptResult(outcome, mayBeDone, cause, message, pause, excerpt, keyConflict, condition, waitCause);
+        return new AttemptResult(
+                outcome, mayBeDone, cause, message, pause, excerpt, keyConflict, condition, waitCause, origin);
     }
 
     public AttemptResult withPause(Optional<Duration> requested) {
         return new AttemptResult(
-                outcome, mayBeDone, cause, message, requested, excerpt, keyConflict, atOnce, waitCause);
+                outcome, mayBeDone, cause, message, requested, excerpt, keyConflict, atOnce, waitCause, origin);
     }
 }

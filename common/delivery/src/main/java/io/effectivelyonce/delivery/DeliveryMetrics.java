@@ -92,11 +92,9 @@ public final class DeliveryMetrics {
     }
 
     /** Counts a request that has to be sent again, and sets the reason that the task reports for its wait. */
-    void again(String cause, WaitCause why) {
-        retries.add(cause);
-        boolean isUnsent = cause.equals(AttemptResult.NO_CREDENTIALS);
-        waitOrigin = Optional.of(
-                new WaitOrigin(isUnsent ? WaitOrigin.Server.CREDENTIAL_SOURCE : WaitOrigin.Server.SERVICE, cause));
+    void again(AttemptResult result, WaitCause why) {
+        retries.add(result.cause());
+        waitOrigin = Optional.of(result.origin());
         waitCause = why;
     }
 

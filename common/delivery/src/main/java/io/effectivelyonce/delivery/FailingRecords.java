@@ -46,7 +46,7 @@ final class FailingRecords<R extends Request> {
      */
     void add(Delivery<R> delivery, AttemptResult result, String advice, long now) {
         // The cause comes first, so that no wait is shown without it.
-        metrics.again(result.cause(), result.waitCause().orElseGet(() -> statuses.waitCause(result.cause())));
+        metrics.again(result, result.waitCause().orElseGet(() -> statuses.waitCause(result.cause())));
         since.putIfAbsent(delivery, System.currentTimeMillis());
         publishWaitingSince();
         if (warning.isDue(result.cause())) {

@@ -4,12 +4,14 @@ import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.core.metrics.WaitOrigin;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.sink.BatchMetrics;
 import io.effectivelyonce.sink.event.ConflictCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
 
@@ -39,6 +41,7 @@ public final class BulkMetrics {
     private final TaggedCounter retries;
     private final TaskMetrics metrics;
     private volatile WaitCause waitCause = WaitCause.OTHER;
+    private volatile Optional<WaitOrigin> waitOrigin = Optional.empty();
 
     public BulkMetrics(TaskMetrics metrics) {
         this.metrics = metrics;
@@ -72,6 +75,7 @@ public final class BulkMetrics {
 
     /** Counts operations that have to be retried after a status, which doesn't always say why they wait. */
     void retried(String status, int operations, WaitCause cause) {
+        waitOrigin = Optional.of(new WaitOrigin(WaitOrigin.Server.SERVICE, status));
         waitCause = cause;
         for (int i = 0; i < operations; i++) {
             retries.add(status);
@@ -90,5 +94,9 @@ public final class BulkMetrics {
     /** The cause of the last retry. */
     WaitCause waitCause() {
         return waitCause;
+    }
+
+    Optional<WaitOrigin> waitOrigin() {
+        return waitOrigin;
     }
 }

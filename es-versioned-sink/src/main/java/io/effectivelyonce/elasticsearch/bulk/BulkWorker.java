@@ -50,7 +50,7 @@ final class BulkWorker {
         this.lastSuccess = lastSuccess;
         this.outage = outage;
         this.unavailableIndices = unavailableIndices;
-        metrics.ofTask().waiting().add(() -> hasBatch ? outage.since() : 0, metrics::waitCause);
+        metrics.ofTask().waiting().add(() -> hasBatch ? outage.since() : 0, metrics::waitCause, metrics::waitOrigin);
     }
 
     /**

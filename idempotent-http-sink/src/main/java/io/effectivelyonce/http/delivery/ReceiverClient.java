@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.core.metrics.WaitOrigin;
 import io.effectivelyonce.delivery.AttemptOutcome;
 import io.effectivelyonce.delivery.AttemptResult;
 import io.effectivelyonce.delivery.Delivery;
@@ -135,7 +136,8 @@ final class ReceiverClient {
             exchange(about.forSigningQuery(), /* repeatable= */ true, question, logResult.andThen(answered), notSent);
         } else {
             notSent.accept(
-                    AttemptResult.of(AttemptOutcome.DELAYED, AttemptResult.NO_CREDENTIALS, "a new token is needed"));
+                    AttemptResult.of(AttemptOutcome.DELAYED, AttemptResult.NO_CREDENTIALS, "a new token is needed")
+                            .from(WaitOrigin.Server.CREDENTIAL_SOURCE, /* code= */ 0));
         }
     }
 

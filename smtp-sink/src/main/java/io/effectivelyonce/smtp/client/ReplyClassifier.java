@@ -1,6 +1,7 @@
 package io.effectivelyonce.smtp.client;
 
 import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.core.metrics.WaitOrigin;
 import io.effectivelyonce.delivery.AttemptOutcome;
 import io.effectivelyonce.delivery.AttemptResult;
 import io.effectivelyonce.delivery.Statuses;
@@ -125,7 +126,8 @@ final class ReplyClassifier implements Statuses {
     }
 
     static AttemptResult of(ConnectionException failure) {
-        return withWaitCause(AttemptResult.of(failure.outcome(), failure.label(), failure.getMessage()));
+        return withWaitCause(AttemptResult.of(failure.outcome(), failure.label(), failure.getMessage()))
+                .from(WaitOrigin.Server.SERVICE, failure.replyCode());
     }
 
     /**
@@ -394,6 +396,7 @@ final class ReplyClassifier implements Statuses {
         String shown = outcome == AttemptOutcome.INVALID ? reply.toString() : reply.quoted();
         String message = "the mail server refuses " + reply.step().subject + " with " + shown + ": " + explanation;
         return AttemptResult.of(outcome, cause, message)
+                .from(WaitOrigin.Server.SERVICE, reply.code())
                 .withExcerpt(excerpt.isEmpty() ? Optional.empty() : Optional.of(excerpt));
     }
 

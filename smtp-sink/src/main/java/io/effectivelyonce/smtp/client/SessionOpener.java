@@ -66,7 +66,7 @@ final class SessionOpener {
             transport.connect(
                     security == Security.TLS ? SocketFetcher.startTLS(socket, host, settings, PREFIX) : socket);
         } catch (MessagingException | IOException e) {
-            throw explain(e, transport, login);
+            throw explain(e, transport, login).after(transport.getLastReturnCode());
         }
         if (!login.user().isEmpty() && !transport.offersLogin()) {
             throw new ConnectionException(

@@ -9,9 +9,9 @@ package io.effectivelyonce.core.metrics;
 public record WaitOrigin(Server server, String code) {
     /** These names are stored in the metadata of committed offsets. */
     public enum Server {
-        /** The HTTP service or the mail server. */
+        /** The HTTP service, the mail server or the search cluster. */
         SERVICE,
-        /** The database of the delivery table. */
+        /** The JDBC sink's database, or that of the delivery table. */
         DATABASE,
         /** The OAuth token endpoint, or the provider of a secret. */
         CREDENTIAL_SOURCE

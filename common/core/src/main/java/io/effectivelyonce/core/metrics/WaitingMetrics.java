@@ -41,7 +41,7 @@ public final class WaitingMetrics {
         add(since, cause, Optional::empty);
     }
 
-    /** Registers a part of a task that has several servers, with a supplier of the server that it waits for. */
+    /** Registers a part of the task that can wait, with suppliers of the cause, the server and its response. */
     public void add(LongSupplier since, Supplier<WaitCause> cause, Supplier<Optional<WaitOrigin>> origin) {
         parts.add(() -> new Wait(since.getAsLong(), cause.get(), origin.get()));
     }

@@ -31,7 +31,7 @@ final class TokenRequest implements OAuthTokens.Server {
 
     private static final int OK = 200;
     private static final int PROXY_UNAUTHORIZED = 407;
-    private static final int TOO_MANY_REQUESTS = 429;
+    static final int TOO_MANY_REQUESTS = 429;
     private static final int SERVER_ERROR = 500;
     private static final StatusCodes WRONG_ADDRESS = StatusCodes.parse("300-399,404,405");
 
@@ -88,7 +88,7 @@ final class TokenRequest implements OAuthTokens.Server {
                     "the token server (" + OAuthOptions.TOKEN_URL + ") responds with status " + response.status()
                             + explanation(response),
                     isBusy(response) ? WaitCause.UNAVAILABLE : WaitCause.CREDENTIALS,
-                    response.status() == TOO_MANY_REQUESTS);
+                    response.status());
         }
         return token(response.body());
     }

@@ -113,6 +113,21 @@ class SmtpCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    void namesMailServerThatRefusesPassword(@TempDir Path folder) throws Exception {
+        try (Mailpit secured =
+                Mailpit.start(folder, settings -> settings.startTls().login())) {
+            set("smtp.port=" + secured.port(), "smtp.security=starttls");
+            set("smtp.ssl.truststore.location=" + secured.authorityPem(), "smtp.ssl.truststore.type=PEM");
+            set("smtp.user=" + Mailpit.USER, "smtp.password=" + stack.secret("token"));
+            order("1");
+            deploy();
+
+            awaitStatus(
+                    "the server refuses the credentials: " + secured.host() + ":" + secured.port() + " (status 535)");
+        }
+    }
+
+    @Test
     void listsAndDecidesUnknownMail() throws Exception {
         set("template.text=Your code is " + stack.secret("token"));
         proxy.loseReplies(1);

@@ -82,6 +82,28 @@ class HttpStatusIT extends AbstractCommandIT {
     }
 
     @Test
+    void namesTokenServerAndItsStatus() throws Exception {
+        try (Service service = new Service(200);
+                Service tokens = new Service(401)) {
+            httpSink(service);
+            set("auth.type=OAUTH2", "oauth2.token.url=" + tokens.url(), "oauth2.client.id=shop");
+            set("oauth2.client.secret=" + stack.secret("token"));
+            pay(1);
+            deploy();
+
+            String lacksToken = "can't obtain its OAuth token or secret for "
+                    + URI.create(service.url()).getAuthority();
+            awaitStatus(lacksToken + " (status 401)");
+            tokens.status = 503;
+            awaitStatus(lacksToken + " (status 503)");
+
+            tokens.body = "{\"access_token\":\"new\",\"expires_in\":3600}";
+            tokens.status = 200;
+            awaitOffset(1);
+        }
+    }
+
+    @Test
     void namesDatabaseOfDeliveryTable() throws Exception {
         try (Service service = new Service(200);
                 Connection other = stack.database.connection()) {

@@ -70,7 +70,7 @@ class StatusIT extends AbstractCommandIT {
             }
             sql("alter role NAME nologin");
             proxy.restore();
-            awaitStatus("refuses the credentials");
+            awaitStatus("refuses the credentials", "(error code 28000)");
             assertThat(stack.runUnpacked("status --json " + name)
                             .exits(1)
                             .json()
