@@ -38,19 +38,13 @@ interface EvidenceSource {
     Set<Object> keyNames(ConsumerRecord<byte[], byte[]> record);
 
     /** Returns the held records, which are read only once. */
-    default Holds holds() {
-        return new Holds(List.of());
-    }
+    Holds holds();
 
     /** Returns the key that the record would hold, if it has one. */
-    default Optional<HeldKey> heldKey(ConsumerRecord<byte[], byte[]> record) {
-        return Optional.empty();
-    }
+    Optional<HeldKey> heldKey(ConsumerRecord<byte[], byte[]> record);
 
     /** Returns whether the order of a record with a key counts only within that key. */
-    default boolean preservesKeyOrder() {
-        return false;
-    }
+    boolean preservesKeyOrder();
 
     /** Returns a topic that the connector doesn't read, but that has been read under its consumer name. */
     Optional<String> otherTopicOfConsumer();
@@ -65,15 +59,11 @@ interface EvidenceSource {
     boolean toleratesErrors();
 
     /** Returns whether the connector's tasks send a request again that their delivery table shows as rejected. */
-    default boolean resendsRejected() {
-        return false;
-    }
+    boolean resendsRejected();
 
     ConfigHistory configHistory();
 
-    default boolean hasOffsetsAsVersions() {
-        return false;
-    }
+    boolean hasOffsetsAsVersions();
 
     /** Returns the offsets that each partition of the sink's topics, and of these further ones, has now. */
     List<OffsetRange> ranges(List<String> furtherTopics);
@@ -91,10 +81,8 @@ interface EvidenceSource {
     }
 
     /** Returns what the sink sends if it has a delivery table. */
-    default DeliveryKind deliveryKind() {
-        return DeliveryKind.REQUEST;
-    }
+    DeliveryKind deliveryKind();
 
     /** Tells the operator how many offsets an activity has read. */
-    default void progress(String activity, long done, long total) {}
+    void progress(String activity, long done, long total);
 }

@@ -78,6 +78,11 @@ public final class Holds {
         return of(key).get(0);
     }
 
+    /** Returns the first row of this row's key, unless it is a row of the same event. */
+    public Optional<HeldRecord> blocking(HeldRecord row) {
+        return Optional.of(first(row.key())).filter(first -> !eventOf(first).equals(eventOf(row)));
+    }
+
     HeldRecord last(HeldKey key) {
         return of(key).get(of(key).size() - 1);
     }

@@ -2,11 +2,12 @@ package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /** Finds the records that a sink has committed past without an effect, because it has or had the wrong options. */
 public final class MissedRecords {
@@ -39,14 +40,10 @@ public final class MissedRecords {
 
     /** Returns whether today's options filter every record of these ranges. Reading ends at the first other record. */
     public static boolean areAllFiltered(List<OffsetRange> ranges, Sink sink) {
-        AtomicBoolean areFiltered = new AtomicBoolean(true);
-        sink.reader().readWhile(ranges, batch -> {
-            areFiltered.set(areFiltered.get()
-                    && sink.records().lookUp(batch).stream()
-                            .allMatch(record ->
-                                    record.filtered() || record.evidence().finding() == Finding.FILTERED));
-            return areFiltered.get();
-        });
-        return areFiltered.get();
+        Predicate<InspectedRecord> isFiltered =
+                record -> record.filtered() || record.evidence().finding() == Finding.FILTERED;
+        return sink.reader()
+                .allBatchesMatch(
+                        ranges, batch -> sink.records().lookUp(batch).stream().allMatch(isFiltered));
     }
 }

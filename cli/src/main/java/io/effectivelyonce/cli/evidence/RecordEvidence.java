@@ -247,8 +247,7 @@ public record RecordEvidence(
     public Optional<HeldRecord> heldBehind() {
         Holds holds = sink.holds();
         if (hold().isPresent()) {
-            HeldRecord first = holds.first(hold().get().key());
-            return Optional.of(first).filter(row -> !Holds.eventOf(row).equals(Holds.eventOf(hold().get())));
+            return holds.blocking(hold().get());
         }
         return holds.isEmpty()
                 ? Optional.empty()

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -139,6 +140,17 @@ public final class TopicReader implements AutoCloseable {
             action.accept(batch);
             return true;
         });
+    }
+
+    /** Returns whether every batch of the ranges meets the condition. Reading ends at the first one that doesn't. */
+    public boolean allBatchesMatch(
+            List<OffsetRange> ranges, Predicate<List<ConsumerRecord<byte[], byte[]>>> condition) {
+        AtomicBoolean match = new AtomicBoolean(true);
+        readWhile(ranges, batch -> {
+            match.set(match.get() && condition.test(batch));
+            return match.get();
+        });
+        return match.get();
     }
 
     /**

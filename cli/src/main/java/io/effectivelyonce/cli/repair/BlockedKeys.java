@@ -11,7 +11,6 @@ import io.effectivelyonce.cli.evidence.WriteEffect.Writer;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.core.PrintedCommand;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -130,7 +128,8 @@ final class BlockedKeys {
 
     private Plan planArrivals(Set<HeldKey> failed, int round) {
         Set<HeldKey> left = without(keys, failed);
-        if (left.isEmpty() || !((round == 0 && mayGetRow(left)) || hasWaiting(failed))) {
+        boolean hasArrivals = !left.isEmpty() && ((round == 0 && mayGetRow(left)) || hasWaiting(failed));
+        if (!hasArrivals) {
             return Plan.nothing(ExitCodes.OK);
         }
         if (round >= MAX_ROUNDS) {
@@ -170,16 +169,10 @@ final class BlockedKeys {
                         .toList();
         Predicate<ConsumerRecord<byte[], byte[]>> hasKey =
                 raw -> sink.records().heldKey(raw).filter(unblocked::contains).isPresent();
-        AtomicBoolean found = new AtomicBoolean();
-        sink.reader().readWhile(uncommitted, batch -> {
-            List<InspectedRecord> ofKeys =
-                    sink.records().lookUp(batch.stream().filter(hasKey).toList());
-            if (ofKeys.stream().anyMatch(each -> !each.isKnownToTarget() && !each.isDropped())) {
-                found.set(true);
-            }
-            return !found.get();
-        });
-        return found.get();
+        Predicate<List<ConsumerRecord<byte[], byte[]>>> needNoRow =
+                batch -> sink.records().lookUp(batch.stream().filter(hasKey).toList()).stream()
+                        .allMatch(each -> each.isKnownToTarget() || each.isDropped());
+        return !sink.reader().allBatchesMatch(uncommitted, needNoRow);
     }
 
     // Step 4.

@@ -40,8 +40,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * failed at the record, although Connect has forgotten it. That run leaves out what the target has already.
  */
 final class CorrectionPlanner {
-    private record Event(List<Section> sections, Plan.Refusal risk) {}
-
     private final RepairRequest request;
     private final Sink sink;
     private final RecordPosition position;
@@ -127,36 +125,32 @@ final class CorrectionPlanner {
         }
         SinkEvidence evidence = corrected.evidence().sink();
         Holds sequences = new KeySequences(evidence, sink.reader()).including(List.of(corrected));
-        Event event = describe(
-                WriteAssessor.assess(evidence, sequences, List.of(corrected)).get(0), Writer.REAPPLY);
+        AssessedWrite write =
+                WriteAssessor.assess(evidence, sequences, List.of(corrected)).get(0);
         List<Step> steps = new ArrayList<>(List.of(new Step.RequireDecisions(), startTask()));
         steps.addAll(ReapplyPlanner.write(
                 sink,
                 sequences,
                 List.of(corrected),
                 each -> new Writes.Apply(each.evidence(), Decision.Kind.CORRECTED)));
-        return Plan.of(
-                        List.of(event.risk()),
-                        "write the corrected record as " + sink.name() + " from this machine",
-                        steps)
-                .after(event.sections());
+        String summary = "write the corrected record as " + sink.name() + " from this machine";
+        return planOf(write, Writer.REAPPLY, List.of(), summary, steps);
     }
 
     private Plan planInPlace(Assessment corrected, SkipPlanner.Reading reading) {
-        Event event = describe(WriteAssessor.inPlace(corrected, openRecords(reading.evidence())), Writer.IN_PLACE);
+        AssessedWrite write = WriteAssessor.inPlace(corrected, openRecords(reading.evidence()));
         Decision decision =
                 interrupted(corrected).orElseGet(() -> request.intend(Decision.Kind.CORRECTED, corrected.evidence()));
         // A new task starts, because the one for the earlier records may refuse a request that was rejected before.
         List<Step> atRecord = List.of(startTask(), new Step.Correct(corrected.evidence(), decision), skip.moveOffset());
-        List<Step> ifPassed = List.of(
-                new Step.Withdraw(List.of(decision)),
-                new Step.Refuse(
-                        "the correction was not written, because a task has passed the record since the plan; see "
-                                + PrintedCommand.of("trace").with("--record", position)));
+        String passed = "the correction was not written, because a task has passed the record since the plan; see "
+                + PrintedCommand.of("trace").with("--record", position);
+        List<Step> ifPassed =
+                List.of(new Step.Withdraw(List.of(decision)), new Step.Replan(failed -> Plan.refused(passed)));
         List<Step> steps = new ArrayList<>(List.of(new Step.RequireDecisions()));
         steps.addAll(skip.steps(reading, List.of(decision), atRecord, ifPassed));
-        return Plan.of(List.of(event.risk(), reading.risk()), skip.summary(reading, "write the correction, "), steps)
-                .after(event.sections());
+        String summary = skip.summary(reading, "write the correction, ");
+        return planOf(write, Writer.IN_PLACE, List.of(reading.risk()), summary, steps);
     }
 
     private Plan planRestOfInterruptedRun(Assessment corrected, SkipPlanner.Reading reading) {
@@ -180,13 +174,16 @@ final class CorrectionPlanner {
         return new Step.StartTask(TaskPurpose.REPAIR, /* appliesTooOld= */ request.isForced());
     }
 
-    private Event describe(AssessedWrite write, Writer writer) {
+    /** Returns the plan with a row for the corrected record, its effects and its risk. */
+    private Plan planOf(
+            AssessedWrite write, Writer writer, List<Plan.Refusal> otherRisks, String summary, List<Step> steps) {
         RiskCount risks = new RiskCount(request.accepted());
         ReportRow row = write.record().evidence().row().below("risk", risks.add(WriteEffect.of(write, writer)));
-        List<Section> sections =
-                new ArrayList<>(List.of(Section.table("events", List.of(row)), correction.effects(write.record())));
-        sections.addAll(risks.remark());
-        return new Event(sections, risks.refusal(/* events= */ 1));
+        List<Plan.Refusal> all = Stream.concat(Stream.of(risks.refusal(/* events= */ 1)), otherRisks.stream())
+                .toList();
+        return Plan.of(all, summary, steps)
+                .after(risks.remark())
+                .after(List.of(Section.table("events", List.of(row)), correction.effects(write.record())));
     }
 
     /** Returns the records of the topic that await their repair, as dead letters or after a skip. */

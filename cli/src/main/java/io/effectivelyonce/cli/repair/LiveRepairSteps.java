@@ -33,7 +33,7 @@ final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     private final Report report;
     private final DecisionTopic topic;
 
-    /** Null until {@link #startTask} , which must precede {@link #write}. */
+    /** Null until {@link #startTask}, which must precede {@link #write}. */
     private DetachedTask task;
 
     /** Whether a decision that can't be stored fails the command. */
@@ -104,7 +104,6 @@ final class LiveRepairSteps implements RepairSteps, AutoCloseable {
 
     @Override
     public DetachedTask.Result write(ConsumerRecord<byte[], byte[]> raw, Optional<Instant> deadline) {
-
         Duration atMost = deadline.map(time -> Duration.between(now(), time))
                 .filter(left -> left.compareTo(PER_RECORD) < 0)
                 .orElse(PER_RECORD);

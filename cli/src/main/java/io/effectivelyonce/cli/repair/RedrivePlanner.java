@@ -137,11 +137,7 @@ public final class RedrivePlanner {
         return corrected.evidence().isFollower()
                 && records.size() == rowsToCorrect.size()
                 && !request.accepted().includes(RiskFlag.OUT_OF_ORDER)
-                && corrected
-                        .hold()
-                        .filter(row -> !Holds.eventOf(chosen.sequences().first(row.key()))
-                                .equals(Holds.eventOf(row)))
-                        .isPresent();
+                && corrected.hold().flatMap(chosen.sequences()::blocking).isPresent();
     }
 
     private Plan planAmendment(Correction value, Assessment corrected) {

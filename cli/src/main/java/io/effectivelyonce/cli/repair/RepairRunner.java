@@ -136,8 +136,6 @@ public final class RepairRunner {
             sink.connect().restartFailed(sink.name());
         } else if (step instanceof Step.Print print) {
             print.section().print(report);
-        } else if (step instanceof Step.Refuse refuse) {
-            throw CommandException.refused(refuse.reason());
         } else {
             throw new IllegalStateException("unknown step " + step.getClass());
         }

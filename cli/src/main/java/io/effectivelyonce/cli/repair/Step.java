@@ -81,6 +81,4 @@ sealed interface Step {
     record RestartFailed() implements Step {}
 
     record Print(Section section) implements Step {}
-
-    record Refuse(String reason) implements Step {}
 }

@@ -6,7 +6,6 @@ import io.effectivelyonce.cli.sink.Sink;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
@@ -38,12 +37,9 @@ final class UncommittedWork {
         Long stored = sink.inspector().storedOffsets(List.of(start.partition())).get(start.partition());
         OffsetRange rest =
                 new OffsetRange(start.partition(), start.offset(), until).notBefore(stored == null ? 0 : stored);
-        AtomicBoolean written = new AtomicBoolean(rest.from() > start.offset() || areDone(sink, List.of(first)));
-        sink.reader().readWhile(List.of(rest.notBefore(until - LAST_RECORDS)), batch -> {
-            written.set(written.get() && areDone(sink, batch));
-            return written.get();
-        });
-        return written.get();
+        return (rest.from() > start.offset() || areDone(sink, List.of(first)))
+                && sink.reader()
+                        .allBatchesMatch(List.of(rest.notBefore(until - LAST_RECORDS)), batch -> areDone(sink, batch));
     }
 
     private static boolean areDone(Sink sink, List<ConsumerRecord<byte[], byte[]>> records) {

@@ -10,12 +10,14 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.repair.RepairSteps;
 import io.effectivelyonce.cli.repair.Repairs;
+import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.event.EventContent;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.HeldKey;
 import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.inspect.WriteSet.Scope;
@@ -424,6 +426,34 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
             }
         }
     }
+
+    @Override
+    public Optional<HeldKey> heldKey(ConsumerRecord<byte[], byte[]> record) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean preservesKeyOrder() {
+        return false;
+    }
+
+    @Override
+    public boolean resendsRejected() {
+        return false;
+    }
+
+    @Override
+    public boolean hasOffsetsAsVersions() {
+        return false;
+    }
+
+    @Override
+    public DeliveryKind deliveryKind() {
+        return DeliveryKind.REQUEST;
+    }
+
+    @Override
+    public void progress(String activity, long done, long total) {}
 
     void step() {
         if (stepsUntilKill-- == 0) {
