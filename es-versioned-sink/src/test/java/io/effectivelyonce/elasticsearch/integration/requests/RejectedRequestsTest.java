@@ -2,6 +2,7 @@ package io.effectivelyonce.elasticsearch.integration.requests;
 
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.elasticsearch.integration.FakeElasticsearch;
@@ -193,8 +194,10 @@ class RejectedRequestsTest {
                 refuses.set(true);
                 task.put(products("p2"));
                 assertThat(task.awaitWaiting().notes())
-                        .extracting(CommitMetadata::cause)
-                        .containsExactly(WaitCause.CREDENTIALS);
+                        .extracting(
+                                CommitMetadata::cause,
+                                wait -> wait.origin().orElseThrow().code())
+                        .containsExactly(tuple(WaitCause.CREDENTIALS, Integer.toString(status)));
                 refuses.set(false);
                 assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
             }
