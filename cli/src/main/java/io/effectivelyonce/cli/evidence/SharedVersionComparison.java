@@ -36,7 +36,7 @@ public final class SharedVersionComparison {
     /** The key is a hash of the row and the version. */
     private final Map<Long, First> firstByRowAndVersion = new LinkedHashMap<>();
 
-    /** The highest version of each row. The key is a hash of the row. */
+    /** The highest stale version of each row. The key is a hash of the row. */
     private final Map<Long, Long> highestByRow = new LinkedHashMap<>();
 
     public SharedVersionComparison(Sink sink, SinkEvidence evidence) {
@@ -109,7 +109,7 @@ public final class SharedVersionComparison {
         WrittenContents contents = WrittenContents.of(record.raw(), write);
         First first =
                 firstByRowAndVersion.putIfAbsent(write.rowAndVersionHash(), new First(record.position(), contents));
-        highestByRow.merge(write.rowHash(), write.version(), Math::max);
+        highestByRow.merge(write.rowHash(), write.supersedesUpTo(), Math::max);
         forgetOldest(firstByRowAndVersion);
         forgetOldest(highestByRow);
         if (first != null && !first.contents().matches(contents)) {
@@ -121,9 +121,9 @@ public final class SharedVersionComparison {
         return record;
     }
 
-    /** Returns whether a compared record has given the same row a higher version. */
+    /** Returns whether a compared record has given the same row a higher version, or has deleted this version. */
     public boolean knowsHigherVersion(VersionedWrite write) {
-        return highestByRow.getOrDefault(write.rowHash(), write.version()) > write.version();
+        return highestByRow.getOrDefault(write.rowHash(), Long.MIN_VALUE) > write.supersedesUpTo();
     }
 
     /** Only a record that a task has written in its turn counts. A rejected record leaves its version to its repair. */

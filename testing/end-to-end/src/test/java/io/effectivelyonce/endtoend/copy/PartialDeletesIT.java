@@ -55,8 +55,8 @@ class PartialDeletesIT {
                     Kind.TABLE,
                     "transforms=unwrap,key;transforms.key.type=org.apache.kafka.connect.transforms.ValueToKey;transforms.key.fields=part",
                     "transforms.key.fields reads value.part"),
-            new Sink(Kind.STATEMENTS, ENVELOPE + "part = :before.part", "statement 'remove' reads"),
-            new Sink(Kind.STATEMENTS, ENVELOPE + "id = :before.id", ""),
+            new Sink(Kind.STATEMENTS, ENVELOPE + "part = :value.before.part", "statement 'remove' reads"),
+            new Sink(Kind.STATEMENTS, ENVELOPE + "id = :value.before.id", ""),
             new Sink(Kind.INDEX, "document.id.from=value.part", "document.id.from reads value.part"),
             new Sink(Kind.INDEX, "document.id.from=value.id", ""),
             new Sink(Kind.INDEX, "routing.from=value.shop", "routing.from reads value.shop"),
@@ -100,7 +100,8 @@ class PartialDeletesIT {
                 }
             }
         } finally {
-            await().ignoreExceptions()
+            await().atMost(SampleCopy.LIMIT)
+                    .ignoreExceptions()
                     .untilAsserted(() -> pipeline.stack()
                             .postgres()
                             .database(NAME)
