@@ -279,7 +279,10 @@ class LaterRecordsIT extends AbstractVerifyIT {
 
         assertThat(trace("--key a")).containsExactly("superseded", "applied");
 
-        inIndex("PUT", "/_doc/a?version=7&version_type=external_gte", "{\"v\":7}");
+        inIndex("POST", "/_bulk", """
+{"index":{"_id":"a","version":7,"version_type":"external_gte"}}
+{"v":7}
+""");
         assertThat(trace("--key a")).containsExactly("applied", "not-applied");
         run("verify NAME").exits(1).prints(name + ":0:1");
         run("reapply NAME --record NAME:0:1 --execute").exits(0);
