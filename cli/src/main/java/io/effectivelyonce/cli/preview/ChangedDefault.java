@@ -22,9 +22,8 @@ record ChangedDefault(Predicate<Settings> affects, String description, Function<
             RequiredChoices.ON_UNKNOWN,
             RequiredChoices.TIMEZONE,
             new ChangedDefault(
-                    connector -> connector.has("db.timezone") && !connector.is("db.timezone",
-            "(Etc/)?UTC"),
-            "db.timezone now also applies to Debezium's timestamps without a zone that are written to a timestamptz outside the key",
-            connector -> Map.of()),
+                    connector -> connector.has("db.timezone") && !connector.is("db.timezone", "(Etc/)?UTC"),
+                    "db.timezone now also applies to Debezium's timestamps without a zone that are written to a timestamptz outside the key",
+                    connector -> Map.of()),
             WorkerConverters.change());
 }
