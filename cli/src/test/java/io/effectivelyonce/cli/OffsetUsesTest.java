@@ -78,10 +78,10 @@ class OffsetUsesTest {
             sink-smtp     | offsets
             sink-emails   | offsets; merge; idempotency.key.header; idempotency.key.prefix; delivery.table; delivery.consumer; delivery.connection.url; delivery.connection.user; delivery.connection.password; accept.risks=repeated-requests
             sink-tables   | offsets
-            sink-tables   | offsets; merge; version.from=header.version
+            sink-tables   | offsets; merge; version.from=header.version; header.converter=StringConverter
             sink-tables   | table.name.format=orders; pk.mode=kafka; delete.enabled
             sink-indices  | index.name.format=${topic}
-            sink-indices  | index.name.format=${header.table}
+            sink-indices  | index.name.format=${header.table}; header.converter=StringConverter
             sink-indices  | index.name.format=orders; topic.index.map=eu.shop.orders:a
             sink-indices  | document.id.from=topic,key
             sink-indices  | document.id.from; version.from; key.ignore=true; behavior.on.null.values=ignore
