@@ -126,26 +126,52 @@ class PreviewTest {
         });
         proxy.start();
         try {
-            String url = "http://127.0.0.1:" + proxy.getAddress().getPort();
-            Path connector = Files.writeString(folder.resolve("index.properties"), """
-                    name=index
-                    connector.class=VersionedElasticsearchSinkConnector
-                    topics=orders
-                    consumer.override.isolation.level=read_committed
-                    key.converter=org.apache.kafka.connect.storage.StringConverter
-                    header.converter=org.apache.kafka.connect.storage.StringConverter
-                    value.converter=io.effectivelyonce.sink.json.ExactJsonConverter
-                    version.from=offset
-                    connection.url=""" + url);
-            Path file = Files.writeString(folder.resolve("value.json"), value);
-
-            Run.of("preview", connector.toString(), "--value-file=" + file, "--key=k")
+            previewIndex("http://127.0.0.1:" + proxy.getAddress().getPort())
                     .exits(0)
                     .prints("can't be checked from this machine: proxy.username", "outcome: accepted")
                     .hides("refused:");
         } finally {
             proxy.stop(0);
         }
+    }
+
+    @Test
+    void failsForServerErrorThatConnectWouldHide() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.start();
+        try {
+            String url = "http://127.0.0.1:" + server.getAddress().getPort();
+            Path secrets = Files.writeString(folder.resolve("secrets"), "url=" + url);
+            Path worker = Files.writeString(folder.resolve("worker.properties"), """
+                    config.providers=file
+                    config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
+                    """);
+
+            previewIndex("${file:" + secrets + ":url}", "--worker-config=" + worker)
+                    .exits(1)
+                    .prints("refused: connection.url");
+            previewIndex(url).exits(0).prints("can't be checked from this machine");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private Run previewIndex(String url, String... options) throws IOException {
+        Path connector = Files.writeString(folder.resolve("index.properties"), """
+                name=index
+                connector.class=VersionedElasticsearchSinkConnector
+                topics=orders
+                consumer.override.isolation.level=read_committed
+                key.converter=org.apache.kafka.connect.storage.StringConverter
+                header.converter=org.apache.kafka.connect.storage.StringConverter
+                value.converter=io.effectivelyonce.sink.json.ExactJsonConverter
+                version.from=offset
+                connection.url=""" + url);
+        Path file = Files.writeString(folder.resolve("value.json"), value);
+        return Run.of(Stream.concat(
+                        Stream.of("preview", connector.toString(), "--value-file=" + file, "--key=k"),
+                        Stream.of(options))
+                .toArray(String[]::new));
     }
 
     @Test

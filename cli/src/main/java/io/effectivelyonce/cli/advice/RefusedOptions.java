@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.advice;
 
 import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.core.config.UnresolvedReferences;
 import io.effectivelyonce.core.connector.ServerCheck;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ public final class RefusedOptions {
             file.skipped("the server", "with --command-config, the login may not be the sink's");
         } else if (mayAskServer(file)) {
             file.problems(/* withServers= */ true).forEach((option, problem) -> {
-                if ((problem.mayBeTemporary() || option.matches(ACCESS)) && !problems.containsKey(option)) {
+                if (isInconclusive(file, option, problem) && !problems.containsKey(option)) {
                     file.cluster().report().warn("the server can't be checked from this machine: " + problem.message());
                 } else {
                     problems.put(option, problem);
@@ -32,6 +33,17 @@ public final class RefusedOptions {
             });
         }
         return problems.values().stream().map(Sink.Problem::message).toList();
+    }
+
+    /**
+     * Connect hides the error of an option with a config provider reference, and the manual tells users to find that
+     * error with a preview. So an error of such an option is never only a warning.
+     */
+    private static boolean isInconclusive(Sink file, String option, Sink.Problem problem) {
+        boolean isHiddenByConnect = !UnresolvedReferences.in(file.connector().config(), option::equals)
+                .isEmpty();
+        boolean isAccess = option.matches(ACCESS) && !option.equals(ServerCheck.ENABLED);
+        return isAccess ? !isHiddenByConnect : problem.mayBeTemporary();
     }
 
     /**
