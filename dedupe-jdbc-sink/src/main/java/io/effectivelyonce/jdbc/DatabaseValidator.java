@@ -104,10 +104,11 @@ final class DatabaseValidator {
         TableValidator check = new TableValidator(access);
         for (TableName table : TableValidator.tables(rows)) {
             database.run(connection, TableModeOptions.TABLE_NAME_FORMAT, "looking at table " + table, () -> {
-                database.add(check.problems(table));
+                check.check(table);
                 return Optional.empty();
             });
         }
+        database.add(check.problems());
     }
 
     /** Returns a test for whether the consumer has written before, in which case a missing table was lost. */

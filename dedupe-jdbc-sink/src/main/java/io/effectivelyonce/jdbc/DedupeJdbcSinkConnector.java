@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc;
 
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.jdbc.config.DependentFindings;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.sink.task.AbstractSinkConnector;
@@ -30,7 +31,8 @@ public final class DedupeJdbcSinkConnector extends AbstractSinkConnector {
 
     @Override
     protected Map<String, String> serverProblems(AcceptedOptions accepted) {
-        return DatabaseValidator.problems(JdbcSinkConfig.of(accepted.configured()), stepTimeout);
+        return DependentFindings.removeFrom(
+                DatabaseValidator.problems(JdbcSinkConfig.of(accepted.values()), stepTimeout), accepted);
     }
 
     /**

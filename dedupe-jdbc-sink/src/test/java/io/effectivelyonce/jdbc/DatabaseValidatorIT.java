@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -12,10 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DatabaseValidatorIT {
@@ -255,9 +259,9 @@ class DatabaseValidatorIT {
     }
 
     @Test
-    void aReadOnlyDatabaseIsReportedOnTheUrl() {
+    void reportsReadOnlyDatabaseOnOptionThatConnectDoesNotHide() {
         postgres.run("ALTER DATABASE " + postgres.name() + " SET default_transaction_read_only = on");
-        assertThat(onlyProblem(JdbcSinkProperties.payments(postgres), "connection.url"))
+        assertThat(onlyProblem(JdbcSinkProperties.payments(postgres), "connection.validate"))
                 .contains("accepts no writes");
     }
 
@@ -283,5 +287,102 @@ class DatabaseValidatorIT {
         postgres.run(problem.substring(problem.indexOf("GRANT ")));
         assertThat(setup.problems()).isEmpty();
         postgres.run("DROP OWNED BY \"a clerk\"; DROP ROLE leased, \"a clerk\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            :a,:b,:d | UPDATE accounts SET trail = concat(:a, :b, :c::int), balance = :d / 2 WHERE id = :e
+            :a,:b    | UPDATE accounts SET trail = concat(:a, :b), balance = 1.5 * :c
+            :a,:b,:c | INSERT INTO payments VALUES (:event.id, :a * :b + length(concat(:c)))
+            :a       | UPDATE accounts SET missing = concat(:a) WHERE id = :b
+            """)
+    void namesEveryParameterThatNeedsCast(String expected, String sql) {
+        String problem = onlyProblem(
+                JdbcSinkProperties.payments(postgres).set("statements.payment.sql", sql), "statements.payment.sql");
+
+        assertThat(Pattern.compile("(:[\\w.]+) at position").matcher(problem).results())
+                .extracting(found -> found.group(1))
+                .containsExactly(expected.split(",", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            true  | INSERT INTO log (n) VALUES (:amount) RETURNING id
+            true  | INSERT INTO log VALUES (:amount)
+            true  | INSERT INTO log VALUES (:amount, DEFAULT)
+            true  | WITH added AS (INSERT INTO public.log AS l (n) SELECT :amount) SELECT 1
+            true  | INSERT INTO log VALUES (:amount, nextval('log_id_seq'))
+            false | INSERT INTO log VALUES (:amount, 1)
+            false | INSERT INTO log (ID, n) SELECT 1, :amount
+            false | INSERT INTO log SELECT :amount, 1
+            false | UPDATE log SET n = :amount
+            """)
+    void requiresPrivilegeOnSequenceOnlyIfStatementUsesIt(boolean isRequired, String sql) {
+        postgres.run("CREATE TABLE log (gone int, n int, id serial, nr int GENERATED ALWAYS AS IDENTITY);"
+                + " ALTER TABLE log DROP gone");
+        JdbcSinkProperties setup = asNewRole(sql);
+        postgres.run("GRANT ALL ON log TO " + postgres.name());
+
+        if (isRequired) {
+            String problem = onlyProblem(setup, "statements.one.sql");
+            postgres.run(problem.substring(problem.indexOf("GRANT USAGE ON SEQUENCE log_id_seq")));
+        }
+
+        assertThat(setup.problems()).isEmpty();
+        try (SinkTaskHarness task = setup.start()) {
+            assertThat(task.write(SinkRecords.payment(0, SinkRecords.id(0), 1)).deadLetters())
+                    .isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "WITH paid AS (UPDATE accounts SET balance = 1 WHERE id = :account RETURNING id)"
+                        + " INSERT INTO app.\"Log\" (n) SELECT extract(day FROM now()) FROM paid, payments p",
+                "INSERT INTO accounts VALUES (1, (SELECT max(n) FROM app.\"Log\")) ON CONFLICT (id) DO UPDATE SET balance = 1",
+                "DELETE FROM accounts USING payments JOIN app.\"Log\" ON n = amount WHERE amount = balance",
+                "MERGE INTO accounts USING payments ON id = amount WHEN MATCHED THEN DELETE"
+                        + " WHEN NOT MATCHED THEN INSERT VALUES (3, 0)"
+            })
+    void printsAllGrantsOfStatement(String sql) {
+        postgres.run("CREATE SCHEMA app; CREATE TABLE app.\"Log\" (nr serial, n int)");
+        JdbcSinkProperties setup = asNewRole(sql);
+
+        postgres.run(onlyProblem(setup, "statements.one.sql").replaceFirst(".*; run: ", ""));
+
+        assertThat(setup.problems()).isEmpty();
+    }
+
+    @Test
+    void reportsMissingReplicaIdentity() {
+        postgres.run("CREATE TABLE log (n int); CREATE PUBLICATION log FOR TABLE log");
+        JdbcSinkProperties setup =
+                JdbcSinkProperties.oneStatement(postgres).set("statements.one.sql", "UPDATE log SET n = :n");
+
+        assertThat(onlyProblem(setup, "statements.one.sql")).contains("another REPLICA IDENTITY");
+        postgres.run("ALTER TABLE log REPLICA IDENTITY FULL");
+        assertThat(setup.problems()).isEmpty();
+    }
+
+    @Test
+    void reportsMissingConnectPrivilegeWithoutPartsOfUrl() {
+        JdbcSinkProperties setup = asNewRole("SELECT 1");
+        postgres.run("REVOKE CONNECT ON DATABASE " + postgres.name() + " FROM PUBLIC");
+
+        assertThat(onlyProblem(setup, "connection.validate"))
+                .contains("CONNECT")
+                .doesNotContain(postgres.name());
+        postgres.run("GRANT CONNECT ON DATABASE " + postgres.name() + " TO " + postgres.name());
+        assertThat(setup.problems()).isEmpty();
+    }
+
+    private static JdbcSinkProperties asNewRole(String sql) {
+        postgres.run("CREATE ROLE " + postgres.name() + " LOGIN PASSWORD 'secret'; GRANT CREATE ON SCHEMA public TO "
+                + postgres.name());
+        return JdbcSinkProperties.oneStatement(postgres)
+                .set("statements.one.sql", sql)
+                .set("connection.user", postgres.name())
+                .set("connection.password", "secret");
     }
 }

@@ -14,6 +14,12 @@ import java.util.Optional;
  * that a connection pooler is compatible, and then runs the connector's own checks.
  */
 public final class DatabaseCheck {
+    /**
+     * The option for problems of the server as a whole. That isn't the URL, because Connect hides the errors of an
+     * option that contains a config provider reference. For the same reason, these messages contain no part of the URL.
+     */
+    public static final String OF_SERVER = ServerCheck.ENABLED;
+
     /** The checks that are specific to one connector. */
     public interface Steps {
         void run(Connection connection) throws SQLException;
@@ -42,7 +48,11 @@ public final class DatabaseCheck {
 
     /** Adds problems that a check has found, each under the name of its option. */
     public void add(Map<String, String> found) {
-        problems.putAll(found);
+        found.forEach(this::add);
+    }
+
+    private void add(String key, String problem) {
+        problems.merge(key, problem, (earlier, later) -> earlier.contains(later) ? earlier : earlier + ". " + later);
     }
 
     private Map<String, String> check(Steps steps) {
@@ -83,12 +93,12 @@ public final class DatabaseCheck {
     public void run(Connection connection, String key, String doing, Check check) throws SQLException {
         try {
             config.database().limitForValidation(connection, stepTimeout);
-            check.problem().ifPresent(problem -> problems.put(key, problem));
+            check.problem().ifPresent(problem -> add(key, problem));
         } catch (SQLException e) {
             DatabaseException error = SqlStateClassifier.beforeAnyRecord(config.kind(), doing, e);
             boolean slow =
                     error.reason() == FailureCause.LOCK_TIMEOUT || error.reason() == FailureCause.STATEMENT_TIMEOUT;
-            problems.put(key, error.getMessage() + (slow ? ServerCheck.REMEDY : ""));
+            add(key, error.getMessage() + (slow ? ServerCheck.REMEDY : ""));
         } finally {
             if (!connection.isClosed()) {
                 connection.rollback();
@@ -107,6 +117,13 @@ public final class DatabaseCheck {
             problems.put(
                     DatabaseOptions.PASSWORD,
                     DatabaseOptions.PASSWORD + " is missing, and the server asks for one: " + error.getMessage());
+        } else if (error.reason() == FailureCause.NO_PRIVILEGE) {
+            // The server's text would repeat parts of the URL.
+            problems.put(
+                    OF_SERVER,
+                    "the role may not use the database in " + DatabaseOptions.URL + "; correct the database's name, or"
+                            + " grant the role " + (config.kind() == DatabaseKind.MYSQL ? "its privileges" : "CONNECT")
+                            + " on that database");
         } else {
             boolean isSetting = error.is(LoginProblem.SETTING) || error.kind() == DatabaseException.Kind.CONFIGURATION;
             String hint = isSetting

@@ -7,7 +7,6 @@ import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseKind;
-import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.DriverPlugins;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
@@ -77,7 +76,10 @@ public final class MySqlDatabase implements Database {
     @Override
     public void checkServer(Connection connection, ConnectionConfig config, DatabaseCheck check) throws SQLException {
         check.run(
-                connection, DatabaseOptions.URL, "looking at the server", () -> MySqlCatalog.serverProblem(connection));
+                connection,
+                DatabaseCheck.OF_SERVER,
+                "looking at the server",
+                () -> MySqlCatalog.serverProblem(connection));
     }
 
     @Override

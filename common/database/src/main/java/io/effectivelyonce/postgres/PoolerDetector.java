@@ -3,6 +3,7 @@ package io.effectivelyonce.postgres;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.ConnectionOptionNames;
+import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -53,9 +54,9 @@ public final class PoolerDetector {
                 .or(() -> Optional.ofNullable(inUrl).map(properties -> properties.getProperty(THRESHOLD)));
     }
 
-    /** Returns the name of the connector option through which {@code prepareThreshold} is set. */
+    /** Returns the option under which a problem with {@code prepareThreshold} is reported. */
     public String chosenBy(ConnectionOptionNames options) {
-        return settings.driver().containsKey(THRESHOLD) ? options.driverPrefix() + THRESHOLD : options.url();
+        return settings.driver().containsKey(THRESHOLD) ? options.driverPrefix() + THRESHOLD : DatabaseCheck.OF_SERVER;
     }
 
     /**

@@ -104,7 +104,7 @@ public final class PostgresDatabase implements Database {
 
     @Override
     public void checkServer(Connection connection, ConnectionConfig config, DatabaseCheck check) throws SQLException {
-        check.run(connection, DatabaseOptions.URL, "looking at the server", () -> readOnlyProblem(connection));
+        check.run(connection, DatabaseCheck.OF_SERVER, "looking at the server", () -> readOnlyProblem(connection));
         PoolerDetector pooler = new PoolerDetector(config);
         check.run(
                 connection,

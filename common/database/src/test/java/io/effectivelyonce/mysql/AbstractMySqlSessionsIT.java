@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Database;
-import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
 import java.nio.charset.StandardCharsets;
@@ -77,7 +77,7 @@ abstract class AbstractMySqlSessionsIT extends MySqlFixture {
     void aLogOfStatementsIsRefusedByValidation() throws SQLException {
         database.run("SET GLOBAL binlog_format = 'STATEMENT'");
         try (Connection connection = connect()) {
-            assertThat(problems(config(host(database), "")).get(DatabaseOptions.URL))
+            assertThat(problems(config(host(database), "")).get(DatabaseCheck.OF_SERVER))
                     .contains("set binlog_format to ROW");
             assertThat(failure(connection, "DELETE FROM items").sqlState()).isEqualTo("1665");
         } finally {

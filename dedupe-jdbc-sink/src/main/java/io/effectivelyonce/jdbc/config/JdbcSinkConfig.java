@@ -102,7 +102,8 @@ public record JdbcSinkConfig(
         return of(JdbcSinkOptions.INSTANCE.parse(configured), purpose);
     }
 
-    static JdbcSinkConfig of(OptionValues options) {
+    /** Reads options without checking their combination. Validation may have removed the rejected ones. */
+    public static JdbcSinkConfig of(OptionValues options) {
         return of(options, TaskPurpose.CONNECTOR);
     }
 
@@ -264,7 +265,9 @@ public record JdbcSinkConfig(
     private static List<StatementConfig> statements(OptionValues options, List<String> names, int firstPosition) {
         List<StatementConfig> statements = new ArrayList<>();
         for (String name : names) {
-            statements.add(statement(options, firstPosition + statements.size(), name));
+            if (options.isSet(StatementOptions.sqlOf(name))) {
+                statements.add(statement(options, firstPosition + statements.size(), name));
+            }
         }
         return List.copyOf(statements);
     }

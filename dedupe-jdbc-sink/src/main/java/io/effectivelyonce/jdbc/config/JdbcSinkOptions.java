@@ -83,6 +83,12 @@ public final class JdbcSinkOptions extends SinkOptions {
         ConfigWarnings.aboutDefaultId(values).ifPresent(warning -> rules.report(EventIdOptions.FROM, warning));
     }
 
+    /** {@link DependentFindings} removes what the database check finds because of a rejected option. */
+    @Override
+    protected boolean isIndependentSinkOption(String key) {
+        return !key.startsWith(DatabaseOptions.PREFIX);
+    }
+
     @Override
     protected List<String> sinkWarnings(OptionValues values) {
         return ConfigWarnings.of(values);

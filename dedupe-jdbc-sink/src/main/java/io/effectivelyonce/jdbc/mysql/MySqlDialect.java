@@ -143,7 +143,7 @@ public final class MySqlDialect implements Dialect {
                     connection,
                     StatementOptions.sqlOf(statement.name()),
                     "statement '" + statement + "'",
-                    () -> MySqlStatementValidator.problem(connection, statement));
+                    () -> MySqlStatementValidator.allProblems(connection, statement));
         }
     }
 

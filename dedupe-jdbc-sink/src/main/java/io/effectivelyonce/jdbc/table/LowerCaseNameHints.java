@@ -35,4 +35,10 @@ final class LowerCaseNameHints {
         return existing.map(name -> "set " + TableModeOptions.QUOTE + "=never to write to " + name + ", or ")
                 .orElse("");
     }
+
+    /** Returns why a missing table isn't created beside the table with its name in lower case. */
+    static String problemOfTwin(TableName missing, String twin) {
+        return "table " + missing + " is not created beside " + twin + ", which would keep its old rows; "
+                + remedy(Optional.of(twin)) + "create the table yourself if it is another one";
+    }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Reads the definitions of tables, and the role's privileges on them, from the database's catalog. */
 public interface TableCatalog {
@@ -49,8 +50,18 @@ public interface TableCatalog {
     /** Returns false if the role certainly can't add columns to the table. */
     boolean mayAlter(TableName table) throws SQLException;
 
-    /** Returns whether the role has the privilege SELECT, INSERT, UPDATE or DELETE on the table. */
-    boolean isGranted(String privilege, TableName table) throws SQLException;
+    /** Returns whether the role may look into the schema that the table's name contains. */
+    default boolean mayUseSchema(TableName table) throws SQLException {
+        return true;
+    }
+
+    /** Returns the GRANT statements that the role lacks for these privileges: SELECT, INSERT, UPDATE or DELETE. */
+    List<String> missingGrants(TableName table, List<String> privileges) throws SQLException;
+
+    /** Returns the GRANT statements that the role lacks for the sequences in the defaults of these columns. */
+    default List<String> missingSequenceGrants(TableName table, Predicate<String> columns) throws SQLException {
+        return List.of();
+    }
 
     /**
      * Returns the features of the table, such as triggers, that could make a batch end differently than one transaction

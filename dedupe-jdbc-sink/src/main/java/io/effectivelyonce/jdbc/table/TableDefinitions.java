@@ -254,9 +254,7 @@ public final class TableDefinitions {
                     context.columns(), example.get(), example.get().others());
             Optional<String> twin = existingInLowerCase(table);
             if (twin.isPresent()) {
-                throw DatabaseException.configuration(
-                        "table " + table + " is not created beside " + twin.get() + ", which would keep its old rows; "
-                                + LowerCaseNameHints.remedy(twin) + "create the table yourself if it is another one");
+                throw DatabaseException.configuration(LowerCaseNameHints.problemOfTwin(table, twin.get()));
             }
             Optional<String> underscored = problemIfUnderscored(table);
             try {

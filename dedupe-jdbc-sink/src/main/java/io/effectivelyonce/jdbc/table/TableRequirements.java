@@ -6,9 +6,11 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -52,32 +54,44 @@ final class TableRequirements {
         if (unusable.isPresent()) {
             return List.of(unusable.get());
         }
-        Optional<Problem> ofColumns = config.versioning()
-                .flatMap(versioning -> versionProblem(table, definition, versioning))
-                .or(() -> config.deletes()
-                        .flatMap(TableConfig.Deletes::flag)
-                        .flatMap(flag -> flagProblem(table, definition, flag)));
-        return Stream.concat(keyProblem(table, definition, key).stream(), ofColumns.stream())
+        List<Problem> problems = new ArrayList<>();
+        new TreeSet<>(key)
+                .forEach(column -> keyColumnProblem(table, definition, column).ifPresent(problems::add));
+        if (key.stream().allMatch(definition::has)) {
+            indexProblem(table, definition, key).ifPresent(problems::add);
+        }
+        List<Problem> ofColumns = Stream.of(
+                        config.versioning().flatMap(versioning -> versionProblem(table, definition, versioning)),
+                        config.deletes()
+                                .flatMap(TableConfig.Deletes::flag)
+                                .flatMap(flag -> flagProblem(table, definition, flag)))
+                .flatMap(Optional::stream)
                 .toList();
+        boolean haveSameRemedy =
+                ofColumns.stream().allMatch(problem -> problem.sql().isPresent());
+        ofColumns.stream().limit(haveSameRemedy ? 1 : ofColumns.size()).forEach(problems::add);
+        return problems;
     }
 
-    private Optional<Problem> keyProblem(TableName table, TableDefinition definition, Set<String> key) {
-        for (String column : key) {
-            if (!definition.has(column)) {
-                return problem(
-                        TableModeOptions.PK_FIELDS,
-                        "table " + table + " has no column " + ColumnValue.quoted(column) + " for the key; "
-                                + SimilarColumnHints.remedy(definition, column) + "add the column, or name others with "
-                                + TableModeOptions.PK_FIELDS);
-            }
-            if (config.remembersDeleted() && !definition.column(column).deterministic()) {
-                return problem(
-                        TableModeOptions.DELETE_MODE,
-                        "column " + ColumnValue.quoted(column) + " of table " + table
-                                + " has a nondeterministic collation: versions of deleted rows can't be kept for such keys; set "
-                                + TableModeOptions.DELETE_MODE + "=soft");
-            }
+    private Optional<Problem> keyColumnProblem(TableName table, TableDefinition definition, String column) {
+        if (!definition.has(column)) {
+            return problem(
+                    TableModeOptions.PK_FIELDS,
+                    "table " + table + " has no column " + ColumnValue.quoted(column) + " for the key; "
+                            + SimilarColumnHints.remedy(definition, column) + "add the column, or name others with "
+                            + TableModeOptions.PK_FIELDS);
         }
+        if (config.remembersDeleted() && !definition.column(column).deterministic()) {
+            return problem(
+                    TableModeOptions.DELETE_MODE,
+                    "column " + ColumnValue.quoted(column) + " of table " + table
+                            + " has a nondeterministic collation: versions of deleted rows can't be kept for such keys; set "
+                            + TableModeOptions.DELETE_MODE + "=soft");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Problem> indexProblem(TableName table, TableDefinition definition, Set<String> key) {
         return !config.changesExistingRows() || key.isEmpty() || definition.unique(key)
                 ? Optional.empty()
                 : problem(

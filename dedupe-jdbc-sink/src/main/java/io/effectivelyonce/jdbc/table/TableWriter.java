@@ -178,7 +178,10 @@ public final class TableWriter {
                 return false;
             }
             // A sink that only inserts needs no privilege to read.
-            boolean mayRead = config.changesExistingRows() || context.catalog().isGranted("SELECT", change.table());
+            boolean mayRead = config.changesExistingRows()
+                    || context.catalog()
+                            .missingGrants(change.table(), List.of("SELECT"))
+                            .isEmpty();
             return !mayRead || context.hasLivingRow(EncodedChange.keyOf(change, table.get(), config.encoder()));
         } catch (SQLException e) {
             throw SqlStateClassifier.ofPluginSql(context.kind(), "looking for the row of a tombstone", e);

@@ -25,6 +25,7 @@ import io.effectivelyonce.jdbc.guarantees.statements.AbstractFallbacksIT;
 import io.effectivelyonce.jdbc.guarantees.statements.AbstractGeneratedIdsIT;
 import io.effectivelyonce.jdbc.guarantees.statements.AbstractLockOrderIT;
 import io.effectivelyonce.jdbc.guarantees.statements.AbstractOneByOneIT;
+import io.effectivelyonce.jdbc.guarantees.statements.AbstractValidationIT;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.guarantees.tables.AbstractMigrationsIT;
 import io.effectivelyonce.jdbc.guarantees.tables.AbstractTableModeIT;
@@ -124,6 +125,13 @@ abstract class AbstractGuaranteesIT {
     @Nested
     class Extremes extends AbstractExtremeValuesIT {
         Extremes() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class Validation extends AbstractValidationIT {
+        Validation() {
             super(server());
         }
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.List;
@@ -212,10 +211,32 @@ class TableValidatorIT {
     }
 
     @Test
-    void warnsOfSoftDeletesWithoutInsert() {
-        JdbcSinkProperties setup = updatesWithoutInsert("orders");
+    void requiresInsertForVersionsOfSoftDeletes() {
+        assertThat(onlyProblem(updatesWithoutInsert("orders"), "insert.mode")).contains("GRANT INSERT ON orders");
+    }
 
-        assertThat(LogCapture.during(() -> assertThat(setup.problems()).isEmpty()))
-                .contains("GRANT INSERT ON");
+    @Test
+    void requiresSequenceUnlessRecordsSupplyItsColumn() {
+        postgres.run(
+                "CREATE SCHEMA app; CREATE TABLE app.log (id serial PRIMARY KEY, nr serial, version bigint, deleted boolean)");
+        JdbcSinkProperties setup = updatesWithoutInsert("app.log");
+
+        postgres.run(setup.problems().get("insert.mode").get(0).replaceFirst(".*run: ", ""));
+        assertThat(setup.problems()).isEmpty();
+
+        postgres.run("REVOKE ALL ON SEQUENCE app.log_nr_seq FROM " + postgres.name());
+        assertThat(onlyProblem(setup, "insert.mode")).contains("log_nr_seq").doesNotContain("log_id_seq");
+        assertThat(setup.set("fields.whitelist", "nr").problems()).isEmpty();
+    }
+
+    @Test
+    void reportsWhatWouldFailEveryRecord() {
+        postgres.run("CREATE TABLE log (id int, version bigint)");
+
+        assertThat(onlyProblem(guarded().set("topics", "log").without("pk.fields"), "pk.fields"))
+                .contains("no unique index");
+        assertThat(guarded().without("pk.fields").problems()).isEmpty();
+        assertThat(onlyProblem(guarded().set("topics", "Orders").set("auto.create", "true"), "auto.create"))
+                .contains("is not created beside orders");
     }
 }

@@ -1,16 +1,27 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
+import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.PrintedSql;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
+import io.effectivelyonce.jdbc.sql.TableUse;
 import io.effectivelyonce.jdbc.statement.StatementParameter;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.sql.Expression;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks that a configured statement can run on MySQL or MariaDB without breaking the sink's guarantees. */
 public final class MySqlStatementValidator {
@@ -23,45 +34,99 @@ public final class MySqlStatementValidator {
      * the statement.
      */
     public static Optional<String> problem(Connection connection, StatementConfig statement) throws SQLException {
+        List<String> problems = problemsOfText(statement);
+        return problems.isEmpty() ? problemOnServer(connection, statement) : joined(problems);
+    }
+
+    /** Returns one message with all problems of a statement, for validation. It ends with the missing grants. */
+    public static Optional<String> allProblems(Connection connection, StatementConfig statement) throws SQLException {
+        List<String> problems = problemsOfText(statement);
+        try {
+            problemOnServer(connection, statement).ifPresent(problems::add);
+        } catch (SQLException e) {
+            DatabaseException failure =
+                    SqlStateClassifier.beforeAnyRecord(DatabaseKind.MYSQL, "statement '" + statement + "'", e);
+            if (failure.kind() != DatabaseException.Kind.CONFIGURATION) {
+                throw e;
+            }
+            List<String> grants =
+                    failure.reason() == FailureCause.NO_PRIVILEGE ? missingGrants(connection, statement) : List.of();
+            problems.add(failure.getMessage()
+                    + (grants.isEmpty() ? "" : "; run: " + PrintedSql.of(String.join("; ", grants))));
+        }
+        return joined(problems);
+    }
+
+    /** The server names only the first missing privilege. */
+    private static List<String> missingGrants(Connection connection, StatementConfig statement) throws SQLException {
+        Database database = DatabaseKind.MYSQL.database();
+        List<String> grants = new ArrayList<>();
+        for (Map.Entry<TableName, Set<String>> use : TableUse.privilegesOf(
+                        TableUse.in(statement.sql(), IdentifierSyntax.MYSQL))
+                .entrySet()) {
+            TableName table = use.getKey();
+            List<String> lacking = new ArrayList<>();
+            for (String privilege : use.getValue()) {
+                if (!database.isGranted(connection, table, privilege)) {
+                    lacking.add(privilege);
+                }
+            }
+            if (!lacking.isEmpty()) {
+                grants.add("GRANT " + String.join(", ", lacking) + " ON " + table.sql() + " TO "
+                        + database.grantee(connection));
+            }
+        }
+        return grants;
+    }
+
+    private static Optional<String> joined(List<String> problems) {
+        return problems.isEmpty() ? Optional.empty() : Optional.of(String.join(". ", problems));
+    }
+
+    private static List<String> problemsOfText(StatementConfig statement) {
+        List<String> problems = new ArrayList<>();
         Expression all = statement.sql().expression();
         if (all.has(afterVerb(all), "IGNORE")) {
-            return Optional.of("statement '" + statement
+            problems.add("statement '" + statement
                     + "' has IGNORE, with which the server cuts or replaces invalid values and skips rows;"
                     + " remove it. To leave an existing row alone, write ON DUPLICATE KEY UPDATE id = id");
         }
         boolean upserts = all.has(0, "REPLACE") || all.has(all.find("DUPLICATE") + 1, "KEY");
         if (upserts && statement.rows() != StatementConfig.ExpectedRows.ANY) {
-            return Optional.of(
+            problems.add(
                     StatementOptions.rowsOf(statement.name())
                             + " can't be checked: for REPLACE and ON DUPLICATE KEY UPDATE the server counts"
                             + " a changed row twice, and an unchanged one like a new one. Set the option to any, or use INSERT or UPDATE");
         }
         for (StatementParameter parameter : StatementParameter.in(statement)) {
             if (parameter.place().standsForRows()) {
-                return Optional.of(
-                        parameter + ": " + adviceForRows(parameter.place().written()));
+                problems.add(parameter + ": " + adviceForRows(parameter.place().written()));
             }
         }
+        return problems;
+    }
+
+    private static Optional<String> problemOnServer(Connection connection, StatementConfig statement)
+            throws SQLException {
+        Expression all = statement.sql().expression();
+        List<String> problems = new ArrayList<>();
         MySqlCatalog.check(connection, new SqlTemplate(all).withAll("?"));
         if (all.has(0, "CALL")) {
             MySqlCatalog.checkProcedure(connection, new SqlTemplate(all.part(1, all.find("(", ";"))).with(List.of()));
         }
         if (all.has(0, "CALL") && MySqlCatalog.lacksXa(connection)) {
-            return Optional.of(
+            problems.add(
                     "statement '" + statement + "' calls a procedure. Only an XA transaction keeps that from committing"
                             + " by itself, and this server has none, as in a Galera cluster; make it a stored function"
                             + " and write SELECT name(...), or configure its statements one by one");
         }
         if (ZeroIds.read(connection, statement).hasLiteral()) {
-            return Optional.of("statement '" + statement + "' " + ZeroIds.OF_LITERAL);
+            problems.add("statement '" + statement + "' " + ZeroIds.OF_LITERAL);
         }
         for (TableReference table : TableReference.in(all)) {
-            Optional<String> problem = MySqlCatalog.engineProblem(connection, table.name());
-            if (problem.isPresent()) {
-                return problem;
-            }
+            MySqlCatalog.engineProblem(connection, table.name()).ifPresent(problems::add);
         }
-        return Optional.empty();
+        return joined(problems);
     }
 
     /** The server refuses such a statement too, but doesn't say what to write. */

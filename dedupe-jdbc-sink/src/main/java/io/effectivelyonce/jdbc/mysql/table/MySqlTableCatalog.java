@@ -1,5 +1,8 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggerWarning;
@@ -19,6 +22,7 @@ import io.effectivelyonce.mysql.MySqlTableDescription.Column;
 import io.effectivelyonce.mysql.MySqlTableDescription.Entry;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -163,11 +167,36 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     @Override
-    public boolean isGranted(String privilege, TableName table) throws SQLException {
+    public List<String> missingGrants(TableName table, List<String> privileges) throws SQLException {
         List<String> columns =
                 names(new MySqlTableDescription(connection, table).columns(), column -> !column.isGenerated());
         // The server hides the columns from a user who may neither read nor write them.
-        return !columns.isEmpty() && MySqlCatalog.isGranted(connection, table, privilege, columns);
+        if (columns.isEmpty() && !isDenied(table)) {
+            return List.of();
+        }
+        List<String> lacking = new ArrayList<>();
+        for (String privilege : privileges) {
+            if (columns.isEmpty() || !MySqlCatalog.isGranted(connection, table, privilege, columns)) {
+                lacking.add(privilege);
+            }
+        }
+        if (lacking.isEmpty()) {
+            return List.of();
+        }
+        String user = DatabaseKind.MYSQL.database().grantee(connection);
+        return List.of("GRANT " + String.join(", ", lacking) + " ON " + table.sql() + " TO " + user);
+    }
+
+    /** Returns false if the server admits that the table doesn't exist. */
+    private boolean isDenied(TableName table) throws SQLException {
+        try {
+            return !MySqlCatalog.isGranted(connection, table, "SELECT", List.of());
+        } catch (SQLException e) {
+            if (SqlStateClassifier.causeOf(DatabaseKind.MYSQL, e).kind() == DatabaseException.Kind.ENVIRONMENT) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /**

@@ -15,12 +15,18 @@ import io.effectivelyonce.sql.Token;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Demands that each parameter is plain, or has a cast. A Java application sends each value with a type, whereas here
@@ -49,18 +55,26 @@ public final class ParameterTypeRule {
             + " such as ::text[] for a list. A cast to another type than the guessed one"
             + " can change computed values, so if rows are found by those, correct the rows first";
 
+    /** Matches the number of a parameter in the errors 42P18 and 42P08, in any language. */
+    private static final Pattern PARAMETER_NUMBER = Pattern.compile("\\$(\\d+)");
+
     private final Connection connection;
     private final StatementConfig statement;
     private final List<PostgresType> types;
     private final Map<Call, Boolean> hasOneSignature = new HashMap<>();
 
-    private ParameterTypeRule(Connection connection, StatementConfig statement, List<PostgresType> types) {
+    /** The indexes of the parameters for which the server finds no type at all. */
+    private final Set<Integer> untyped;
+
+    private ParameterTypeRule(
+            Connection connection, StatementConfig statement, List<PostgresType> types, Set<Integer> untyped) {
+        this.untyped = untyped;
         this.connection = connection;
         this.statement = statement;
         this.types = types;
     }
 
-    /** Returns the message that refuses a statement, if any parameter needs a cast. Call it outside of transactions. */
+    /** Returns the message that refuses a statement, if any parameter needs a cast. */
     public static Optional<String> problem(Connection connection, StatementConfig statement) throws SQLException {
         List<String> names = describe(connection, statement.sql().bareDriverText());
         return problem(connection, statement, names, PostgresType.named(connection, names));
@@ -73,7 +87,7 @@ public final class ParameterTypeRule {
     static Optional<String> problem(
             Connection connection, StatementConfig statement, List<String> names, List<PostgresType> types)
             throws SQLException {
-        List<StatementParameter> guessed = new ParameterTypeRule(connection, statement, types).guessed();
+        List<StatementParameter> guessed = new ParameterTypeRule(connection, statement, types, Set.of()).guessed();
         if (guessed.isEmpty()) {
             return Optional.empty();
         }
@@ -91,10 +105,85 @@ public final class ParameterTypeRule {
                 + ". With a guessed type, 15 / 100 can be 0, and 90 greater than 100. " + CASTS + lists);
     }
 
+    /**
+     * Returns the message for a statement that the server can't describe. The server names only the first parameter
+     * without a type, and only by its number. So each such parameter is cast on trial, until the server describes the
+     * statement.
+     *
+     * @param failure the server's error, which is reported unless missing casts explain it
+     */
+    public static String explainFailure(Connection connection, StatementConfig statement, String failure)
+            throws SQLException {
+        Set<Integer> untyped = new HashSet<>();
+        Optional<List<String>> names = describeWithCasts(connection, statement, untyped);
+        if (names.isPresent() && !untyped.isEmpty()) {
+            List<PostgresType> types = PostgresType.named(connection, names.get());
+            return "statement '" + statement + "' needs a cast, as in :name::TYPE, for "
+                    + places(new ParameterTypeRule(connection, statement, types, untyped).guessed())
+                    + ", because PostgreSQL finds no type there or would guess one. " + CASTS;
+        }
+        List<StatementParameter> undeclared =
+                new ParameterTypeRule(connection, statement, List.of(), untyped).withoutDeclaredType();
+        return undeclared.isEmpty()
+                ? failure
+                : failure + ". No column or routine declares the type of " + places(undeclared) + ". " + CASTS;
+    }
+
+    /** Adds to {@code untyped}, and returns the types; empty if the statement has another error. */
+    private static Optional<List<String>> describeWithCasts(
+            Connection connection, StatementConfig statement, Set<Integer> untyped) {
+        Expression sql = statement.sql().expression();
+        while (true) {
+            Map<Token, String> marks = sql.tokens().stream()
+                    .filter(Token::isParameter)
+                    .collect(Collectors.toMap(token -> token, token -> markOf(token, untyped)));
+            try {
+                return Optional.of(describe(connection, sql.driverText(marks)));
+            } catch (SQLException e) {
+                Matcher number = PARAMETER_NUMBER.matcher(String.valueOf(e.getMessage()));
+                if (!String.valueOf(e.getSQLState()).matches("42P18|42P08")
+                        || !number.find()
+                        || !untyped.add(Integer.parseInt(number.group(1)) - 1)) {
+                    return Optional.empty();
+                }
+            }
+        }
+    }
+
+    private static String markOf(Token token, Set<Integer> untyped) {
+        return untyped.contains(token.parameter()) ? " ?::text " : " ? ";
+    }
+
+    private static String places(List<StatementParameter> parameters) {
+        return parameters.stream()
+                .map(parameter -> parameter.place().written() + " at position "
+                        + parameter.place().position())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the parameters that are in no plain place, as far as the text shows without the server's types. */
+    private List<StatementParameter> withoutDeclaredType() throws SQLException {
+        List<StatementParameter> undeclared = new ArrayList<>();
+        for (StatementParameter parameter : StatementParameter.in(statement)) {
+            ParameterPlace place = parameter.place();
+            boolean mayBePlain = place.isColumnValue()
+                    || place.coalesceAsColumnValue().isPresent()
+                    || place.isComparedWithColumn()
+                    || place.isAmountOfIncrement()
+                    || place.isConcatenated()
+                    || place.list().matches("any|some|all")
+                    || (place.call().isPresent() && hasOneSignature(place.call().get()));
+            if (untyped.contains(parameter.index()) || !(place.hasCast() || mayBePlain)) {
+                undeclared.add(parameter);
+            }
+        }
+        return undeclared;
+    }
+
     private List<StatementParameter> guessed() throws SQLException {
         List<StatementParameter> guessed = new ArrayList<>();
         for (StatementParameter parameter : StatementParameter.in(statement)) {
-            if (!parameter.place().hasCast() && !isPlain(parameter)) {
+            if (untyped.contains(parameter.index()) || (!parameter.place().hasCast() && !isPlain(parameter))) {
                 guessed.add(parameter);
             }
         }
@@ -160,7 +249,7 @@ public final class ParameterTypeRule {
                 indexes.put(call, marks.size());
             }
             if (call != null || token.isParameter()) {
-                marks.put(token, " ? ");
+                marks.put(token, markOf(token, untyped));
             }
             kept.add(token);
             at = call == null ? at + 1 : call.to();
@@ -181,9 +270,15 @@ public final class ParameterTypeRule {
         return columns;
     }
 
+    /** An error doesn't abort the caller's transaction, if there is one. */
     private static List<String> describe(Connection connection, String sql) throws SQLException {
+        Savepoint before = connection.getAutoCommit() ? null : connection.setSavepoint();
         try (PreparedStatement described = connection.prepareStatement(sql)) {
             return StatementExecutor.types(described);
+        } finally {
+            if (before != null && !connection.isClosed()) {
+                connection.rollback(before);
+            }
         }
     }
 }

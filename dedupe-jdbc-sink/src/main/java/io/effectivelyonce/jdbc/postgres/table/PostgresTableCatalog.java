@@ -152,8 +152,18 @@ final class PostgresTableCatalog implements TableCatalog {
     }
 
     @Override
-    public boolean isGranted(String privilege, TableName table) throws SQLException {
-        return database.isGranted(connection, table, privilege);
+    public boolean mayUseSchema(TableName table) throws SQLException {
+        return PostgresGrants.onSchema(connection, table).isEmpty();
+    }
+
+    @Override
+    public List<String> missingGrants(TableName table, List<String> privileges) throws SQLException {
+        return PostgresGrants.onTable(connection, table, privileges);
+    }
+
+    @Override
+    public List<String> missingSequenceGrants(TableName table, Predicate<String> columns) throws SQLException {
+        return PostgresGrants.onDefaults(connection, table, (column, position) -> columns.test(column));
     }
 
     /**

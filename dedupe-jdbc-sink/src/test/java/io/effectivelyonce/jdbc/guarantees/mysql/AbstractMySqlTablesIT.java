@@ -93,7 +93,7 @@ public abstract class AbstractMySqlTablesIT extends SuitePart {
     void aBinaryLogOfStatementsIsRefused() {
         db.run("SET GLOBAL binlog_format = 'STATEMENT'");
         try {
-            assertRefused(server.counting(), "connection.url", "binlog_format");
+            assertRefused(server.counting(), "connection.validate", "binlog_format");
         } finally {
             db.run("SET GLOBAL binlog_format = 'ROW'");
         }

@@ -292,7 +292,7 @@ class PoolerIT {
         try (PgBouncer other = PgBouncer.before(postgres.server(), mode)) {
             for (String url : List.of("", "?prepareThreshold=3")) {
                 JdbcSinkProperties setup = setup().set("connection.url", other.url(postgres.name()) + url);
-                String key = url.isEmpty() ? "connection.prepareThreshold" : "connection.url";
+                String key = url.isEmpty() ? "connection.prepareThreshold" : "connection.validate";
                 assertThat(problems(url.isEmpty() ? setup.set(key, "5") : setup, key))
                         .hasSize(problems)
                         .allMatch(problem -> problem.contains("max_prepared_statements"));
