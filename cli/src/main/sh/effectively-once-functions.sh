@@ -162,7 +162,7 @@ begin_anew() (
   set -o pipefail
   : "${3:?give a time, a generation and a sink}"
   for name in "${@:3}"; do
-    stop_connector "$name" && begin_at "$name" "$1" && set_generation "$name" "$2" || exit
+    stop_connector "$name" && set_generation "$name" "$2" && begin_at "$name" "$1" || exit
   done
 )
 

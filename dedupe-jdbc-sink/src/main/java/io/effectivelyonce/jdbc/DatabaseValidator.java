@@ -98,7 +98,7 @@ final class DatabaseValidator {
                     TableModeOptions.GUARD_TABLE,
                     "looking at the table of deleted rows",
                     () -> rows.remembersDeleted()
-                            ? access.deletedRows().get().problem(connection, traces(connection))
+                            ? access.deletedRows().get().problem(connection, OffsetsTable.tracesOfDeletes(connection, dialect.offsetsTable()))
                             : access.lookForDeletedRows());
         }
         TableValidator check = new TableValidator(access);

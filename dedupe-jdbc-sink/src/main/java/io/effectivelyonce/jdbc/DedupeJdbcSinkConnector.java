@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc;
 
+import java.util.Set;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.jdbc.config.DependentFindings;
@@ -43,8 +44,14 @@ public final class DedupeJdbcSinkConnector extends AbstractSinkConnector {
      */
     @Override
     public boolean alterOffsets(Map<String, String> requested, Map<TopicPartition, Long> offsets) {
+        super.alterOffsets(requested, offsets);
         JdbcSinkConfig config = JdbcSinkConfig.of(requested);
         config.offsets().ifPresent(table -> OffsetAlteration.alter(config, table, offsets));
         return true;
+    }
+
+    @Override
+    protected void createState(Map<String, String> props, Set<String> topics) {
+        OffsetAlteration.prepareTables(JdbcSinkConfig.of(props));
     }
 }

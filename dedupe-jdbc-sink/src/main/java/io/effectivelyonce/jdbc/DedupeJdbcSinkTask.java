@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.jdbc.dialect.LostTablesCheck;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -66,9 +67,10 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
                 (record, event) -> mode.versionedWrite(record, event.change()), props, metrics));
         connection = new RefreshableConnectionConfig(config.connection());
         String name = props.getOrDefault("name", "task");
+        LostTablesCheck lostTables = new LostTablesCheck(config, dialect, earlierRecords(props, LostTablesCheck.option(config)));
         JdbcSinkWriter writer = new JdbcSinkWriter(
                 config,
-                () -> new JdbcSessionSource(dialect, connection),
+                () -> new JdbcSessionSource(dialect, connection, lostTables),
                 dialect.claimsTable()
                         .flatMap(ClaimsTable::cleaner)
                         .map(steps -> ClaimsCleanerThread.start(connection, steps, name)),

@@ -1,5 +1,10 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.database.PluginTable;
+import io.effectivelyonce.jdbc.claims.ClaimsTable;
+import java.util.stream.Stream;
+import java.util.Optional;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.SqlStateClassifier;
@@ -44,6 +49,24 @@ final class OffsetAlteration {
             throw new ConnectException(error.getMessage() + ". Kafka's offsets were not changed either; what to do: "
                     + DatabaseHints.BY_SQLSTATE.of(error) + ", then send the request again. " + OffsetOptions.MODE
                     + "=none changes them only in Kafka, but lost commits are then no longer detected");
+        }
+    }
+
+    /** Lets the sink start at an operator's offsets even if its tables are new, or its claims table is empty. */
+    static void prepareTables(JdbcSinkConfig config) {
+        try (Connection connection = ConnectionFactory.connect(config.connection().within(CONNECT_SECONDS))) {
+            Dialect dialect = Dialects.of(config);
+            Optional<ClaimsTable> claims = dialect.claimsTable();
+            Optional<OffsetsTable> offsets = dialect.offsetsTable();
+            if (!OffsetsTable.traces(connection, offsets).exist()) {
+                for (PluginTable table : Stream.<PluginTable>concat(claims.stream(), offsets.stream()).toList()) {
+                    table.create(connection);
+                }
+            } else if (claims.isPresent() && !claims.get().hasRows(connection)) {
+                offsets.orElseThrow().removeClaimed(connection);
+            }
+        } catch (SQLException e) {
+            throw new ConnectException(SqlStateClassifier.beforeAnyRecord(config.connection().kind(), "creating the sink's tables", e).getMessage());
         }
     }
 }

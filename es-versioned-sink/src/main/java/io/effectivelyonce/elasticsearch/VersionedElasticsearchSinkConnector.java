@@ -1,5 +1,11 @@
 package io.effectivelyonce.elasticsearch;
 
+import org.apache.kafka.connect.errors.ConnectException;
+import io.effectivelyonce.elasticsearch.client.HttpTransport;
+import io.effectivelyonce.elasticsearch.index.NotReady;
+import io.effectivelyonce.elasticsearch.index.IndexRegistry;
+import java.util.Optional;
+import java.util.Set;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
@@ -33,5 +39,24 @@ public final class VersionedElasticsearchSinkConnector extends AbstractSinkConne
     protected Map<String, String> serverProblems(AcceptedOptions accepted) {
         ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(accepted.configured());
         return new ClusterValidator(config, stepTimeout).problems(config.topics());
+    }
+
+    @Override
+    protected void createState(Map<String, String> props, Set<String> topics) {
+        ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(props);
+        HttpTransport transport = new HttpTransport(config.nodes(), config.connection(), stepTimeout, stepTimeout);
+        try {
+            IndexRegistry indices = new IndexRegistry(transport, config.indexRules(), config.connection().credentialsKey(), config.compactMaps());
+            for (String index : topics.stream().flatMap(topic -> config.fixedIndexOf(topic).stream()).distinct().toList()) {
+                Optional<NotReady> problem = indices.createIfMissing(index);
+                if (problem.isPresent()) {
+                    throw new ConnectException(problem.get().reason());
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            transport.close();
+        }
     }
 }

@@ -1,5 +1,8 @@
 package io.effectivelyonce.elasticsearch;
 
+import java.util.Optional;
+import io.effectivelyonce.elasticsearch.index.IndexOptions;
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.elasticsearch.bulk.BulkMetrics;
@@ -38,8 +41,9 @@ public final class VersionedElasticsearchSinkTask extends AbstractSinkTask<BulkO
         connection = config.connection();
         HttpTransport transport =
                 new HttpTransport(config.nodes(), connection, config.connectTimeout(), config.readTimeout());
-        IndexRegistry indices =
-                new IndexRegistry(transport, config.indexRules(), connection.credentialsKey(), config.compactMaps());
+        EarlierRecords earlier = earlierRecords(props, IndexOptions.CREATE);
+        IndexRegistry indices = new IndexRegistry(transport, config.indexRules(), connection.credentialsKey(), config.compactMaps(),
+                index -> earlier.exist(topic -> config.fixedIndexOf(topic).equals(Optional.of(index))));
         RecordConverter<BulkOperation> converter = new DocumentConverter(config, indices);
         OutcomeCheck<BulkOperation> versions = ConflictCheck.ofVersions(
                 new VersionedDocuments(config, new MetadataFields(props))::strictWriteOf, props, metrics);

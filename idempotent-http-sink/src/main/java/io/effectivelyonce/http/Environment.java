@@ -1,5 +1,6 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.delivery.table.TableConnection;
@@ -22,7 +23,7 @@ public interface Environment {
         return new HttpSender(client, connectTimeout, timeout);
     }
 
-    default TableConnection newTableConnection(HttpSinkConfig config, RefreshableConnectionConfig database) {
-        return TableConnection.to(config, database);
+    default TableConnection newTableConnection(HttpSinkConfig config, RefreshableConnectionConfig database, EarlierRecords earlier) {
+        return TableConnection.to(config, database, earlier);
     }
 }

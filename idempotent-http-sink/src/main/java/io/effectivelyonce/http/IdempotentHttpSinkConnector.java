@@ -1,5 +1,7 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.delivery.table.LateStart;
+import java.util.Set;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.http.config.HttpSinkConfig;
@@ -32,5 +34,11 @@ public final class IdempotentHttpSinkConnector extends AbstractSinkConnector {
     @Override
     protected Map<String, String> serverProblems(AcceptedOptions accepted) {
         return new ReceiverValidator(new HttpSinkConfig(accepted.configured()), stepTimeout).problems();
+    }
+
+    @Override
+    protected void createState(Map<String, String> props, Set<String> topics) {
+        HttpSinkConfig config = new HttpSinkConfig(props);
+        config.deliveryTable().ifPresent(table -> LateStart.prepare(table, config.name()));
     }
 }

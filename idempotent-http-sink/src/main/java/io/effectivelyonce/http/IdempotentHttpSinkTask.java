@@ -1,5 +1,6 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -70,7 +71,7 @@ public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryReque
         DeliveryWriter<DeliveryRequest> writer = new DeliveryWriter<>(
                 config,
                 (thread, store) -> new RequestSender(config, http, credentials, thread, measured, scheduler),
-                database.map(connection -> environment.newTableConnection(config, connection)),
+                database.map(connection -> environment.newTableConnection(config, connection, earlierRecords(props, DeliveryOptions.CREATE))),
                 scheduler,
                 tolerance,
                 measured);

@@ -1,5 +1,7 @@
 package io.effectivelyonce.smtp;
 
+import io.effectivelyonce.delivery.table.LateStart;
+import java.util.Set;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.delivery.table.DeliveryTableValidator;
@@ -43,5 +45,11 @@ public final class SmtpSinkConnector extends AbstractSinkConnector {
             }
             return problems;
         });
+    }
+
+    @Override
+    protected void createState(Map<String, String> props, Set<String> topics) {
+        SmtpSinkConfig config = new SmtpSinkConfig(props);
+        config.deliveryTable().ifPresent(table -> LateStart.prepare(table, config.name()));
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.smtp;
 
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -41,7 +42,7 @@ public final class SmtpSinkTask extends AbstractSinkTask<Mail> {
         DeliveryWriter<Mail> writer = new DeliveryWriter<>(
                 config,
                 (thread, store) -> new MailSender(config, server, thread, store, measured),
-                Optional.of(TableConnection.to(config, database)),
+                Optional.of(TableConnection.to(config, database, earlierRecords(props, DeliveryOptions.CREATE))),
                 Scheduler.system(),
                 tolerance,
                 measured);

@@ -51,17 +51,6 @@ final class SinkRules {
                 "without its present consumer name the sink can apply events again; set " + option + "=" + inUse);
     }
 
-    static Optional<String> tableCreation(Settings sink) {
-        List<String> missing = sink.traits().tableCreationOptions().stream()
-                .filter(option -> sink.is(option, "true"))
-                .map(option -> option + "=false")
-                .toList();
-        return adviseIf(
-                !missing.isEmpty(),
-                "if the sink's own tables are dropped, it creates empty ones and can apply events again; once they exist"
-                        + " (docs/reference/tables.md), set " + String.join(" and ", missing));
-    }
-
     /** Without a dead letter queue, the time limit would stop the task or drop the record. */
     static Optional<String> retryTime(Settings sink) {
         boolean hasQueue = sink.has(QUEUE) && sink.is("errors.tolerance", "all");

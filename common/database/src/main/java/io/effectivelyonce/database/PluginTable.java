@@ -86,6 +86,12 @@ public abstract class PluginTable {
         return missingPart(connection).isEmpty();
     }
 
+    /** Returns whether the main table exists and has a row. */
+    public boolean hasRows(Connection connection) throws SQLException {
+        return database.exists(connection, name)
+                && Sql.text(connection, "SELECT 1 FROM " + name.sql() + " LIMIT 1").isPresent();
+    }
+
     private Optional<TableName> missingPart(Connection connection) throws SQLException {
         for (TableName part : parts()) {
             if (!database.exists(connection, part)) {

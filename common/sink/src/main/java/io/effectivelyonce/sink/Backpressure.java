@@ -33,8 +33,16 @@ final class Backpressure {
     /** The partitions that were paused by the last call; empty if new ones have been added since. */
     private Optional<Set<TopicPartition>> lastPaused = Optional.empty();
 
+    /** The partitions that are read even while the task is full. */
+    private Set<TopicPartition> neverPaused = Set.of();
+
     Backpressure(SinkTaskContext context) {
         this.context = context;
+    }
+
+    /** Exempts these partitions from the next pauses, because the task doesn't keep their records. */
+    void keepReading(Set<TopicPartition> partitions) {
+        neverPaused = partitions;
     }
 
     /**
@@ -96,7 +104,9 @@ final class Backpressure {
 
     /** Pauses the given partitions, and resumes all other assigned partitions. */
     private void pause(
-            Set<TopicPartition> toPause, Supplier<Set<TopicPartition>> assigned, String reason, Limits limits) {
+            Set<TopicPartition> wanted, Supplier<Set<TopicPartition>> assigned, String reason, Limits limits) {
+        Set<TopicPartition> toPause = new HashSet<>(wanted);
+        toPause.removeAll(neverPaused);
         if (lastPaused.isPresent() && lastPaused.get().equals(toPause)) {
             return;
         }

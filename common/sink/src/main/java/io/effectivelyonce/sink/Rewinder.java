@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Carries out the requested {@linkplain Rewind rewinds}, and takes each assignment that begins with one through its
- * {@linkplain State states}. No other class seeks. Only the task thread uses this class.
+ * {@linkplain State states}. Only {@link LookBack} also seeks. Only the task thread uses this class.
  *
  * <p>Each {@code put} calls {@link #polled}, then {@link #read} for each record, and then {@link #rewindRequested}. The
  * check of a checkpoint takes two rewinds to the same offset: after the first the task only looks at the records'

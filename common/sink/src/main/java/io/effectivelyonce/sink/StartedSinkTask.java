@@ -56,6 +56,7 @@ public final class StartedSinkTask<E> {
     private final OffsetTracker<E> tracker = new OffsetTracker<>();
     private final CommittableOffsets<E> committable;
     private final Rewinder<E> rewinder;
+    private final LookBack<E> lookBack;
     private final List<OutcomeCheck<E>> checks = new ArrayList<>();
 
     /** The first reason to stop, which {@link #put} throws. */
@@ -85,6 +86,7 @@ public final class StartedSinkTask<E> {
         this.backpressure = new Backpressure(context);
         this.committable = new CommittableOffsets<>(context, writer, tracker);
         this.rewinder = new Rewinder<>(context, writer, tracker, committable);
+        this.lookBack = new LookBack<>(context, converter, tracker, rewinder);
         this.share = limits.pool().join();
     }
 
@@ -113,15 +115,17 @@ public final class StartedSinkTask<E> {
      *
      * @throws ConnectException if the task has to stop: at a record, or because the writer can't continue
      */
-    public void put(Collection<SinkRecord> records) {
+    public void put(Collection<SinkRecord> polled) {
         rewinder.polled(backpressure::isPaused);
-        if (records.isEmpty() && !backpressure.hasPaused()) {
+        Collection<SinkRecord> records = lookBack.take(polled, writer.scheduler().nanoTime());
+        if (polled.isEmpty() && !backpressure.hasPaused() && !lookBack.isAway()) {
             committable.polledNothing();
         }
         processResults();
         stopIfFailed();
         dispatch(convert(records));
         rewinder.rewindRequested();
+        lookBack.proceed(writer.scheduler().nanoTime());
         processResults();
         waitForRoom();
         stopIfFailed();
@@ -130,7 +134,7 @@ public final class StartedSinkTask<E> {
     }
 
     private void scheduleNextPoll() {
-        if (tracker.hasPending() || committable.isBehind() || committable.awaitsRecords() || rewinder.hasWork()) {
+        if (tracker.hasPending() || committable.isBehind() || committable.awaitsRecords() || rewinder.hasWork() || lookBack.hasWork()) {
             context.timeout(POLL_WHILE_PENDING.toMillis());
         }
         outcomes.pending(tracker.oldestPending(), tracker.oldestTimestamp(), tracker.lag());
@@ -150,6 +154,15 @@ public final class StartedSinkTask<E> {
         return lastRemark;
     }
 
+    public EarlierRecords earlierRecords() {
+        return lookBack;
+    }
+
+    /** Returns whether the task is looking for {@link EarlierRecords}, so that Connect's positions show no progress. */
+    public boolean isLookingBack() {
+        return lookBack.isAway();
+    }
+
     /** Returns whether a delivered record has no outcome yet. */
     public boolean hasPending() {
         return tracker.hasPending();
@@ -162,7 +175,11 @@ public final class StartedSinkTask<E> {
      */
     public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
         processResults();
+        if (lookBack.isAway()) {
+            return Map.of();
+        }
         committable.advanceTo(delivered);
+        lookBack.publishStarts();
         committable.publishOffsets(List.of());
         scheduleNextPoll();
         Map<TopicPartition, OffsetAndMetadata> safe = new HashMap<>();
@@ -199,6 +216,7 @@ public final class StartedSinkTask<E> {
     /** Ends the writer. */
     public void stop() {
         share.close();
+        lookBack.stop();
         writer.close(limits.close());
         // A worker keeps a failed task until somebody restarts it, so the task must not keep records.
         writer.takeResults();
@@ -207,6 +225,7 @@ public final class StartedSinkTask<E> {
     }
 
     private void dispatch(List<PendingRecord<E>> entries) {
+        lookBack.publishStarts();
         committable.publishOffsets(entries);
         if (!entries.isEmpty()) {
             writer.write(entries);
@@ -446,8 +465,9 @@ public final class StartedSinkTask<E> {
      * Connect assigns unpaused.
      */
     private void waitForRoom() {
+        backpressure.keepReading(lookBack.partitions());
         processResultsWhile(
-                () -> Backpressure.isFull(tracker, updateShare(), writer) && failure.isEmpty(), limits.put());
+                () -> Backpressure.isFull(tracker, updateShare(), writer) && failure.isEmpty() && !lookBack.hasWork(), limits.put());
         backpressure.apply(tracker, updateShare(), limits, writer);
     }
 

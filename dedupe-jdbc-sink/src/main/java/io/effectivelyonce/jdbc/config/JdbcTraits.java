@@ -119,21 +119,6 @@ final class JdbcTraits extends SinkTraits {
     }
 
     @Override
-    public List<String> tableCreationOptions() {
-        List<String> options = new ArrayList<>();
-        if (hasClaims) {
-            options.add(DedupeOptions.CREATE);
-        }
-        if (!values.is(OffsetOptions.MODE, "none")) {
-            options.add(OffsetOptions.CREATE);
-        }
-        if (remembersDeleted) {
-            options.add(GUARD_CREATE);
-        }
-        return options;
-    }
-
-    @Override
     public ServerAddress address() {
         return ServerAddress.ofDatabase(url, values.optional(SCHEMA));
     }

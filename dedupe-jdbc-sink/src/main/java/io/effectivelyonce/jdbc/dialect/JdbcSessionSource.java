@@ -17,14 +17,16 @@ public final class JdbcSessionSource implements SessionSource {
     private final Dialect dialect;
     private final RefreshableConnectionConfig connectionConfig;
 
+    private final LostTablesCheck lostTables;
     private volatile boolean stopped;
     /** The latest connection, or null. The writer's thread sets it, and the task's thread may abort it. */
     private volatile Connection connection;
     /** The thread that is inside {@link #open}, or null. It is accessed under this object's lock. */
     private Thread connecting;
 
-    public JdbcSessionSource(Dialect dialect, RefreshableConnectionConfig connectionConfig) {
+    public JdbcSessionSource(Dialect dialect, RefreshableConnectionConfig connectionConfig, LostTablesCheck lostTables) {
         this.dialect = dialect;
+        this.lostTables = lostTables;
         this.connectionConfig = connectionConfig;
     }
 
@@ -58,6 +60,7 @@ public final class JdbcSessionSource implements SessionSource {
             }
             if (!connectedBefore) {
                 refuseMissingRetention(opened);
+                lostTables.check(opened);
             }
             ready = dialect.open(opened, connectionConfig, connectedBefore);
             return ready;

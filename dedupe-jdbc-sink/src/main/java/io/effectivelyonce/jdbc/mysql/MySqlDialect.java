@@ -99,14 +99,13 @@ public final class MySqlDialect implements Dialect {
      * or creates.
      */
     private ChangeWriter prepareChangeWriter(Connection connection, ConnectionFactory others, boolean connectedBefore)
-            throws DatabaseException {
+            throws SQLException, DatabaseException {
         if (config.table().isEmpty()) {
             return new StatementChangeWriter(describe(connection), config);
         }
         TableWriter tables =
                 new TableWriter(tables(connection, others), () -> OffsetsTable.topics(connection, offsetsTable()));
-        // The traces tell whether the offsets table knows this consumer, which shows that the sink has written before.
-        tables.prepareDeletedRowsTable(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
+        tables.prepareDeletedRowsTable(connection, connectedBefore, offsetsTable(), storesOffsets());
         // Nothing tells in advance which rows need another row's change, so such a record fails alone before it waits.
         return new TableChangeWriter(tables, BlockedRows.UNKNOWN);
     }

@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Two <em>write-once rows</em> say where the consumer began ({@link PartitionStarts}).
  *   <li>Further rows have the options with which the consumer reads the topic ({@link OptionRows}).
  *   <li>A row shows that the consumer has held a key of the partition ({@link #storeHold}).
+ *   <li>Two rows show that it has used the claims table ({@link #storeClaimed}) and the table of deleted rows.
  * </ul>
  */
 public abstract class OffsetsTable extends PluginTable {
@@ -40,6 +41,8 @@ public abstract class OffsetsTable extends PluginTable {
     protected static final String ANY_COUNTER = OffsetUpdate.ANY_COUNTER;
 
     private static final String HELD = " (held)";
+    private static final String CLAIMED = " (claimed)";
+    private static final String DELETES = " (deletes)";
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetsTable.class);
 
@@ -122,9 +125,49 @@ public abstract class OffsetsTable extends PluginTable {
 
     /** Returns a test for whether the offsets table shows that the consumer has ever held a key. */
     public static Traces tracesOfHolds(Connection connection, Optional<OffsetsTable> table) {
+        return tracesOf(HELD, connection, table);
+    }
+
+    /** Returns a test for whether the offsets table shows that the consumer has ever stored an event ID. */
+    public static Traces tracesOfClaims(Connection connection, Optional<OffsetsTable> table) {
+        return tracesOf(CLAIMED, connection, table);
+    }
+
+    /** Returns a test for whether the offsets table shows that the consumer has ever had a table of deleted rows. */
+    public static Traces tracesOfDeletes(Connection connection, Optional<OffsetsTable> table) {
+        return tracesOf(DELETES, connection, table);
+    }
+
+    private static Traces tracesOf(String suffix, Connection connection, Optional<OffsetsTable> table) {
         return () -> table.isPresent()
                 && table.get().exists(connection)
-                && !table.get().read(connection, "%" + HELD).isEmpty();
+                && !table.get().read(connection, "%" + suffix).isEmpty();
+    }
+
+    /** Stores that the transaction claims an event, so that an empty claims table is known to have been emptied. */
+    public static void storeClaimed(PartitionStarts.Rows rows, TopicPartition partition, long millis)
+            throws SQLException {
+        rows.store(partition, CLAIMED, new Start(0, millis));
+    }
+
+    /** Removes the evidence of {@link #storeClaimed}. */
+    public void removeClaimed(Connection connection) throws SQLException {
+        String delete = "DELETE FROM " + name.sql() + " WHERE consumer = ? AND topic LIKE ?";
+        Sql.execute(connection, delete, config.consumer(), "%" + CLAIMED);
+    }
+
+    /** Stores that the table of deleted rows exists, so that its later absence is known to be a loss. */
+    public void storeDeletes(Connection connection) throws SQLException {
+        if (read(connection, DELETES).isEmpty()) {
+            store(connection, new TopicPartition("", 0), DELETES, new Start(0, System.currentTimeMillis()));
+        }
+    }
+
+    /** Returns whether any consumer has got beyond offset 0. A task stores that offset even for an empty partition. */
+    public boolean showsProgress(Connection connection) throws SQLException {
+        return exists(connection)
+                && Sql.text(connection, "SELECT 1 FROM " + name.sql() + " WHERE next_offset > 0 LIMIT 1")
+                        .isPresent();
     }
 
     /** Stores the first hold of a partition, so that a missing table of held records is known to be lost. */

@@ -177,8 +177,7 @@ public abstract class DeletedRowsTable extends PluginTable {
     @Override
     protected String loss() {
         return "is missing, although this consumer has written before: with an empty table, old"
-                + " events could restore deleted rows. Restore the table under this name; only if the sink is new, deletes were not"
-                + " enabled before, or no old event can be redelivered, create it with: " + definition();
+                + " events could restore deleted rows. Restore the table under this name; only if no old event can be redelivered, create it with: " + definition();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.PluginTable;
@@ -95,10 +96,13 @@ public final class TableWriter {
      * Checks or creates the table of deleted rows, if one is needed; see {@link PluginTable#prepare}. Must be called
      * before the first transaction.
      */
-    public void prepareDeletedRowsTable(Connection connection, boolean existed, PluginTable.Traces traces)
-            throws DatabaseException {
+    public void prepareDeletedRowsTable(Connection connection, boolean existed, Optional<OffsetsTable> offsets, boolean storesOffsets)
+            throws SQLException, DatabaseException {
         if (config.remembersDeleted()) {
-            context.deletedRows().orElseThrow().prepare(connection, existed, traces);
+            context.deletedRows().orElseThrow().prepare(connection, existed, OffsetsTable.tracesOfDeletes(connection, offsets));
+            if (storesOffsets) {
+                offsets.orElseThrow().storeDeletes(connection);
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
+import org.apache.kafka.common.TopicPartition;
+import java.util.OptionalLong;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
@@ -59,9 +61,13 @@ final class OffsetSteps {
     /** Whether {@link #readStartsIfDetached} has replaced {@link #starts}, which it does once. */
     private boolean hasReadStarts;
 
+    /** Whether a committed transaction of this writer has stored that the consumer has claims, or none needs to. */
+    private boolean claimsAreKnown;
+
     OffsetSteps(WriterContext task, RecreatedTopicCheck recreatedTopics, MovedKeyCheck movedKeys) {
         this.kind = task.config().connection().kind();
         this.claimsEvents = task.config().claims().isPresent();
+        this.claimsAreKnown = task.config().claims().map(claims -> claims.retention().isPresent()).orElse(true);
         this.redrives = task.config().redrives();
         this.clock = task.scheduler();
         this.onlyReadsStarts = claimsEvents
@@ -177,13 +183,37 @@ final class OffsetSteps {
     }
 
     /** Remembers which records may be written from now on. */
-    void committing(Collection<WriteResult<JdbcEvent>> results) {
+    void committing(WriteSession session, Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets)
+            throws DatabaseException {
+        Optional<TopicPartition> partition = partitionOfFirstClaim(results, offsets);
+        if (partition.isPresent()) {
+            try {
+                OffsetsTable.storeClaimed(session.partitionStartRows(), partition.get(), clock.millis());
+            } catch (SQLException e) {
+                throw SqlStateClassifier.beforeAnyRecord(kind, "writing the offsets table", e);
+            }
+        }
         movedKeys.committing(results);
+    }
+
+    /** Only partitions whose offset the transaction writes count, so that the row adds no wait for another writer. */
+    private Optional<TopicPartition> partitionOfFirstClaim(
+            Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
+        if (claimsAreKnown) {
+            return Optional.empty();
+        }
+        Map<TopicPartition, OptionalLong> rows = offsets.rows();
+        return results.stream()
+                .filter(TransactionWriter::isApplied)
+                .map(result -> result.entry().assignment().partition())
+                .filter(partition -> rows.getOrDefault(partition, OptionalLong.empty()).isPresent())
+                .findFirst();
     }
 
     /** Keeps what the transaction has read and stored, and reports signs of a recreated topic. */
     void committed(List<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
         starts.committed();
+        claimsAreKnown |= partitionOfFirstClaim(results, offsets).isPresent();
         recreatedTopics.afterCommit(results, offsets);
     }
 }

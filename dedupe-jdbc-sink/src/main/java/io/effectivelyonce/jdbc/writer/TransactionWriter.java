@@ -278,7 +278,7 @@ final class TransactionWriter {
         if (offsets.ensureLossWouldShow(() -> appliedRecords(results).toList()) == Decision.REPEAT) {
             throw new RepeatException(RepeatReason.COUNTER_ROW_NEEDED);
         }
-        offsetSteps.committing(results);
+        offsetSteps.committing(session, results, offsets);
     }
 
     private static Stream<PendingRecord<JdbcEvent>> appliedRecords(Collection<WriteResult<JdbcEvent>> results) {

@@ -118,7 +118,7 @@ class ParallelWritersIT {
                         Collections.singletonMap(SinkRecords.PARTITION, null));
         assertThat(postgres.rows(
                         "SELECT topic FROM processed_offsets WHERE topic NOT IN ('orders (read until)', 'orders (newest)')"
-                                + " AND topic NOT LIKE '% (options)' AND topic NOT LIKE '% (text %'"))
+                                + " AND topic NOT LIKE '% (claimed)' AND topic NOT LIKE '% (options)' AND topic NOT LIKE '% (text %'"))
                 .containsExactly("orders (claims begin)");
     }
 

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import io.effectivelyonce.sink.config.TransformedTopicNames;
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.Risk;
@@ -148,6 +149,12 @@ public final class ElasticsearchSinkConfig {
                 || values.configured().entrySet().stream()
                         .anyMatch(option -> option.getKey().startsWith("transforms.")
                                 && String.valueOf(option.getValue()).trim().endsWith("TimestampRouter"));
+    }
+
+    /** Returns the index for all records of a topic, as it is named before the transforms, if there is only one. */
+    public Optional<String> fixedIndexOf(String topic) {
+        IndexNames names = index();
+        return new TransformedTopicNames(values.configured()).fixedNameOf(topic).flatMap(names::forTopic).or(names::forAllTopics);
     }
 
     /** Whether a number may go to a field that would change it. */

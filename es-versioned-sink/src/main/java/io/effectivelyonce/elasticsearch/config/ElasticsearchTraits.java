@@ -88,11 +88,6 @@ final class ElasticsearchTraits extends SinkTraits {
     }
 
     @Override
-    public List<String> tableCreationOptions() {
-        return List.of();
-    }
-
-    @Override
     public ServerAddress address() {
         return new ServerAddress(ServerAddress.hostsIn(text(ConnectionOptions.URL)), "", "");
     }

@@ -93,4 +93,9 @@ public final class IndexNames {
     public Optional<String> forTopic(String topic) {
         return Optional.ofNullable(byTopic.get(topic)).or(() -> format.forTopic(topic));
     }
+
+    /** The name for all records; empty if it depends on their topic or on anything else. */
+    Optional<String> forAllTopics() {
+        return byTopic.isEmpty() && format.isSameForAllTopics() ? format.forTopic("") : Optional.empty();
+    }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.index;
 
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.PrintableText;
 import io.effectivelyonce.elasticsearch.client.ClusterClient;
 import io.effectivelyonce.elasticsearch.client.ClusterErrors;
@@ -27,7 +28,12 @@ final class IndexInitializer {
      */
     private static final int ATTEMPTS = 5;
 
+    /** No server creates an index with this mapping. */
+    private static final String INVALID_INDEX = """
+            {"mappings":{"properties":{"probe":{"type":"effectively-once-probe"}}}}""";
+
     private final ClusterClient server;
+    private final IndexHistory history;
     private final IndexRequirements rules;
     private final String credentialsKey;
 
@@ -38,7 +44,8 @@ final class IndexInitializer {
     private final Set<String> withUnwritableMapping = ConcurrentHashMap.newKeySet();
 
     /** @param credentialsKey the option to check if the credentials are refused or lack a privilege */
-    IndexInitializer(ClusterClient server, IndexRequirements rules, String credentialsKey) {
+    IndexInitializer(ClusterClient server, IndexRequirements rules, String credentialsKey, IndexHistory history) {
+        this.history = history;
         this.server = server;
         this.rules = rules;
         this.credentialsKey = credentialsKey;
@@ -71,13 +78,11 @@ final class IndexInitializer {
                 return NotReady.of(none);
             }
             Response response = (Response) reply;
-            if (response.status() == 404 && response.errorType().equals("index_not_found_exception")) {
+            if (saysMissing(response)) {
                 if (rules.creation().isEmpty()) {
                     return new LeftToServer();
                 }
-                Optional<NotReady> wait = rules.target() == WriteTarget.DATA_STREAM
-                        ? createDataStream(index)
-                        : create(index, rules.creation().get(), rules.gcDeletes());
+                Optional<NotReady> wait = !lastSeen.containsKey(index) && history.hasEarlierRecords(index) ? refuseIfLost(index) : create(index);
                 if (wait.isPresent()) {
                     return wait.get();
                 }
@@ -122,6 +127,44 @@ final class IndexInitializer {
             }
         }
         return NotReady.outage("index " + index + " is repeatedly created, changed or deleted by another client");
+    }
+
+    private static boolean saysMissing(NodeResponse reply) {
+        return reply instanceof Response response
+                && response.status() == 404
+                && response.errorType().equals("index_not_found_exception");
+    }
+
+    Optional<NotReady> createIfMissing(String index) throws InterruptedException {
+        NodeResponse reply = server.ask("GET", IndexState.path(index), "");
+        if (reply instanceof NoResponse none) {
+            return Optional.of(NotReady.of(none));
+        }
+        return rules.creation().isPresent() && saysMissing(reply) ? create(index) : Optional.empty();
+    }
+
+    /**
+     * A server that has just started reports every index as missing, but judges no request to create one until it has
+     * loaded the cluster state. So the index counts as lost only after the server has rejected an invalid request.
+     */
+    private Optional<NotReady> refuseIfLost(String index) throws InterruptedException {
+        NodeResponse reply = server.ask("PUT", "/" + IndexState.encoded(index), INVALID_INDEX);
+        if (!(reply instanceof Response response) || response.status() != 400) {
+            return unlessCreated(index, reply);
+        }
+        if (saysMissing(server.ask("GET", IndexState.path(index), ""))) {
+            throw new ConnectException(EarlierRecords.refusal(
+                    "index '" + PrintableText.of(index) + "' is missing",
+                    "restore the index, or replay the topic from its beginning (docs/runbook/topics-and-indices.md#after-a-restore-of-an-index)",
+                    IndexOptions.CREATE));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<NotReady> create(String index) throws InterruptedException {
+        return rules.target() == WriteTarget.DATA_STREAM
+                ? createDataStream(index)
+                : create(index, rules.creation().orElseThrow(), rules.gcDeletes());
     }
 
     /** An alias that names another index was moved on purpose. */

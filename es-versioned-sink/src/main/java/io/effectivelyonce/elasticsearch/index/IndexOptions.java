@@ -36,7 +36,7 @@ public final class IndexOptions {
 
     static final String ON_OTHER_SOURCE = "behavior.on.version.source.change";
 
-    private static final String CREATE = "index.create";
+    public static final String CREATE = "index.create";
     private static final String SETTINGS = "index.settings";
     private static final String MAPPING = "index.mapping";
     private static final String GC_DELETES = "index.gc.deletes.ms";
@@ -50,7 +50,9 @@ public final class IndexOptions {
                 .enabledFlag(
                         CREATE,
                         Importance.MEDIUM,
-                        "Whether the sink creates a missing index before its first write. Index templates apply.")
+                        "Whether the sink creates a missing index before its first write. Index templates apply. Unless"
+ + " you set this option, the task fails if an index with a fixed name is missing although Kafka has"
+ + " earlier records for it.")
                 .add(
                         SETTINGS,
                         ConfigDef.Type.STRING,

@@ -111,9 +111,13 @@ public final class IndexRegistry {
      * @param compactMaps whether maps with text keys are written as objects
      */
     public IndexRegistry(ClusterClient server, IndexRequirements rules, String credentialsKey, boolean compactMaps) {
+        this(server, rules, credentialsKey, compactMaps, IndexHistory.NONE);
+    }
+
+    public IndexRegistry(ClusterClient server, IndexRequirements rules, String credentialsKey, boolean compactMaps, IndexHistory history) {
         this.server = server;
         this.rules = rules;
-        this.initializer = new IndexInitializer(server, rules, credentialsKey);
+        this.initializer = new IndexInitializer(server, rules, credentialsKey, history);
         this.compactMaps = compactMaps;
     }
 
@@ -169,6 +173,11 @@ public final class IndexRegistry {
                     LEFT_TO_SERVER,
                     Duration.ZERO);
         }
+    }
+
+    /** Creates an index if it is missing and the sink may create it. Returns why that has failed. */
+    public Optional<NotReady> createIfMissing(String index) throws InterruptedException {
+        return initializer.createIfMissing(index);
     }
 
     /** Reads an index as it is, for a preview. It is not made ready. */

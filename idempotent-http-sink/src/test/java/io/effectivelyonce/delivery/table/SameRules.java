@@ -3,6 +3,7 @@ package io.effectivelyonce.delivery.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.delivery.config.DeliveryTableConfig;
@@ -44,7 +45,7 @@ public final class SameRules {
     public SameRules(HttpSinkConfig config, long seed) {
         this.random = new SplittableRandom(seed);
         this.options = config.deliveryTable().orElseThrow();
-        this.real = TableConnection.to(config, new RefreshableConnectionConfig(options.connection("test")));
+        this.real = TableConnection.to(config, new RefreshableConnectionConfig(options.connection("test")), EarlierRecords.NONE);
     }
 
     public void check() throws DatabaseException {

@@ -4,6 +4,12 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.apache.kafka.common.TopicPartition;
+import io.effectivelyonce.http.IdempotentHttpSinkConnector;
+import io.effectivelyonce.http.IdempotentHttpSinkTask;
+import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
+import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.delivery.table.DeliveryTableInspector;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.sink.Outcome;
@@ -32,6 +38,38 @@ abstract class AbstractRecordingIT {
 
     AbstractRecordingIT(TestTable table) {
         this.table = table;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DROP TABLE deliveries", "TRUNCATE deliveries"})
+    void failsAfterLossDuringStopUntilOffsetsAreSet(String loss) {
+        try (Receiver receiver = Receiver.start()) {
+            Map<String, String> config = TestConfigs.config(receiver.url(), table.options("fail"));
+            List<SinkRecord> records = mails.mails(3);
+            TopicPartition partition = FakeCluster.partitionOf(records.get(0));
+            FakeCluster cluster = new FakeCluster().withHistory().append(records.subList(0, 2));
+            try (SinkTaskHarness task = start(config, cluster, partition)) {
+                task.awaitOutcomes();
+            }
+            table.database().run(loss);
+            cluster.append(records.get(2));
+
+            try (SinkTaskHarness task = start(config, cluster, partition)) {
+                assertThat(task.awaitFailure()).hasMessageContaining("missing or empty").hasMessageContaining("delivery.table.create=true");
+            }
+            assertThat(cluster.committed(partition)).isEqualTo(2);
+            assertThat(receiver.done()).hasSize(2);
+
+            new IdempotentHttpSinkConnector().alterOffsets(config, Map.of(partition, 2L));
+            try (SinkTaskHarness task = start(config, cluster, partition)) {
+                task.awaitOutcomes();
+            }
+            assertThat(receiver.done()).hasSize(3);
+        }
+    }
+
+    private static SinkTaskHarness start(Map<String, String> config, FakeCluster cluster, TopicPartition partition) {
+        return SinkTaskHarness.start(IdempotentHttpSinkTask::new, new FakeSinkTaskContext(config, cluster)).assign(partition);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.simulation;
 
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.delivery.table.TableConnection;
@@ -26,7 +27,7 @@ record SimulatedEnvironment(
     }
 
     @Override
-    public TableConnection newTableConnection(HttpSinkConfig config, RefreshableConnectionConfig database) {
+    public TableConnection newTableConnection(HttpSinkConfig config, RefreshableConnectionConfig database, EarlierRecords earlier) {
         return tables.apply(config.deliveryTable().orElseThrow().resendsRejected());
     }
 }

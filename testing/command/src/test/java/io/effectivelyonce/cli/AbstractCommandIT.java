@@ -178,8 +178,18 @@ public abstract class AbstractCommandIT {
         connect().resume(name);
     }
 
+    /** A JDBC sink that starts late would take its tables for lost if no earlier test has filled them. */
+    protected void allowLateStart() {
+        if (!"none".equals(config.get("dedupe.mode"))) {
+            set("dedupe.table.create=true");
+        } else if (config.containsKey("version.from") && "true".equals(config.get("delete.enabled"))) {
+            set("guard.table.create=true");
+        }
+    }
+
     /** Deploys the sink behind the records that another connector of this name has read, as in a switch. */
     protected void deployAt(long offset) throws Exception {
+        allowLateStart();
         stack.admin
                 .alterConsumerGroupOffsets(group(), Map.of(new TopicPartition(name, 0), new OffsetAndMetadata(offset)))
                 .all()

@@ -41,11 +41,6 @@ public abstract class DeliveryTraits extends SinkTraits {
     }
 
     @Override
-    public List<String> tableCreationOptions() {
-        return hasTable ? List.of(CREATE) : List.of();
-    }
-
-    @Override
     public ServerAddress address() {
         return ServerAddress.ofDatabase(text(URL), Optional.empty());
     }

@@ -135,7 +135,7 @@ public abstract class DeliveryTable extends PluginTable {
     @Override
     protected String loss() {
         return "no longer exists, although this task has written to it: with an empty one, requests could be sent"
-                + " again. Don't restart the task, which may create an empty one. Restore it under this name, or,"
+                + " again. Restore it under this name, or,"
                 + " if no records can be read again, create it with: "
                 + definition();
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.delivery.table;
 
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.ConfigRefresher;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
@@ -12,8 +13,8 @@ public abstract class TableConnection {
     TableConnection() {}
 
     /** Connects to the database when there is something to write. */
-    public static TableConnection to(DeliveryConfig sink, RefreshableConnectionConfig database) {
-        return new TableSession(sink, database);
+    public static TableConnection to(DeliveryConfig sink, RefreshableConnectionConfig database, EarlierRecords earlier) {
+        return new TableSession(sink, database, earlier);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.effectivelyonce.delivery.table;
 
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
@@ -31,6 +33,7 @@ final class TableSession extends TableConnection {
 
     private final DeliveryTable table;
     private final RefreshableConnectionConfig config;
+    private final EarlierRecords earlier;
     private final TableRetention retention;
     private final Optional<StoredOptions> storedOptions;
 
@@ -49,7 +52,8 @@ final class TableSession extends TableConnection {
     private long usedAt = System.nanoTime();
     private long nextCleanup = System.nanoTime();
 
-    TableSession(DeliveryConfig sink, RefreshableConnectionConfig config) {
+    TableSession(DeliveryConfig sink, RefreshableConnectionConfig config, EarlierRecords earlier) {
+        this.earlier = earlier;
         DeliveryTableConfig options = sink.deliveryTable().orElseThrow();
         this.table = DeliveryTable.of(options);
         this.config = config;
@@ -124,6 +128,9 @@ final class TableSession extends TableConnection {
         writer = Optional.of(Thread.currentThread());
         try {
             connection = config.open();
+            if (!prepared) {
+                refuseLostTable(connection);
+            }
             table.prepare(connection, prepared, PluginTable.Traces.NONE);
             prepared = true;
             connection.setAutoCommit(false);
@@ -134,6 +141,20 @@ final class TableSession extends TableConnection {
         } catch (DatabaseException e) {
             close();
             throw e;
+        }
+    }
+
+    /** A table that has been in use is never empty, because no retention period deletes the stored options. */
+    private void refuseLostTable(Connection open) throws SQLException, DatabaseException {
+        try {
+            if (!earlier.equals(EarlierRecords.NONE) && !table.hasRows(open) && earlier.exist(topic -> true) && !table.hasRows(open)) {
+                throw DatabaseException.configuration(EarlierRecords.refusal(
+                        table + " is missing or empty",
+                        "restore the table with its rows, so that no event is sent twice",
+                        DeliveryOptions.CREATE));
+            }
+        } catch (InterruptedException e) {
+            throw DatabaseException.interrupted();
         }
     }
 

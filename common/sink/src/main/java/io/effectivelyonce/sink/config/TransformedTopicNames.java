@@ -67,6 +67,11 @@ public final class TransformedTopicNames {
         }
     }
 
+    /** Returns a topic's name after all transforms, if that is known and the same for all its records. */
+    public Optional<String> fixedNameOf(String topic) {
+        return routers.stream().anyMatch(router -> router.is(TIMESTAMP_ROUTER)) ? Optional.empty() : of(topic);
+    }
+
     /** Returns whether the connector's list or pattern of topics has this topic. */
     public boolean isSubscribed(String topic) {
         String pattern = RawOptions.text(config, "topics.regex");

@@ -1,5 +1,12 @@
 package io.effectivelyonce.sink.task;
 
+import org.apache.kafka.common.config.ConfigException;
+import java.util.stream.Collectors;
+import java.util.Set;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import org.apache.kafka.common.TopicPartition;
 import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
@@ -15,6 +22,8 @@ import org.apache.kafka.connect.sink.SinkConnector;
 
 /** The connector of a sink. It validates the configuration and gives all of it to each task. */
 public abstract class AbstractSinkConnector extends SinkConnector {
+    private static final Logger LOG = LoggerFactory.getLogger(AbstractSinkConnector.class);
+
     /**
      * Holds the definitions that this thread last returned to Connect. Connect gets the definitions, validates a
      * configuration on the same thread, and then shows the definitions to the user. So validation adds the options
@@ -66,6 +75,31 @@ public abstract class AbstractSinkConnector extends SinkConnector {
         PluginVersion.logStart(getClass());
         taskConfig = new HashMap<>(configured);
         taskConfig.values().removeIf(Objects::isNull);
+    }
+
+    /**
+     * Creates the sink's missing tables or indices for these topics, in which an operator lets it start late. A task
+     * would take their absence for a loss.
+     *
+     * @throws ConnectException if that isn't possible
+     */
+    protected abstract void createState(Map<String, String> props, Set<String> topics);
+
+    /** Offsets can be set while the sink's server is down, because a task that finds no state says what to do. */
+    @Override
+    public boolean alterOffsets(Map<String, String> configured, Map<TopicPartition, Long> offsets) {
+        Set<String> topics = offsets.entrySet().stream()
+                .filter(offset -> offset.getValue() != null && offset.getValue() > 0)
+                .map(offset -> offset.getKey().topic())
+                .collect(Collectors.toSet());
+        try {
+            if (!topics.isEmpty()) {
+                createState(options.normalize(configured), topics);
+            }
+        } catch (ConnectException | ConfigException e) {
+            LOG.info("The sink's state could not be prepared for the new offsets: {}", e.getMessage());
+        }
+        return false;
     }
 
     @Override

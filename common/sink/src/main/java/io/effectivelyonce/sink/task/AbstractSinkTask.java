@@ -1,5 +1,7 @@
 package io.effectivelyonce.sink.task;
 
+import io.effectivelyonce.core.config.RawOptions;
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -51,6 +53,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     private FetchedRecordSize fetchedSize;
 
     private Runnable unsubscribeFromMalformedValues = () -> {};
+    private boolean canReadAgain = true;
 
     protected AbstractSinkTask(SinkOptions options) {
         this.options = options;
@@ -64,6 +67,24 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
      * {@link #put}.
      */
     protected abstract void refreshIfRefused(Supplier<Map<String, String>> props);
+
+    /**
+     * Returns the test for a start behind earlier records. It finds none if the user has chosen such a start, by setting
+     * this option to true or by {@code auto.offset.reset}.
+     */
+    protected final EarlierRecords earlierRecords(Map<String, String> props, String createOption) {
+        String reset = RawOptions.text(props, "consumer.override.auto.offset.reset");
+        boolean chosen = RawOptions.text(props, createOption).equalsIgnoreCase("true")
+                || !(reset.isEmpty() || reset.equalsIgnoreCase("earliest"));
+        return chosen || !canReadAgain
+                ? EarlierRecords.NONE
+                : topics -> started.earlierRecords().exist(topics);
+    }
+
+    /** Tells the task before its start that its records come from a caller that can't seek, and not from Kafka. */
+    final void runWithoutConsumer() {
+        canReadAgain = false;
+    }
 
     /** Returns for what this task was started. */
     protected final TaskPurpose purpose() {
@@ -145,18 +166,22 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         if (!records.isEmpty()) {
             started.setAverageFetched(fetchedSize.average());
         }
+        boolean wasLookingBack = started.isLookingBack();
         try {
             started.put(records);
         } finally {
             // A task that stops at one of these records still commits its offsets. The monitor must see the
             // records even then, or a gap before them would go unnoticed.
-            monitor.delivered(records, started.untaken(), started.hasPending());
+            if (!wasLookingBack) {
+                monitor.delivered(records, started.untaken(), started.hasPending());
+            }
         }
     }
 
     @Override
     public final Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
-        return monitor.withMetadata(started.preCommit(delivered), delivered);
+        Map<TopicPartition, OffsetAndMetadata> safe = started.preCommit(delivered);
+        return started.isLookingBack() ? safe : monitor.withMetadata(safe, delivered);
     }
 
     @Override

@@ -45,6 +45,7 @@ public final class DetachedTask implements AutoCloseable {
         this.task = task;
         this.context = new DetachedContext(props);
         task.initialize(context);
+        task.runWithoutConsumer();
         this.started = task.startWith(props, purpose, metrics, outcomes);
     }
 

@@ -164,9 +164,6 @@ public abstract class SinkTraits {
         return RawOptions.list(values.configured(), EventIdOptions.FROM).contains("offset");
     }
 
-    /** Returns the options that let the sink create the tables for its state. */
-    public abstract List<String> tableCreationOptions();
-
     /** Returns the server on which the sink stores something. */
     public abstract ServerAddress address();
 

@@ -17,6 +17,18 @@ public final class FakeCluster {
     private final Map<TopicPartition, Long> firstOffsets = new HashMap<>();
     private final Map<TopicPartition, Long> committed = new HashMap<>();
 
+    private boolean hasHistory;
+
+    /** Lets a task that finds no state read the records before its start, as it does in a worker. */
+    public FakeCluster withHistory() {
+        hasHistory = true;
+        return this;
+    }
+
+    boolean hasHistory() {
+        return hasHistory;
+    }
+
     /** Appends records with these values at the end of the partition. */
     public void append(TopicPartition partition, String... values) {
         for (String value : values) {

@@ -46,6 +46,11 @@ final class HarnessedTask extends ObservedTask {
     }
 
     @Override
+    protected boolean mayLookBack() {
+        return ofTest.cluster().hasHistory();
+    }
+
+    @Override
     protected void threw(Throwable error) {
         thrown = thrown == null ? error : thrown;
     }

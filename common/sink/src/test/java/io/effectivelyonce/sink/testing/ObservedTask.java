@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.testing;
 
+import io.effectivelyonce.sink.task.WithoutConsumer;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -23,6 +24,11 @@ public abstract class ObservedTask extends SinkTask {
         this.config = config;
     }
 
+    /** Whether a task that finds no state may read the records before its start. */
+    protected boolean mayLookBack() {
+        return false;
+    }
+
     /** Called before Connect gets the exception. */
     protected abstract void threw(Throwable error);
 
@@ -41,6 +47,9 @@ public abstract class ObservedTask extends SinkTask {
 
     @Override
     public void start(Map<String, String> ofConnect) {
+        if (!mayLookBack()) {
+            WithoutConsumer.run(task);
+        }
         run(() -> task.start(ReadCommitted.addedTo(config)));
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The claims and the stored offsets vanish under a running task. The balance counts each effect. */
+/** The claims and the stored offsets vanish, under a running task or a stopped one. The balance counts each effect. */
 public abstract class AbstractLostRowsIT extends SuitePart {
     private static final TopicPartition SECOND = new TopicPartition("orders", 1);
     private static final String ROWS_GONE = "rows for [orders-0] are gone";
@@ -182,6 +182,57 @@ public abstract class AbstractLostRowsIT extends SuitePart {
         task.awaitOutcomes();
 
         assertThat(balance()).isEqualTo("11");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DROP TABLE processed_events; DROP TABLE processed_offsets",
+                "TRUNCATE processed_events; TRUNCATE processed_offsets",
+                "TRUNCATE processed_events"
+            })
+    void failsAfterLossDuringStop(String loss) {
+        cluster.withHistory().append(payments(0, 5));
+        start(server.counting());
+        task.awaitOutcomes().stop();
+        db.run(loss);
+        cluster.append(payments(5, 7));
+
+        for (int restarts = 0; restarts < 2; restarts++) {
+            start(server.counting());
+            assertThat(task.awaitFailure())
+                    .hasMessageContaining("table processed_events is missing or empty")
+                    .hasMessageContaining("\ndedupe.table.create=true\n");
+            task.stop();
+            assertThat(cluster.committed(PARTITION)).isEqualTo(5);
+        }
+        assertThat(balance()).isEqualTo("5");
+
+        start(server.counting().set("dedupe.table.create", "true"));
+        task.awaitOutcomes();
+        assertThat(balance()).isEqualTo("7");
+    }
+
+    @Test
+    void startsInTrimmedTopic() {
+        cluster.withHistory().beginAt(PARTITION, 100);
+        cluster.append(payments(100, 105));
+        start(server.counting());
+
+        await().until(() -> task.poll().committable() == 105);
+
+        assertThat(balance()).isEqualTo("5");
+    }
+
+    @Test
+    void startsAtOffsetsThatOperatorSets() {
+        cluster.withHistory().append(payments(0, 7)).commit(PARTITION, 5);
+        new DedupeJdbcSinkConnector().alterOffsets(server.counting().config(), Map.of(PARTITION, 5L));
+        start(server.counting());
+
+        task.awaitOutcomes();
+
+        assertThat(balance()).isEqualTo("2");
     }
 
     private void start(JdbcSinkProperties setup) {

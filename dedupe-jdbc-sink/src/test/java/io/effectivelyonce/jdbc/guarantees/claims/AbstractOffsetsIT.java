@@ -40,7 +40,7 @@ public abstract class AbstractOffsetsIT extends SuitePart {
     private List<String> kept() {
         return db.rows(
                 "SELECT consumer, topic, o.partition, next_offset FROM processed_offsets o WHERE topic NOT LIKE '% (writer %'"
-                        + " AND topic NOT LIKE '% (options)' AND topic NOT LIKE '% (text %'"
+                        + " AND topic NOT LIKE '% (claimed)' AND topic NOT LIKE '% (options)' AND topic NOT LIKE '% (text %'"
                         + " AND topic NOT IN ('orders (read until)', 'orders (newest)') ORDER BY 1, 2, 3");
     }
 

@@ -104,6 +104,23 @@ public abstract class AbstractSinkTablesIT extends SuitePart {
         assertThat(db.count("orders")).isEqualTo(2);
     }
 
+    @Test
+    void createsGuardTableWhenDeletesAreTurnedOn() {
+        JdbcSinkProperties deleting = rowsWithDeletes();
+        try (SinkTaskHarness task = deleting.without("delete.enabled").start()) {
+            task.write(row(0, 0, Map.of()));
+        }
+        assertThat(server.hasTable("deleted_rows")).isFalse();
+        deleting = deleting.set("delete.enabled", "true");
+
+        assertThat(deleting.problems()).isEmpty();
+        try (SinkTaskHarness task = deleting.start()) {
+            task.write(row(1, 0, null));
+        }
+
+        assertThat(db.count("orders")).isZero();
+    }
+
     private JdbcSinkProperties rowsWithDeletes() {
         db.run("CREATE TABLE orders (id int PRIMARY KEY, version bigint)");
         return server.rows()

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.guarantees.connections;
 
+import io.effectivelyonce.sink.EarlierRecords;
+import io.effectivelyonce.jdbc.dialect.LostTablesCheck;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
@@ -45,7 +47,7 @@ public abstract class AbstractSessionIT extends SessionContract {
     @Override
     protected WriteSession open(JdbcSinkConfig config) throws DatabaseException {
         Function<JdbcSinkConfig, Dialect> dialect = server.pick(PostgresDialect::new, MySqlDialect::new);
-        return new JdbcSessionSource(dialect.apply(config), new RefreshableConnectionConfig(config.connection()))
+        return new JdbcSessionSource(dialect.apply(config), new RefreshableConnectionConfig(config.connection()), new LostTablesCheck(config, dialect.apply(config), EarlierRecords.NONE))
                 .open(false);
     }
 

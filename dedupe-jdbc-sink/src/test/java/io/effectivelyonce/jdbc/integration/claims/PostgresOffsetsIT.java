@@ -33,7 +33,7 @@ class PostgresOffsetsIT {
     private static List<String> kept() {
         return postgres.rows(
                 "SELECT consumer, topic, partition, next_offset FROM processed_offsets WHERE topic NOT LIKE '% (writer %'"
-                        + " AND topic NOT LIKE '% (options)' AND topic NOT LIKE '% (text %'"
+                        + " AND topic NOT LIKE '% (claimed)' AND topic NOT LIKE '% (options)' AND topic NOT LIKE '% (text %'"
                         + " AND topic NOT IN ('orders (read until)', 'orders (newest)') ORDER BY 1, 2, 3");
     }
 

@@ -3,6 +3,11 @@ package io.effectivelyonce.elasticsearch.integration.indices;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.sink.testing.Waiting;
+import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector;
+import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkTask;
+import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
+import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.elasticsearch.integration.Validation;
@@ -172,6 +177,76 @@ class UnavailableIndicesIT {
             clusterSetting("action.auto_create_index", "null");
         }
         assertThat(Validation.problems(server.url(), healthy.name(), Map.of())).containsOnlyKeys("index.name.format");
+    }
+
+    @Test
+    void failsAtIndexThatWasDeletedDuringStop() {
+        SinkRecord first = healthy.product("p1", 1);
+        TopicPartition partition = FakeCluster.partitionOf(first);
+        FakeCluster cluster = new FakeCluster().withHistory().append(first);
+        try (SinkTaskHarness task = start(cluster, partition, Map.of())) {
+            task.awaitOutcomes();
+        }
+        server.ask("DELETE", "/" + healthy.name(), "");
+        cluster.append(healthy.product("p2", 1));
+
+        for (int restarts = 0; restarts < 2; restarts++) {
+            try (SinkTaskHarness task = start(cluster, partition, Map.of())) {
+                assertThat(task.awaitFailure()).hasMessageContaining("is missing, but").hasMessageContaining("index.create=true");
+            }
+        }
+        assertThat(cluster.committed(partition)).isOne();
+
+        try (SinkTaskHarness task = start(cluster, partition, Map.of("index.create", "true"))) {
+            task.awaitOutcomes();
+        }
+        assertThat(server.count(healthy.name())).isOne();
+    }
+
+    @Test
+    void createsIndexWhenOperatorSetsOffsets() {
+        SinkRecord first = healthy.product("p1", 1);
+        TopicPartition partition = FakeCluster.partitionOf(first);
+        FakeCluster cluster = new FakeCluster().withHistory().append(first, healthy.product("p2", 1));
+        new VersionedElasticsearchSinkConnector().alterOffsets(TestConfigs.products(server.url(), Map.of()), Map.of(partition, 1L));
+        cluster.commit(partition, 1);
+
+        try (SinkTaskHarness task = start(cluster, partition, Map.of())) {
+            task.awaitOutcomes();
+        }
+
+        assertThat(server.count(healthy.name())).isOne();
+    }
+
+    /** The task is full while it looks back, and the search takes several polls. */
+    @Test
+    void createsIndexAfterFilteringEverythingSoFar() {
+        FakeCluster cluster = new FakeCluster().withHistory();
+        for (int i = 0; i < 50; i++) {
+            cluster.append(healthy.tombstone("gone", 1L));
+        }
+        SinkRecord first = healthy.product("first", 1);
+        TopicPartition partition = FakeCluster.partitionOf(first);
+        cluster.append(first).commit(partition, 50);
+        for (int i = 1; i < 30; i++) {
+            cluster.append(healthy.product("p" + i, 1));
+        }
+
+        Map<String, String> small = Map.of("behavior.on.null.values", "ignore", "batch.size", "2", "max.buffered.records", "10");
+        try (SinkTaskHarness task = start(cluster, partition, small)) {
+            Waiting.await().until(() -> {
+                long committed = task.poll(7).committable();
+                assertThat(committed).isGreaterThanOrEqualTo(50);
+                return committed == 80;
+            });
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(30);
+            assertThat(task.count(Outcome.FILTERED)).isZero();
+        }
+    }
+
+    private static SinkTaskHarness start(FakeCluster cluster, TopicPartition partition, Map<String, String> options) {
+        FakeSinkTaskContext context = new FakeSinkTaskContext(TestConfigs.products(server.url(), options), cluster);
+        return SinkTaskHarness.start(VersionedElasticsearchSinkTask::new, context).assign(partition);
     }
 
     @Test

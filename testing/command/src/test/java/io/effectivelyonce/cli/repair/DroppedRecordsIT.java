@@ -25,6 +25,7 @@ class DroppedRecordsIT extends AbstractOffsetsIT {
                     .get();
         }
         commit(1);
+        allowLateStart();
         run("preview " + configFile()).exits(1).prints("outcome: invalid");
         deploy();
         awaitOffset(3);

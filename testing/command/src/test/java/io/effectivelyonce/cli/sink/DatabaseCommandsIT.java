@@ -257,8 +257,7 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
     void refusesReplayBeforeSinkBegan() throws Exception {
         jdbcSink();
         pay(1, 2);
-        commit(1);
-        deploy();
+        deployAt(1);
         awaitOffset(2);
         run("replay NAME --from beginning --execute").exits(1).prints("verdict: unsafe", "stop the task");
 

@@ -49,7 +49,7 @@ class SearchCommandsIT extends AbstractVerifyIT {
         run(move + " --remove-old --execute").exits(0).prints("Nothing is left");
         assertThat(get(name + "/_doc/a")).contains(name + "-2", "\"_version\":7");
 
-        set("version.from=offset", "index.name.format=NAME-deleted");
+        set("version.from=offset", "index.name.format=NAME-deleted", "index.create=true");
         deploy();
         send("c", "{}");
         send("c", null);

@@ -79,7 +79,7 @@ class AdviceIT extends AbstractOffsetsIT {
         assertThat(run("status NAME --json").json().at("/connectors/0/advice").asText())
                 .contains("digits");
 
-        followAdvice("table.create", "digits");
+        followAdvice("digits");
         readAgain();
         abortPayment();
         pay(2, 700);
@@ -99,7 +99,7 @@ class AdviceIT extends AbstractOffsetsIT {
             deploy();
             awaitOffset(1);
 
-            followAdvice("retry.timeout", "table.create");
+            followAdvice("retry.timeout");
             readAgain();
             pay(2);
 

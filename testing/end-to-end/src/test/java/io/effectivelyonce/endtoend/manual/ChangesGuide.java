@@ -59,7 +59,7 @@ final class ChangesGuide {
             guide.addTopic();
             guide.changeVersions();
             guide.changeGroupAndName();
-            guide.retireSinkAndKeepTables(checkout.configs().resolve("tables/postgresql"));
+            guide.retireSinkAndRunTableFiles(checkout.configs().resolve("tables/postgresql"));
             guide.assertEachEffectOnce();
             guide.sendMailAgain();
             guide.insertAboveAmount();
@@ -165,14 +165,13 @@ final class ChangesGuide {
         bakery.resume();
     }
 
-    private void retireSinkAndKeepTables(Path tableFiles) throws IOException, SQLException {
+    private void retireSinkAndRunTableFiles(Path tableFiles) throws IOException, SQLException {
         pasteSection("Retire a sink");
         retireAndBringBackInvoices();
 
         for (String file : List.of("claims", "offsets", "deleted-rows", "deliveries", "outbox-source")) {
             bakery.run(Files.readString(tableFiles.resolve(file + ".sql")));
         }
-        pasteSection("Keep the plugins' tables");
     }
 
     /** A repeated event would not show in the table of the page's own sink, but it would give a second invoice. */

@@ -94,7 +94,6 @@ final class GoLivePipeline implements AutoCloseable {
         Map<String, String> billing = PageConfig.of(STATEMENTS).get(0).options();
         billing.putAll(Map.of("connection.user", "connect", "connection.password", "secret"));
         billing.putAll(keyOrder());
-        billing.putAll(options(2, sinks.get(0)));
         Map<String, String> search =
                 PageConfig.of("guides/elasticsearch.md").get(0).options();
         search.put("index.name.format", name);

@@ -1,0 +1,34 @@
+package io.effectivelyonce.sink;
+
+import java.util.function.Predicate;
+
+/**
+ * Tells a new sink from one that has lost its tables or its index. Both find no state, but only the second starts
+ * behind records that it would have written.
+ */
+public interface EarlierRecords {
+    EarlierRecords NONE = topics -> false;
+
+    /**
+     * Returns whether Kafka has a record of these topics that lies before the task's start, and that the sink would
+     * have written. This method blocks while the task thread reads those records, so only a writer may call it.
+     *
+     * <p>After a yes, look for the state again, because another task may have created it meanwhile.
+     *
+     * @throws InterruptedException if the task stops meanwhile
+     */
+    boolean exist(Predicate<String> topics) throws InterruptedException;
+
+    /**
+     * Returns the message for a task that doesn't start over.
+     *
+     * @param finding says which state is missing
+     * @param restore says how to get that state back
+     * @param option the option that allows a start without the state
+     */
+    static String refusal(String finding, String restore, String option) {
+        return finding + ", but Kafka has records before the task's start offset that this sink would have written."
+                + " If the sink has run before, its state is lost: " + restore + ". If it is new and is meant to skip"
+                + " those records, add this option until it has written its first record:\n" + option + "=true\n";
+    }
+}

@@ -1,0 +1,9 @@
+package io.effectivelyonce.elasticsearch.index;
+
+/** Tells a new index from one that was deleted while the sink was stopped. */
+public interface IndexHistory {
+    IndexHistory NONE = index -> false;
+
+    /** Returns whether the task has started behind records that belong into this index. */
+    boolean hasEarlierRecords(String index) throws InterruptedException;
+}
