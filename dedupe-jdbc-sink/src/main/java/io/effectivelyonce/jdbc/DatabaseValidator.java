@@ -98,8 +98,12 @@ final class DatabaseValidator {
                     TableModeOptions.GUARD_TABLE,
                     "looking at the table of deleted rows",
                     () -> rows.remembersDeleted()
-                            ? access.deletedRows().get().problem(connection, OffsetsTable.tracesOfDeletes(connection, dialect.offsetsTable()))
-                            : access.lookForDeletedRows());
+                            ? access.deletedRows()
+                                    .get()
+                                    .problem(
+                                            connection,
+                                            OffsetsTable.tracesOfDeletes(connection, dialect.offsetsTable()))
+                            : access.lookForDeletedRows(TableValidator.tables(rows)));
         }
         TableValidator check = new TableValidator(access);
         for (TableName table : TableValidator.tables(rows)) {

@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc;
 
-import java.util.Set;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.jdbc.config.DependentFindings;
@@ -9,6 +8,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.sink.task.AbstractSinkConnector;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 

@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc;
 
-import io.effectivelyonce.jdbc.dialect.LostTablesCheck;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -11,6 +10,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.dialect.JdbcSessionSource;
+import io.effectivelyonce.jdbc.dialect.LostTablesCheck;
 import io.effectivelyonce.jdbc.mode.WriteMode;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
@@ -67,7 +67,8 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
                 (record, event) -> mode.versionedWrite(record, event.change()), props, metrics));
         connection = new RefreshableConnectionConfig(config.connection());
         String name = props.getOrDefault("name", "task");
-        LostTablesCheck lostTables = new LostTablesCheck(config, dialect, earlierRecords(props, LostTablesCheck.option(config)));
+        LostTablesCheck lostTables =
+                new LostTablesCheck(config, dialect, earlierRecords(props, LostTablesCheck.option(config)));
         JdbcSinkWriter writer = new JdbcSinkWriter(
                 config,
                 () -> new JdbcSessionSource(dialect, connection, lostTables),

@@ -1,22 +1,22 @@
 package io.effectivelyonce.jdbc;
 
-import io.effectivelyonce.database.PluginTable;
-import io.effectivelyonce.jdbc.claims.ClaimsTable;
-import java.util.stream.Stream;
-import java.util.Optional;
-import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.DatabaseHints;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.CheckpointPolicy;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 
@@ -54,19 +54,23 @@ final class OffsetAlteration {
 
     /** Lets the sink start at an operator's offsets even if its tables are new, or its claims table is empty. */
     static void prepareTables(JdbcSinkConfig config) {
-        try (Connection connection = ConnectionFactory.connect(config.connection().within(CONNECT_SECONDS))) {
+        try (Connection connection =
+                ConnectionFactory.connect(config.connection().within(CONNECT_SECONDS))) {
             Dialect dialect = Dialects.of(config);
             Optional<ClaimsTable> claims = dialect.claimsTable();
             Optional<OffsetsTable> offsets = dialect.offsetsTable();
             if (!OffsetsTable.traces(connection, offsets).exist()) {
-                for (PluginTable table : Stream.<PluginTable>concat(claims.stream(), offsets.stream()).toList()) {
+                for (PluginTable table : Stream.<PluginTable>concat(claims.stream(), offsets.stream())
+                        .toList()) {
                     table.create(connection);
                 }
             } else if (claims.isPresent() && !claims.get().hasRows(connection)) {
                 offsets.orElseThrow().removeClaimed(connection);
             }
         } catch (SQLException e) {
-            throw new ConnectException(SqlStateClassifier.beforeAnyRecord(config.connection().kind(), "creating the sink's tables", e).getMessage());
+            throw new ConnectException(
+                    SqlStateClassifier.beforeAnyRecord(config.connection().kind(), "creating the sink's tables", e)
+                            .getMessage());
         }
     }
 }

@@ -1,18 +1,18 @@
 package io.effectivelyonce.elasticsearch;
 
-import org.apache.kafka.connect.errors.ConnectException;
-import io.effectivelyonce.elasticsearch.client.HttpTransport;
-import io.effectivelyonce.elasticsearch.index.NotReady;
-import io.effectivelyonce.elasticsearch.index.IndexRegistry;
-import java.util.Optional;
-import java.util.Set;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
+import io.effectivelyonce.elasticsearch.index.IndexRegistry;
+import io.effectivelyonce.elasticsearch.index.NotReady;
 import io.effectivelyonce.sink.task.AbstractSinkConnector;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * Writes records as documents to Elasticsearch or OpenSearch, each with an external version from the record. So a
@@ -46,8 +46,12 @@ public final class VersionedElasticsearchSinkConnector extends AbstractSinkConne
         ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(props);
         HttpTransport transport = new HttpTransport(config.nodes(), config.connection(), stepTimeout, stepTimeout);
         try {
-            IndexRegistry indices = new IndexRegistry(transport, config.indexRules(), config.connection().credentialsKey(), config.compactMaps());
-            for (String index : topics.stream().flatMap(topic -> config.fixedIndexOf(topic).stream()).distinct().toList()) {
+            IndexRegistry indices = new IndexRegistry(
+                    transport, config.indexRules(), config.connection().credentialsKey(), config.compactMaps());
+            for (String index : topics.stream()
+                    .flatMap(topic -> config.fixedIndexOf(topic).stream())
+                    .distinct()
+                    .toList()) {
                 Optional<NotReady> problem = indices.createIfMissing(index);
                 if (problem.isPresent()) {
                     throw new ConnectException(problem.get().reason());

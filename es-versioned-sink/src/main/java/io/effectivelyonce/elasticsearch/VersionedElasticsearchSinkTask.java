@@ -1,8 +1,5 @@
 package io.effectivelyonce.elasticsearch;
 
-import java.util.Optional;
-import io.effectivelyonce.elasticsearch.index.IndexOptions;
-import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.elasticsearch.bulk.BulkMetrics;
@@ -13,7 +10,9 @@ import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.document.DocumentConverter;
+import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.OutcomeCheck;
 import io.effectivelyonce.sink.RecordConverter;
@@ -22,6 +21,7 @@ import io.effectivelyonce.sink.event.MetadataFields;
 import io.effectivelyonce.sink.task.AbstractSinkTask;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Converts records to operations, and sends them in bulk requests. */
@@ -42,7 +42,11 @@ public final class VersionedElasticsearchSinkTask extends AbstractSinkTask<BulkO
         HttpTransport transport =
                 new HttpTransport(config.nodes(), connection, config.connectTimeout(), config.readTimeout());
         EarlierRecords earlier = earlierRecords(props, IndexOptions.CREATE);
-        IndexRegistry indices = new IndexRegistry(transport, config.indexRules(), connection.credentialsKey(), config.compactMaps(),
+        IndexRegistry indices = new IndexRegistry(
+                transport,
+                config.indexRules(),
+                connection.credentialsKey(),
+                config.compactMaps(),
                 index -> earlier.exist(topic -> config.fixedIndexOf(topic).equals(Optional.of(index))));
         RecordConverter<BulkOperation> converter = new DocumentConverter(config, indices);
         OutcomeCheck<BulkOperation> versions = ConflictCheck.ofVersions(

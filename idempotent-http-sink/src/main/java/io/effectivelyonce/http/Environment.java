@@ -1,6 +1,5 @@
 package io.effectivelyonce.http;
 
-import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.delivery.table.TableConnection;
@@ -8,6 +7,7 @@ import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import io.effectivelyonce.httpcommon.HttpSender;
+import io.effectivelyonce.sink.EarlierRecords;
 import java.time.Duration;
 
 /** The time, the threads, the network and the database of a task. A simulation replaces them. */
@@ -23,7 +23,8 @@ public interface Environment {
         return new HttpSender(client, connectTimeout, timeout);
     }
 
-    default TableConnection newTableConnection(HttpSinkConfig config, RefreshableConnectionConfig database, EarlierRecords earlier) {
+    default TableConnection newTableConnection(
+            HttpSinkConfig config, RefreshableConnectionConfig database, EarlierRecords earlier) {
         return TableConnection.to(config, database, earlier);
     }
 }

@@ -1,14 +1,14 @@
 package io.effectivelyonce.http;
 
-import io.effectivelyonce.delivery.table.LateStart;
-import java.util.Set;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.delivery.table.LateStart;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
 import io.effectivelyonce.sink.task.AbstractSinkConnector;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Sends each record as one HTTP request, with its event id as idempotency key, so that a replayed record has no second

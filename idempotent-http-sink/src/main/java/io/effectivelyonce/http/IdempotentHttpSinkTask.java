@@ -1,12 +1,12 @@
 package io.effectivelyonce.http;
 
-import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.delivery.DeliveryMetrics;
 import io.effectivelyonce.delivery.DeliveryWriter;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
 import io.effectivelyonce.http.credentials.ConfiguredCredentials;
@@ -71,7 +71,8 @@ public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryReque
         DeliveryWriter<DeliveryRequest> writer = new DeliveryWriter<>(
                 config,
                 (thread, store) -> new RequestSender(config, http, credentials, thread, measured, scheduler),
-                database.map(connection -> environment.newTableConnection(config, connection, earlierRecords(props, DeliveryOptions.CREATE))),
+                database.map(connection -> environment.newTableConnection(
+                        config, connection, earlierRecords(props, DeliveryOptions.CREATE))),
                 scheduler,
                 tolerance,
                 measured);

@@ -1,10 +1,9 @@
 package io.effectivelyonce.smtp;
 
-import io.effectivelyonce.delivery.table.LateStart;
-import java.util.Set;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.delivery.table.DeliveryTableValidator;
+import io.effectivelyonce.delivery.table.LateStart;
 import io.effectivelyonce.sink.task.AbstractSinkConnector;
 import io.effectivelyonce.smtp.client.ConnectionException;
 import io.effectivelyonce.smtp.client.MailServer;
@@ -13,6 +12,7 @@ import io.effectivelyonce.smtp.config.SmtpSinkConfig;
 import io.effectivelyonce.smtp.config.SmtpSinkOptions;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**

@@ -1,6 +1,5 @@
 package io.effectivelyonce.smtp;
 
-import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -8,6 +7,7 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.delivery.DeliveryMetrics;
 import io.effectivelyonce.delivery.DeliveryWriter;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.table.TableConnection;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.task.AbstractSinkTask;

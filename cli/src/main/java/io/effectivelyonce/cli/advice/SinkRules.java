@@ -6,7 +6,6 @@ import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.sink.config.IsolationLevel;
 import io.effectivelyonce.sink.traits.IdTable;
-import java.util.List;
 import java.util.Optional;
 
 /**

@@ -89,7 +89,8 @@ public abstract class PluginTable {
     /** Returns whether the main table exists and has a row. */
     public boolean hasRows(Connection connection) throws SQLException {
         return database.exists(connection, name)
-                && Sql.text(connection, "SELECT 1 FROM " + name.sql() + " LIMIT 1").isPresent();
+                && Sql.text(connection, "SELECT 1 FROM " + name.sql() + " LIMIT 1")
+                        .isPresent();
     }
 
     private Optional<TableName> missingPart(Connection connection) throws SQLException {

@@ -117,7 +117,8 @@ public final class StartedSinkTask<E> {
      */
     public void put(Collection<SinkRecord> polled) {
         rewinder.polled(backpressure::isPaused);
-        Collection<SinkRecord> records = lookBack.take(polled, writer.scheduler().nanoTime());
+        Collection<SinkRecord> records =
+                lookBack.take(polled, writer.scheduler().nanoTime());
         if (polled.isEmpty() && !backpressure.hasPaused() && !lookBack.isAway()) {
             committable.polledNothing();
         }
@@ -134,7 +135,11 @@ public final class StartedSinkTask<E> {
     }
 
     private void scheduleNextPoll() {
-        if (tracker.hasPending() || committable.isBehind() || committable.awaitsRecords() || rewinder.hasWork() || lookBack.hasWork()) {
+        if (tracker.hasPending()
+                || committable.isBehind()
+                || committable.awaitsRecords()
+                || rewinder.hasWork()
+                || lookBack.hasWork()) {
             context.timeout(POLL_WHILE_PENDING.toMillis());
         }
         outcomes.pending(tracker.oldestPending(), tracker.oldestTimestamp(), tracker.lag());
@@ -467,7 +472,8 @@ public final class StartedSinkTask<E> {
     private void waitForRoom() {
         backpressure.keepReading(lookBack.partitions());
         processResultsWhile(
-                () -> Backpressure.isFull(tracker, updateShare(), writer) && failure.isEmpty() && !lookBack.hasWork(), limits.put());
+                () -> Backpressure.isFull(tracker, updateShare(), writer) && failure.isEmpty() && !lookBack.hasWork(),
+                limits.put());
         backpressure.apply(tracker, updateShare(), limits, writer);
     }
 

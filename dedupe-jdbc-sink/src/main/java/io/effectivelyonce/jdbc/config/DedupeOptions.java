@@ -67,8 +67,11 @@ public final class DedupeOptions {
                 Importance.MEDIUM,
                 "The name of the claims table, with or without a schema. With"
                         + " PostgreSQL, unquoted names are converted to lower case.");
-        group.enabledFlag(CREATE, Importance.LOW, "Whether the sink creates the claims table if it is missing. Unless you set this option to true,"
- + " the task fails if the table is missing or empty although Kafka has earlier records that the"
- + " sink would have written.");
+        group.enabledFlag(
+                CREATE,
+                Importance.LOW,
+                "Whether the sink creates the claims table if it is missing. Unless you set this option to true,"
+                        + " the task fails if the table is missing or empty although Kafka has earlier records that the"
+                        + " sink would have written.");
     }
 }

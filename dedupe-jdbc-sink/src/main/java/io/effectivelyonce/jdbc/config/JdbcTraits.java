@@ -3,7 +3,6 @@ package io.effectivelyonce.jdbc.config;
 import static io.effectivelyonce.jdbc.config.TableModeOptions.DELETE_COLUMN;
 import static io.effectivelyonce.jdbc.config.TableModeOptions.DELETE_ENABLED;
 import static io.effectivelyonce.jdbc.config.TableModeOptions.DELETE_MODE;
-import static io.effectivelyonce.jdbc.config.TableModeOptions.GUARD_CREATE;
 import static io.effectivelyonce.jdbc.config.TableModeOptions.GUARD_TABLE;
 import static io.effectivelyonce.jdbc.config.TableModeOptions.INSERT_MODE;
 import static io.effectivelyonce.jdbc.config.TableModeOptions.PK_FIELDS;

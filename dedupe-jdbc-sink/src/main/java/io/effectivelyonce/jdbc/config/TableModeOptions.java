@@ -223,9 +223,11 @@ public final class TableModeOptions {
                 Importance.LOW,
                 "Table that stores the versions of rows deleted with delete.mode=hard, if version.from is set.");
         group.enabledFlag(
-                GUARD_CREATE, Importance.LOW, "Whether the sink creates the table guard.table.name if it is missing. Unless you set this"
- + " option to true, the task fails if the tables of a sink without event IDs are missing or empty"
- + " although Kafka has earlier records that the sink would have written.");
+                GUARD_CREATE,
+                Importance.LOW,
+                "Whether the sink creates the table guard.table.name if it is missing. Unless you set this"
+                        + " option to true, the task fails if the tables of a sink without event IDs are missing or empty"
+                        + " although Kafka has earlier records that the sink would have written.");
         Truncates.define(group);
     }
 

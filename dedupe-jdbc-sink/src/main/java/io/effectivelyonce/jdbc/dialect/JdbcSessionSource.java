@@ -24,7 +24,8 @@ public final class JdbcSessionSource implements SessionSource {
     /** The thread that is inside {@link #open}, or null. It is accessed under this object's lock. */
     private Thread connecting;
 
-    public JdbcSessionSource(Dialect dialect, RefreshableConnectionConfig connectionConfig, LostTablesCheck lostTables) {
+    public JdbcSessionSource(
+            Dialect dialect, RefreshableConnectionConfig connectionConfig, LostTablesCheck lostTables) {
         this.dialect = dialect;
         this.lostTables = lostTables;
         this.connectionConfig = connectionConfig;

@@ -70,7 +70,9 @@ public final class LostTablesCheck {
         ClaimsTable claims = dialect.claimsTable().orElseThrow();
         Optional<OffsetsTable> offsets = dialect.offsetsTable();
         if (offsets.isEmpty()) {
-            return !config.connection().database().exists(connection, config.claims().orElseThrow().table());
+            return !config.connection()
+                    .database()
+                    .exists(connection, config.claims().orElseThrow().table());
         }
         // A retention period can empty the table. The evidence is read first, because it is committed with a claim.
         boolean mustHaveClaims = config.claims().orElseThrow().retention().isEmpty()

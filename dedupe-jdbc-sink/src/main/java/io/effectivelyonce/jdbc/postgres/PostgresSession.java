@@ -88,7 +88,8 @@ final class PostgresSession extends JdbcSession {
             TableWriter tables = new TableWriter(
                     PostgresTableMode.on(connection, others, config, lockTimeout, switchesOffTriggers),
                     () -> OffsetsTable.topics(connection, offsets));
-            tables.prepareDeletedRowsTable(connection, connectedBefore, offsets, config.offsets().isPresent());
+            tables.prepareDeletedRowsTable(
+                    connection, connectedBefore, offsets, config.offsets().isPresent());
             settings.putAll(BY_INDEX);
             settings.putAll(rules.settings());
             this.changes = new TableChangeWriter(tables, new BlockedRowLookup(tables.definitions(), table));

@@ -3,12 +3,14 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseCheck.Check;
 import io.effectivelyonce.database.PluginTable;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,16 +57,21 @@ public abstract class DeletedRowsTable extends PluginTable {
     }
 
     /** Returns whether another sink has created the table since {@link #lookFor} has missed it. */
-    boolean hasAppeared(Connection connection) throws SQLException {
-        return presence == Presence.MISSING && exists(connection);
+    boolean hasAppeared(Connection connection, Collection<TableName> targets) throws SQLException {
+        return presence == Presence.MISSING && exists(connection) && mayConcern(targets);
+    }
+
+    /** Returns false if the role may not read the table, and no sink that writes it can delete from these tables. */
+    protected boolean mayConcern(Collection<TableName> targets) throws SQLException {
+        return true;
     }
 
     /**
      * Begins to use the table if another sink has created it, and returns the problem if the role may not. A table of
      * this name with another layout is the user's own, and is left alone.
      */
-    public Optional<String> lookFor(Connection connection) throws SQLException {
-        if (!hasAppeared(connection)) {
+    public Optional<String> lookFor(Connection connection, Collection<TableName> targets) throws SQLException {
+        if (!hasAppeared(connection, targets)) {
             return Optional.empty();
         }
         // MySQL hides the columns from a user who may neither read nor write them.
@@ -177,7 +184,8 @@ public abstract class DeletedRowsTable extends PluginTable {
     @Override
     protected String loss() {
         return "is missing, although this consumer has written before: with an empty table, old"
-                + " events could restore deleted rows. Restore the table under this name; only if no old event can be redelivered, create it with: " + definition();
+                + " events could restore deleted rows. Restore the table under this name; only if no old event can be redelivered, create it with: "
+                + definition();
     }
 
     @Override

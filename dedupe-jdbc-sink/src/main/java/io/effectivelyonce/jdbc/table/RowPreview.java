@@ -93,7 +93,7 @@ public final class RowPreview {
      * its row.
      */
     private boolean isNewer(TableDefinition table, RowChange change) throws SQLException {
-        context.lookForDeletedRows();
+        context.lookForDeletedRows(List.of(change.table()));
         return (config.remembersDeleted()
                         && !context.deletedRows().orElseThrow().exists(context.connection()))
                 || context.outcomeIfLate(table, change).isEmpty();

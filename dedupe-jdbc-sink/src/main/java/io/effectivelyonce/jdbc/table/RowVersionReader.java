@@ -79,6 +79,7 @@ public final class RowVersionReader {
             List<EncodedChange> keys = new ArrayList<>();
             changes.forEach(change ->
                     keys.add(EncodedChange.keyOf(change, table, context.config().encoder())));
+            context.lookForDeletedRows(List.of(changes.get(0).table()));
             List<RowState> rows = readStates(keys);
             for (int i = 0; i < changes.size(); i++) {
                 found.put(changes.get(i), versionOf(keys.get(i), rows.get(i)));
@@ -96,7 +97,6 @@ public final class RowVersionReader {
 
     /** Before a task has first started, the table of deleted rows doesn't exist. */
     private List<RowState> readStates(List<EncodedChange> keys) throws SQLException {
-        context.lookForDeletedRows();
         boolean remembersDeletes = context.deletedRowsInUse().isPresent()
                 && context.deletedRows().get().exists(context.connection());
         return remembersDeletes

@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.sink.Outcome;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,8 +52,8 @@ public record TableModeContext(
     }
 
     /** Calls {@link DeletedRowsTable#lookFor}, if the sink has versions. */
-    public Optional<String> lookForDeletedRows() throws SQLException {
-        return deletedRows.isPresent() ? deletedRows.get().lookFor(connection) : Optional.empty();
+    public Optional<String> lookForDeletedRows(Collection<TableName> targets) throws SQLException {
+        return deletedRows.isPresent() ? deletedRows.get().lookFor(connection, targets) : Optional.empty();
     }
 
     /** Returns whether the change's row exists, and isn't marked as deleted. It takes no lock. */

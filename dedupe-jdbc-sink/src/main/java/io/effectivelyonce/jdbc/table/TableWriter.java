@@ -1,12 +1,13 @@
 package io.effectivelyonce.jdbc.table;
 
-import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.row.RowChange;
@@ -96,10 +97,13 @@ public final class TableWriter {
      * Checks or creates the table of deleted rows, if one is needed; see {@link PluginTable#prepare}. Must be called
      * before the first transaction.
      */
-    public void prepareDeletedRowsTable(Connection connection, boolean existed, Optional<OffsetsTable> offsets, boolean storesOffsets)
+    public void prepareDeletedRowsTable(
+            Connection connection, boolean existed, Optional<OffsetsTable> offsets, boolean storesOffsets)
             throws SQLException, DatabaseException {
         if (config.remembersDeleted()) {
-            context.deletedRows().orElseThrow().prepare(connection, existed, OffsetsTable.tracesOfDeletes(connection, offsets));
+            context.deletedRows()
+                    .orElseThrow()
+                    .prepare(connection, existed, OffsetsTable.tracesOfDeletes(connection, offsets));
             if (storesOffsets) {
                 offsets.orElseThrow().storeDeletes(connection);
             }
@@ -124,7 +128,7 @@ public final class TableWriter {
      */
     public void prepare(List<RowChange> changes) throws DatabaseException {
         try {
-            Optional<String> problem = context.readAndRollBack(context::lookForDeletedRows);
+            Optional<String> problem = context.readAndRollBack(() -> context.lookForDeletedRows(tablesOf(changes)));
             if (problem.isPresent()) {
                 throw DatabaseException.configuration(problem.get());
             }
@@ -252,10 +256,15 @@ public final class TableWriter {
         }
     }
 
+    private static List<TableName> tablesOf(List<RowChange> changes) {
+        return changes.stream().map(RowChange::table).distinct().toList();
+    }
+
     /** Looks for what other tasks and sinks have begun to write since the last transaction. */
     private void checkOtherWriters(List<RowChange> changes) throws SQLException, DatabaseException {
         sharedTables.check(changes);
-        if (context.deletedRows().isPresent() && context.deletedRows().get().hasAppeared(context.connection())) {
+        if (context.deletedRows().filter(table -> !table.isInUse()).isPresent()
+                && context.deletedRows().get().hasAppeared(context.connection(), tablesOf(changes))) {
             deletedRowsAppeared = true;
             throw new RepeatException(RepeatReason.TABLES_READ);
         }

@@ -1,7 +1,5 @@
 package io.effectivelyonce.jdbc.writer;
 
-import org.apache.kafka.common.TopicPartition;
-import java.util.OptionalLong;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
@@ -21,6 +19,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * The steps of a transaction that read or write the offsets table. Each writer has one instance, and
@@ -67,7 +67,10 @@ final class OffsetSteps {
     OffsetSteps(WriterContext task, RecreatedTopicCheck recreatedTopics, MovedKeyCheck movedKeys) {
         this.kind = task.config().connection().kind();
         this.claimsEvents = task.config().claims().isPresent();
-        this.claimsAreKnown = task.config().claims().map(claims -> claims.retention().isPresent()).orElse(true);
+        this.claimsAreKnown = task.config()
+                .claims()
+                .map(claims -> claims.retention().isPresent())
+                .orElse(true);
         this.redrives = task.config().redrives();
         this.clock = task.scheduler();
         this.onlyReadsStarts = claimsEvents
@@ -206,7 +209,8 @@ final class OffsetSteps {
         return results.stream()
                 .filter(TransactionWriter::isApplied)
                 .map(result -> result.entry().assignment().partition())
-                .filter(partition -> rows.getOrDefault(partition, OptionalLong.empty()).isPresent())
+                .filter(partition ->
+                        rows.getOrDefault(partition, OptionalLong.empty()).isPresent())
                 .findFirst();
     }
 

@@ -35,6 +35,34 @@ class TableValidatorIT {
     }
 
     @Test
+    void needsGrantOnDeletedRowsOnlyIfItsWriterCanDeleteFromTarget() {
+        postgres.run("""
+                CREATE ROLE ours LOGIN PASSWORD 'c'; CREATE ROLE theirs LOGIN; GRANT SELECT, INSERT, UPDATE ON orders TO ours;
+                CREATE TABLE deleted_rows (table_name text, row_key jsonb, version bigint, PRIMARY KEY (table_name, row_key));
+                ALTER TABLE deleted_rows OWNER TO theirs""");
+        JdbcSinkProperties setup = guarded()
+                .set("delete.mode", "soft")
+                .set("connection.user", "ours")
+                .set("connection.password", "c")
+                .set("dedupe.mode", "none")
+                .set("offsets.mode", "none");
+        try (SinkTaskHarness task = setup.start()) {
+            assertThat(setup.problems()).isEmpty();
+            task.write(SinkRecords.versionedRow(0, 1, 1, SinkRecords.fields("v", "a")));
+
+            postgres.run("GRANT DELETE ON orders TO theirs");
+
+            assertThat(onlyProblem(setup, "guard.table.name")).contains("GRANT SELECT");
+            task.put(SinkRecords.versionedRow(1, 2, 1, SinkRecords.fields("v", "b")))
+                    .awaitWaiting();
+            postgres.run("GRANT SELECT ON deleted_rows TO ours");
+            task.awaitOutcomes();
+        } finally {
+            postgres.run("DROP OWNED BY ours, theirs; DROP ROLE ours, theirs");
+        }
+    }
+
+    @Test
     void aValidConfigurationHasNoProblemsAndCreatesNothing() {
         assertThat(guarded().problems()).isEmpty();
         assertThat(guarded().set("delete.mode", "soft").problems()).isEmpty();

@@ -116,9 +116,10 @@ class ParallelWritersIT {
                 .alterOffsets(
                         JdbcSinkProperties.payments(postgres).config(),
                         Collections.singletonMap(SinkRecords.PARTITION, null));
-        assertThat(postgres.rows(
-                        "SELECT topic FROM processed_offsets WHERE topic NOT IN ('orders (read until)', 'orders (newest)')"
-                                + " AND topic NOT LIKE '% (claimed)' AND topic NOT LIKE '% (options)' AND topic NOT LIKE '% (text %'"))
+        assertThat(
+                        postgres.rows(
+                                "SELECT topic FROM processed_offsets WHERE topic NOT IN ('orders (read until)', 'orders (newest)')"
+                                        + " AND topic NOT LIKE '% (claimed)' AND topic NOT LIKE '% (options)' AND topic NOT LIKE '% (text %'"))
                 .containsExactly("orders (claims begin)");
     }
 

@@ -188,11 +188,11 @@ final class BulkAttempt {
 
     /** Leaves out the operations whose index can't be written to at the moment. */
     private List<QueuedOperation> withReadyIndex(List<QueuedOperation> part) throws InterruptedException {
-        Map<String, String> notReady = new HashMap<>();
+        Map<String, NotReady> notReady = new HashMap<>();
         for (Map.Entry<String, Set<Schema>> index : schemasByIndex(part).entrySet()) {
             Optional<NotReady> problem = client.ensureReady(index.getKey(), index.getValue());
             if (problem.isPresent()) {
-                notReady.put(index.getKey(), problem.get().reason());
+                notReady.put(index.getKey(), problem.get());
                 misconfiguredIndex =
                         problem.filter(it -> it.failsAfter().isPresent()).or(() -> misconfiguredIndex);
             }
@@ -202,11 +202,14 @@ final class BulkAttempt {
         }
         List<QueuedOperation> ready = new ArrayList<>();
         for (QueuedOperation queued : part) {
-            String reason = notReady.get(queued.operation().key().index());
-            if (reason == null) {
+            NotReady problem = notReady.get(queued.operation().key().index());
+            if (problem == null) {
                 ready.add(queued);
+            } else if (problem.rejectsRecords()) {
+                resultHandler.rejected(queued, new RecordException(problem.reason()).withReason("index-unavailable"));
+                anyOutcome = true;
             } else {
-                forUnavailableIndices.add(queued, reason);
+                forUnavailableIndices.add(queued, problem.reason());
             }
         }
         return ready;

@@ -15,6 +15,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps older records from restoring a deleted document after the server has forgotten the delete's version.
@@ -33,6 +36,7 @@ import java.util.Map;
 final class DeleteGuard {
     private final IndexRegistry indices;
     private final DeleteEntryClient entries;
+    private final LostDeletesCheck losses;
     private final VersionType versionType;
     private final boolean deletesWinTies;
 
@@ -40,6 +44,7 @@ final class DeleteGuard {
         this.deletesWinTies = deletesWinTies;
         this.indices = indices;
         this.entries = entries;
+        this.losses = new LostDeletesCheck(indices, entries);
         this.versionType = versionType;
     }
 
@@ -49,7 +54,8 @@ final class DeleteGuard {
         if (wanted.isEmpty()) {
             return;
         }
-        Map<String, Long> deleted = entries.read(
+        Map<String, Long> deleted = losses.read(
+                indicesOf(wanted.keySet().stream()),
                 wanted.values().stream().flatMap(entry -> entry.ids().stream()).toList());
         List<QueuedOperation> deletes = new ArrayList<>();
         wanted.forEach((queued, entry) -> {
@@ -72,6 +78,13 @@ final class DeleteGuard {
             entries.store(deletes.stream().map(wanted::get).toList());
             deletes.forEach(QueuedOperation::setHasDeleteEntry);
         }
+        for (String index : indicesOf(wanted.keySet().stream().filter(QueuedOperation::hasDeleteEntry))) {
+            losses.protect(index);
+        }
+    }
+
+    private static Set<String> indicesOf(Stream<QueuedOperation> operations) {
+        return operations.map(queued -> queued.operation().key().index()).collect(Collectors.toSet());
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.effectivelyonce.elasticsearch.config;
 
-import io.effectivelyonce.sink.config.TransformedTopicNames;
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.Risk;
@@ -12,6 +11,7 @@ import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.config.TaskPurpose;
+import io.effectivelyonce.sink.config.TransformedTopicNames;
 import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
@@ -140,7 +140,14 @@ public final class ElasticsearchSinkConfig {
         boolean deletes = softDeleteField().isEmpty()
                 && (onNull() == NullValues.DELETE || deleteWhen().isPresent());
         return IndexOptions.rules(
-                values, versionFrom().canonical(), versionKey(), deletes, !numericDates(), target(), indicesExpire());
+                values,
+                versionFrom().canonical(),
+                versionKey(),
+                deletes,
+                !numericDates(),
+                target(),
+                index().dependsOnRecord(),
+                indicesExpire());
     }
 
     /** Whether the names of the indices contain a time, by a placeholder or by Kafka's transform for that. */
@@ -154,7 +161,10 @@ public final class ElasticsearchSinkConfig {
     /** Returns the index for all records of a topic, as it is named before the transforms, if there is only one. */
     public Optional<String> fixedIndexOf(String topic) {
         IndexNames names = index();
-        return new TransformedTopicNames(values.configured()).fixedNameOf(topic).flatMap(names::forTopic).or(names::forAllTopics);
+        return new TransformedTopicNames(values.configured())
+                .fixedNameOf(topic)
+                .flatMap(names::forTopic)
+                .or(names::forAllTopics);
     }
 
     /** Whether a number may go to a field that would change it. */

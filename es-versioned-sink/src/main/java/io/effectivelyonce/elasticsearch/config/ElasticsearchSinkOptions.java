@@ -27,6 +27,7 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
                 ElasticsearchSinkOptions::define,
                 Risk.MISDIRECTED_DELETES,
                 Risk.RESTORED_DOCUMENTS,
+                Risk.UNGUARDED_INDICES,
                 Risk.ROUNDED_NUMBERS,
                 Risk.ROLLOVER_DUPLICATES);
     }

@@ -98,4 +98,9 @@ public final class IndexNames {
     Optional<String> forAllTopics() {
         return byTopic.isEmpty() && format.isSameForAllTopics() ? format.forTopic("") : Optional.empty();
     }
+
+    /** Whether the format takes more from a record than its topic. */
+    boolean dependsOnRecord() {
+        return format.forTopic("topic").isEmpty();
+    }
 }

@@ -1,12 +1,13 @@
 package io.effectivelyonce.elasticsearch.index;
 
-import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.PrintableText;
+import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.elasticsearch.client.ClusterClient;
 import io.effectivelyonce.elasticsearch.client.ClusterErrors;
 import io.effectivelyonce.elasticsearch.client.NodeResponse;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.NoResponse;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.Response;
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.time.Duration;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class IndexInitializer {
     /** The index that each name had at its last check, unless that index may be deleted on purpose. */
     private final Map<String, IndexState.Concrete> lastSeen = new ConcurrentHashMap<>();
 
-    /** Indices whose version source can't be written. A task logs that once. */
+    /** Indices whose {@code _meta} can't be written, which the user has accepted. */
     private final Set<String> withUnwritableMapping = ConcurrentHashMap.newKeySet();
 
     /** @param credentialsKey the option to check if the credentials are refused or lack a privilege */
@@ -82,7 +83,9 @@ final class IndexInitializer {
                 if (rules.creation().isEmpty()) {
                     return new LeftToServer();
                 }
-                Optional<NotReady> wait = !lastSeen.containsKey(index) && history.hasEarlierRecords(index) ? refuseIfLost(index) : create(index);
+                Optional<NotReady> wait = !lastSeen.containsKey(index) && history.hasEarlierRecords(index)
+                        ? refuseIfLost(index)
+                        : create(index);
                 if (wait.isPresent()) {
                     return wait.get();
                 }
@@ -92,6 +95,10 @@ final class IndexInitializer {
                 return unreadable(index, response);
             }
             IndexState state = IndexState.of(index, response.json());
+            if (rules.namedByRecords()
+                    && state.indices().stream().anyMatch(found -> IndexMeta.isIncomplete(found.meta()))) {
+                return NotReady.rejecting(IndexRequirements.whyIncomplete(index));
+            }
             rules.problems(state).values().stream().findFirst().ifPresent(why -> {
                 throw new ConnectException(PrintableText.of(why));
             });
@@ -118,12 +125,12 @@ final class IndexInitializer {
             }
             recordedVersionSource = ((Response) recording).status() == 200;
             if (!recordedVersionSource) {
-                withUnwritableMapping.add(withoutVersionSource.get().name());
-                warnUnlessDone(
-                        (Response) recording,
-                        withoutVersionSource.get().name(),
-                        "it doesn't record the version source and the use of entries for deletes, so a change of the"
-                                + " source would not be noticed, and neither a restored index nor a sink without deletes would find the entries");
+                String name = withoutVersionSource.get().name();
+                Optional<NotReady> wait = afterRefusedMeta((Response) recording, name);
+                if (wait.isPresent()) {
+                    return wait.get();
+                }
+                withUnwritableMapping.add(name);
             }
         }
         return NotReady.outage("index " + index + " is repeatedly created, changed or deleted by another client");
@@ -177,11 +184,14 @@ final class IndexInitializer {
                         .isPresent();
     }
 
-    /** Stops the task. Only this task knows the earlier index, so a mark in the present one stops the later tasks. */
+    /** Refuses the index. Only this task knows the earlier one, so a mark in the present one tells the later tasks. */
     private NotReady markAsIncomplete(IndexState.Concrete index) throws InterruptedException {
         NodeResponse reply = writeMeta(index, IndexMeta.asIncomplete(index.meta()));
         if (reply instanceof Response response && !response.isOutage()) {
             warnUnlessDone(response, index.name(), "a restarted task would not know that the index lacks documents");
+            if (rules.namedByRecords()) {
+                return NotReady.rejecting(IndexRequirements.whyIncomplete(index.name()));
+            }
             throw new ConnectException(PrintableText.of(IndexRequirements.whyIncomplete(index.name())));
         }
         return NotReady.outage("the mapping of index " + index.name() + " can't be written: " + reply);
@@ -285,6 +295,28 @@ final class IndexInitializer {
     private NodeResponse writeMeta(IndexState.Concrete index, Map<String, Object> meta) throws InterruptedException {
         return server.ask(
                 "PUT", "/" + IndexState.encoded(index.name()) + "/_mapping", JsonObjects.text(Map.of("_meta", meta)));
+    }
+
+    /**
+     * Judges a write of {@code _meta} that has failed without an outage. Returns empty if the user has accepted that.
+     *
+     * @throws ConnectException if the sink would have to go on without its guards
+     */
+    Optional<NotReady> afterRefusedMeta(Response response, String index) {
+        String refusal = "the _meta of index " + PrintableText.of(index) + " can't be written (" + response + ")";
+        if (response.status() == 404) {
+            return Optional.of(NotReady.outage(refusal));
+        }
+        if (response.status() == 401) {
+            return Optional.of(
+                    NotReady.forbidden(401, refusal + ": the credentials are refused; check " + credentialsKey));
+        }
+        if (!rules.acceptsUnguarded()) {
+            throw new ConnectException(refusal + ". Without it, the sink notices neither edited IDs or versions, nor a"
+                    + " recreated topic, nor the loss of its stored deletes. Grant the privilege manage on the index"
+                    + " (indices:admin/mapping/put on OpenSearch), or " + Risk.UNGUARDED_INDICES.howToAccept());
+        }
+        return Optional.empty();
     }
 
     static void warnUnlessDone(Response response, String index, String consequence) {

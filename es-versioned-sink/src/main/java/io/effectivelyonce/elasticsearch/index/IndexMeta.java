@@ -27,6 +27,9 @@ final class IndexMeta {
     /** Says that the index has taken the place of one that was deleted under a running task. */
     private static final String INCOMPLETE = "incomplete";
 
+    /** Its value is the ID of an entry among the {@link DeleteEntries} that stays as long as the others. */
+    private static final String SENTINEL = "sentinel";
+
     private IndexMeta() {}
 
     /** The recorded version source; empty if there is none. */
@@ -70,6 +73,14 @@ final class IndexMeta {
 
     static Map<String, Object> withDeleteEntries(Map<String, Object> meta, boolean sinceCreation) {
         return put(meta, DELETES, sinceCreation ? SINCE_CREATION : SINCE_LATER);
+    }
+
+    static Optional<String> sentinel(Map<String, Object> meta) {
+        return entries(meta).get(SENTINEL) instanceof String id ? Optional.of(id) : Optional.empty();
+    }
+
+    static Map<String, Object> withSentinel(Map<String, Object> meta, String id) {
+        return put(meta, SENTINEL, id);
     }
 
     static boolean isIncomplete(Map<String, Object> meta) {

@@ -51,8 +51,8 @@ public final class IndexOptions {
                         CREATE,
                         Importance.MEDIUM,
                         "Whether the sink creates a missing index before its first write. Index templates apply. Unless"
- + " you set this option, the task fails if an index with a fixed name is missing although Kafka has"
- + " earlier records for it.")
+                                + " you set this option, the task fails if an index with a fixed name is missing although Kafka has"
+                                + " earlier records for it.")
                 .add(
                         SETTINGS,
                         ConfigDef.Type.STRING,
@@ -110,6 +110,7 @@ public final class IndexOptions {
             boolean deletes,
             boolean likeSchema,
             WriteTarget target,
+            boolean namedByRecords,
             boolean indicesExpire) {
 
         CreateIndexRequest creation = new CreateIndexRequest(json(values, SETTINGS), json(values, MAPPING));
@@ -124,6 +125,8 @@ public final class IndexOptions {
                 target,
                 !values.text(PIPELINE).isEmpty(),
                 Risk.ROLLOVER_DUPLICATES.isAcceptedIn(values.configured()),
+                Risk.UNGUARDED_INDICES.isAcceptedIn(values.configured()),
+                namedByRecords,
                 indicesExpire);
     }
 

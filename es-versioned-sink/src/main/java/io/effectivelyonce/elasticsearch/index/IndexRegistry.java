@@ -65,7 +65,7 @@ public final class IndexRegistry {
     private static final Duration CONCURRENT_WRITE = Duration.ofMillis(200);
 
     private static final int CHANGE_ATTEMPTS = 3;
-    private static final String LEFT_TO_SERVER = "its new fields are left to dynamic mapping";
+    private static final String META = "_meta";
 
     private final ClusterClient server;
     private final IndexRequirements rules;
@@ -114,7 +114,12 @@ public final class IndexRegistry {
         this(server, rules, credentialsKey, compactMaps, IndexHistory.NONE);
     }
 
-    public IndexRegistry(ClusterClient server, IndexRequirements rules, String credentialsKey, boolean compactMaps, IndexHistory history) {
+    public IndexRegistry(
+            ClusterClient server,
+            IndexRequirements rules,
+            String credentialsKey,
+            boolean compactMaps,
+            IndexHistory history) {
         this.server = server;
         this.rules = rules;
         this.initializer = new IndexInitializer(server, rules, credentialsKey, history);
@@ -170,7 +175,6 @@ public final class IndexRegistry {
                             .filter(concrete -> !rules.hasPipeline(concrete))
                             .map(concrete -> DerivedFields.NUMBERS.missing(numbers, concrete.mapping()))
                             .filter(missing -> !missing.isEmpty()),
-                    LEFT_TO_SERVER,
                     Duration.ZERO);
         }
     }
@@ -236,7 +240,7 @@ public final class IndexRegistry {
                         JsonObjects.text(Map.of("_meta", meta.get())));
             }
         }
-        // The task has already warned of a missing privilege, when it tried to store its first range.
+        // A missing privilege has already failed the task at its first range, unless the user accepts that.
         if (reply instanceof Response response && response.status() != 200 && !response.isOutage()) {
             checkpoints.giveUp(index);
         }
@@ -267,6 +271,24 @@ public final class IndexRegistry {
                 .filter(rules::readsDeleteEntries)
                 .map(IndexState.Concrete::lives)
                 .orElse(List.of());
+    }
+
+    /** Returns the ID of the entry whose absence shows that the entries of this index's deletes were lost. */
+    public Optional<String> sentinel(String index) {
+        return writeIndex(index).flatMap(concrete -> IndexMeta.sentinel(concrete.meta()));
+    }
+
+    /** Records a {@link #sentinel} that has been stored. During an outage that is left to a later request. */
+    public void recordSentinel(String index, String id) throws InterruptedException {
+        synchronized (locks.computeIfAbsent(index, absent -> new Object())) {
+            change(
+                    index,
+                    () -> writeIndex(index)
+                            .filter(concrete ->
+                                    IndexMeta.sentinel(concrete.meta()).isEmpty())
+                            .map(concrete -> Map.of(META, IndexMeta.withSentinel(concrete.meta(), id))),
+                    Duration.ZERO);
+        }
     }
 
     /** Whether this sink stores an entry for each delete, and has created the index as such a sink. */
@@ -331,7 +353,7 @@ public final class IndexRegistry {
                     PrintableText.of(index),
                     PrintableText.of(JsonObjects.text(missing)));
         }
-        return changeMapping(index, missing, LEFT_TO_SERVER, Duration.ZERO);
+        return changeMapping(index, missing, Duration.ZERO);
     }
 
     /** Writes the first ranges. One that is still missing afterwards is written again before a later request. */
@@ -340,7 +362,6 @@ public final class IndexRegistry {
                 index,
                 () -> writeIndex(index)
                         .flatMap(concrete -> firstRanges.updateAndGetMappingChange(index, concrete.meta())),
-                "a recreated topic would not be noticed after a restart",
                 CONCURRENT_WRITE);
     }
 
@@ -349,8 +370,7 @@ public final class IndexRegistry {
      *
      * @param needed gives the change that the mapping needs as it was read last
      */
-    private Optional<NotReady> change(
-            String index, Supplier<Optional<Map<String, Object>>> needed, String ifRefused, Duration pause)
+    private Optional<NotReady> change(String index, Supplier<Optional<Map<String, Object>>> needed, Duration pause)
             throws InterruptedException {
         Supplier<Optional<Map<String, Object>>> unrequested = () ->
                 needed.get().filter(change -> !checked.get(index).requested().contains(change));
@@ -363,7 +383,7 @@ public final class IndexRegistry {
             problem = prepareAndRemember(index); // for what others have written since the last check
             Optional<Map<String, Object>> change = unrequested.get();
             if (problem.isEmpty() && change.isPresent()) {
-                problem = changeMapping(index, change.get(), ifRefused, pause);
+                problem = changeMapping(index, change.get(), pause);
             }
         }
         return problem;
@@ -372,10 +392,8 @@ public final class IndexRegistry {
     /**
      * Requests a change unless it was requested already. Reads the index again after the pause, because another task
      * may have changed the mapping as well.
-     *
-     * @param ifRefused the consequence that the warning names if the server refuses the change
      */
-    private Optional<NotReady> changeMapping(String index, Map<String, Object> change, String ifRefused, Duration pause)
+    private Optional<NotReady> changeMapping(String index, Map<String, Object> change, Duration pause)
             throws InterruptedException {
         Set<Map<String, Object>> requested = checked.get(index).requested();
         if (requested.contains(change)) {
@@ -390,7 +408,15 @@ public final class IndexRegistry {
         if (response.isOutage()) {
             return Optional.of(NotReady.outage("the mapping of index " + index + " can't be written: " + response));
         }
-        IndexInitializer.warnUnlessDone(response, name, ifRefused);
+        if (!change.containsKey(META)) {
+            IndexInitializer.warnUnlessDone(response, name, "its new fields are left to dynamic mapping");
+        } else if (response.status() != 200) {
+            Optional<NotReady> wait = initializer.afterRefusedMeta(response, name);
+            if (wait.isPresent()) {
+                recheck(index);
+                return wait;
+            }
+        }
         requested.add(change);
         Thread.sleep(pause.toMillis());
         return prepareAndRemember(index);

@@ -11,14 +11,24 @@ import java.util.Optional;
  *
  * @param failsAfter empty for an outage. If the configuration seems to be wrong: how long after its start the task
  *     fails because of this, unless a write has succeeded.
+ * @param rejectsRecords whether waiting is useless, so that the records for this index are rejected
  */
-public record NotReady(String reason, Optional<Duration> failsAfter) implements IndexInitializer.Result {
+public record NotReady(String reason, Optional<Duration> failsAfter, boolean rejectsRecords)
+        implements IndexInitializer.Result {
     /** A cluster that has just started refuses all credentials until it has loaded its users. */
     public static final Duration UNTIL_USERS_ARE_KNOWN = Duration.ofMinutes(2);
 
     /** The reason goes into logs and a task's failure, and can contain names that a record has chosen. */
     public NotReady {
         reason = PrintableText.of(reason);
+    }
+
+    public NotReady(String reason, Optional<Duration> failsAfter) {
+        this(reason, failsAfter, false);
+    }
+
+    static NotReady rejecting(String reason) {
+        return new NotReady(reason, Optional.empty(), true);
     }
 
     /** No node has responded. */

@@ -37,6 +37,7 @@ import net.jqwik.api.Tag;
 @Tag("system")
 class DeleteGuardTest {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String SENTINEL = "{\"found\":true,\"_version\":1}";
     private static final int TASKS = 3;
     private static final int MOST_VERSIONS = 4;
 
@@ -113,7 +114,7 @@ class DeleteGuardTest {
                 return FakeClusterClient.response(200, """
                         {"products":{"mappings":{"_meta":{"effectively-once":
                          {"version.from":"header.version","lives":["first"],"index":"products",
-                          "deletes":"since-creation"}}}}}""");
+                          "deletes":"since-creation","sentinel":"s"}}}}}""");
             }
             for (int steps = random.nextInt(4); steps > 0; steps--) {
                 letAnyTaskGoOn();
@@ -134,8 +135,8 @@ class DeleteGuardTest {
         String read(JsonNode request) {
             Long version = entries.get(request.at("/ids/0").asText());
             return version == null
-                    ? "{\"docs\":[{\"found\":false}]}"
-                    : "{\"docs\":[{\"found\":true,\"_version\":" + version + "}]}";
+                    ? "{\"docs\":[{\"found\":false}," + SENTINEL + "]}"
+                    : "{\"docs\":[{\"found\":true,\"_version\":" + version + "}," + SENTINEL + "]}";
         }
 
         String store(JsonNode action) {

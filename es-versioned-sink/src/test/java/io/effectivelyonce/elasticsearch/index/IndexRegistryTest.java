@@ -153,11 +153,20 @@ class IndexRegistryTest {
     }
 
     @Test
-    void aMarkerThatMayNotBeWrittenIsSkippedAndNotTriedAgain() throws InterruptedException {
+    void failsIfMetaMayNotBeWritten() {
+        server.then(200, index("\"_meta\":{}")).then(403, "{\"error\":{\"type\":\"security_exception\"}}");
+        assertThatThrownBy(this::admit)
+                .isInstanceOf(ConnectException.class)
+                .hasMessageContainingAll("manage", "unguarded-indices");
+    }
+
+    @Test
+    void skipsRefusedMetaOnceIfAccepted() throws InterruptedException {
         server.then(200, index("\"_meta\":{}"))
                 .then(403, "{\"error\":{\"type\":\"security_exception\"}}")
                 .then(200, index("\"_meta\":{}"));
-        assertThat(admit()).isEmpty();
+        IndexRegistry accepting = new IndexRegistry(server, rules(true, true), "connection.api.key", true);
+        assertThat(accepting.ensureReady("products", List.of())).isEmpty();
         assertThat(server.questions()).hasSize(3);
     }
 
@@ -434,6 +443,10 @@ class IndexRegistryTest {
     }
 
     private static IndexRequirements rules(boolean creates) {
+        return rules(creates, false);
+    }
+
+    private static IndexRequirements rules(boolean creates, boolean acceptsUnguarded) {
         return new IndexRequirements(
                 "header.version",
                 "version.from",
@@ -444,6 +457,8 @@ class IndexRegistryTest {
                 DerivedFields.ALL,
                 WriteTarget.SINGLE_INDEX,
                 false,
+                false,
+                acceptsUnguarded,
                 false,
                 false);
     }

@@ -3,12 +3,12 @@ package io.effectivelyonce.delivery.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.delivery.config.DeliveryTableConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
+import io.effectivelyonce.sink.EarlierRecords;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +45,8 @@ public final class SameRules {
     public SameRules(HttpSinkConfig config, long seed) {
         this.random = new SplittableRandom(seed);
         this.options = config.deliveryTable().orElseThrow();
-        this.real = TableConnection.to(config, new RefreshableConnectionConfig(options.connection("test")), EarlierRecords.NONE);
+        this.real = TableConnection.to(
+                config, new RefreshableConnectionConfig(options.connection("test")), EarlierRecords.NONE);
     }
 
     public void check() throws DatabaseException {

@@ -4,16 +4,14 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.apache.kafka.common.TopicPartition;
+import io.effectivelyonce.delivery.table.DeliveryTableInspector;
 import io.effectivelyonce.http.IdempotentHttpSinkConnector;
 import io.effectivelyonce.http.IdempotentHttpSinkTask;
-import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
-import io.effectivelyonce.sink.testing.FakeCluster;
-import io.effectivelyonce.delivery.table.DeliveryTableInspector;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
+import io.effectivelyonce.sink.testing.FakeCluster;
+import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Duration;
@@ -24,10 +22,12 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The delivery table, with a receiver that doesn't support idempotency keys. */
 abstract class AbstractRecordingIT {
@@ -55,7 +55,9 @@ abstract class AbstractRecordingIT {
             cluster.append(records.get(2));
 
             try (SinkTaskHarness task = start(config, cluster, partition)) {
-                assertThat(task.awaitFailure()).hasMessageContaining("missing or empty").hasMessageContaining("delivery.table.create=true");
+                assertThat(task.awaitFailure())
+                        .hasMessageContaining("missing or empty")
+                        .hasMessageContaining("delivery.table.create=true");
             }
             assertThat(cluster.committed(partition)).isEqualTo(2);
             assertThat(receiver.done()).hasSize(2);
@@ -69,7 +71,8 @@ abstract class AbstractRecordingIT {
     }
 
     private static SinkTaskHarness start(Map<String, String> config, FakeCluster cluster, TopicPartition partition) {
-        return SinkTaskHarness.start(IdempotentHttpSinkTask::new, new FakeSinkTaskContext(config, cluster)).assign(partition);
+        return SinkTaskHarness.start(IdempotentHttpSinkTask::new, new FakeSinkTaskContext(config, cluster))
+                .assign(partition);
     }
 
     @Test

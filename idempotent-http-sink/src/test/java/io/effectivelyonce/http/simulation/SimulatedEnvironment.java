@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.simulation;
 
-import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.delivery.table.TableConnection;
@@ -8,6 +7,7 @@ import io.effectivelyonce.http.Environment;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
+import io.effectivelyonce.sink.EarlierRecords;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,7 +27,8 @@ record SimulatedEnvironment(
     }
 
     @Override
-    public TableConnection newTableConnection(HttpSinkConfig config, RefreshableConnectionConfig database, EarlierRecords earlier) {
+    public TableConnection newTableConnection(
+            HttpSinkConfig config, RefreshableConnectionConfig database, EarlierRecords earlier) {
         return tables.apply(config.deliveryTable().orElseThrow().resendsRejected());
     }
 }

@@ -29,6 +29,9 @@ public enum Risk {
             "a delete is addressed by its timestamp, or by columns that Debezium sends only with REPLICA IDENTITY FULL"),
     RESTORED_DOCUMENTS("an older event may restore a deleted document"),
 
+    UNGUARDED_INDICES(
+            "the sink may not write an index's _meta, so it doesn't notice edited IDs or versions, a recreated topic,"
+                    + " or the loss of its stored deletes"),
     ROUNDED_NUMBERS("a number may lose its fraction or its last digits"),
 
     NON_FINITE_NUMBERS(

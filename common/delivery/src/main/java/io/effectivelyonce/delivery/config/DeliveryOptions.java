@@ -64,8 +64,8 @@ public final class DeliveryOptions {
                         CREATE,
                         Importance.LOW,
                         "Whether to create the delivery table if it is missing, and to add its column response if that is needed."
- + " Unless you set this option to true, the task fails if the table is missing or empty although"
- + " Kafka has earlier records that the sink would have sent.")
+                                + " Unless you set this option to true, the task fails if the table is missing or empty although"
+                                + " Kafka has earlier records that the sink would have sent.")
                 .text(
                         CONSUMER,
                         Importance.HIGH,

@@ -1,7 +1,6 @@
 package io.effectivelyonce.delivery.config;
 
 import static io.effectivelyonce.delivery.config.DeliveryOptions.CONSUMER;
-import static io.effectivelyonce.delivery.config.DeliveryOptions.CREATE;
 import static io.effectivelyonce.delivery.config.DeliveryOptions.RETENTION;
 import static io.effectivelyonce.delivery.config.DeliveryOptions.TABLE;
 import static io.effectivelyonce.delivery.config.DeliveryOptions.URL;

@@ -20,14 +20,17 @@ public final class LateStart {
     /** Creates the table if that is allowed, and gives it a row, because a task takes an empty table for a lost one. */
     public static void prepare(DeliveryTableConfig config, String application) {
         DeliveryTable table = DeliveryTable.of(config);
-        try (Connection connection = ConnectionFactory.connect(config.connection(application).within(CONNECT_SECONDS))) {
+        try (Connection connection =
+                ConnectionFactory.connect(config.connection(application).within(CONNECT_SECONDS))) {
             table.create(connection);
             if (!table.hasRows(connection)) {
                 connection.setAutoCommit(false);
                 new OptionRows(connection, table).replace(NO_TOPIC, Optional.empty(), "");
             }
         } catch (SQLException e) {
-            throw new ConnectException(SqlStateClassifier.beforeAnyRecord(config.database().kind(), "preparing " + table, e).getMessage());
+            throw new ConnectException(
+                    SqlStateClassifier.beforeAnyRecord(config.database().kind(), "preparing " + table, e)
+                            .getMessage());
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.effectivelyonce.delivery.table;
 
-import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.ConfigRefresher;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
+import io.effectivelyonce.sink.EarlierRecords;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -13,7 +13,8 @@ public abstract class TableConnection {
     TableConnection() {}
 
     /** Connects to the database when there is something to write. */
-    public static TableConnection to(DeliveryConfig sink, RefreshableConnectionConfig database, EarlierRecords earlier) {
+    public static TableConnection to(
+            DeliveryConfig sink, RefreshableConnectionConfig database, EarlierRecords earlier) {
         return new TableSession(sink, database, earlier);
     }
 

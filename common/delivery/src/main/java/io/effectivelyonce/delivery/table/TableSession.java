@@ -1,14 +1,14 @@
 package io.effectivelyonce.delivery.table;
 
-import io.effectivelyonce.delivery.config.DeliveryOptions;
-import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.config.DeliveryTableConfig;
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.sink.traits.StoredOptions;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -147,7 +147,10 @@ final class TableSession extends TableConnection {
     /** A table that has been in use is never empty, because no retention period deletes the stored options. */
     private void refuseLostTable(Connection open) throws SQLException, DatabaseException {
         try {
-            if (!earlier.equals(EarlierRecords.NONE) && !table.hasRows(open) && earlier.exist(topic -> true) && !table.hasRows(open)) {
+            if (!earlier.equals(EarlierRecords.NONE)
+                    && !table.hasRows(open)
+                    && earlier.exist(topic -> true)
+                    && !table.hasRows(open)) {
                 throw DatabaseException.configuration(EarlierRecords.refusal(
                         table + " is missing or empty",
                         "restore the table with its rows, so that no event is sent twice",

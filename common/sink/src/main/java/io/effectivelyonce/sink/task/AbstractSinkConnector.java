@@ -1,12 +1,5 @@
 package io.effectivelyonce.sink.task;
 
-import org.apache.kafka.common.config.ConfigException;
-import java.util.stream.Collectors;
-import java.util.Set;
-import org.apache.kafka.connect.errors.ConnectException;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import org.apache.kafka.common.TopicPartition;
 import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
@@ -15,10 +8,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.Task;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkConnector;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The connector of a sink. It validates the configuration and gives all of it to each task. */
 public abstract class AbstractSinkConnector extends SinkConnector {

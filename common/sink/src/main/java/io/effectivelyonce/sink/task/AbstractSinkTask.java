@@ -1,10 +1,10 @@
 package io.effectivelyonce.sink.task;
 
-import io.effectivelyonce.core.config.RawOptions;
-import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.OutcomeCheck;
@@ -69,8 +69,8 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     protected abstract void refreshIfRefused(Supplier<Map<String, String>> props);
 
     /**
-     * Returns the test for a start behind earlier records. It finds none if the user has chosen such a start, by setting
-     * this option to true or by {@code auto.offset.reset}.
+     * Returns the test for a start behind earlier records. It finds none if the user has chosen such a start, by
+     * setting this option to true or by {@code auto.offset.reset}.
      */
     protected final EarlierRecords earlierRecords(Map<String, String> props, String createOption) {
         String reset = RawOptions.text(props, "consumer.override.auto.offset.reset");

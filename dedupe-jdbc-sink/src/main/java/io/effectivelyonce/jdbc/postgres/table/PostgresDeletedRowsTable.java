@@ -12,6 +12,7 @@ import io.effectivelyonce.postgres.PostgresDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,14 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
             "citext", key -> "lower(" + key + "::text)",
             "bpchar", key -> "rtrim(" + key + "::text)");
 
+    /**
+     * Takes this table and a target table. A superuser counts only as this table's owner, because every server has one.
+     */
+    private static final String MAY_CONCERN = """
+            SELECT 1 FROM pg_class c WHERE c.oid = to_regclass(?) AND (has_table_privilege(c.oid, 'SELECT') OR EXISTS (
+              SELECT FROM pg_roles r WHERE (r.oid = c.relowner OR (r.rolcanlogin AND NOT r.rolsuper))
+                AND has_table_privilege(r.oid, c.oid, 'INSERT') AND has_table_privilege(r.oid, to_regclass(?), 'DELETE')))""";
+
     private final Connection connection;
     private final LockTimeout lockTimeout;
 
@@ -50,6 +59,16 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
         return List.of("CREATE TABLE IF NOT EXISTS " + name.sql()
                 + " (table_name text NOT NULL, row_key jsonb NOT NULL, version bigint NOT NULL, deleted_at timestamptz NOT"
                 + " NULL DEFAULT now(), PRIMARY KEY (table_name, row_key))");
+    }
+
+    @Override
+    protected boolean mayConcern(Collection<TableName> targets) throws SQLException {
+        for (TableName target : targets) {
+            if (Sql.text(connection, MAY_CONCERN, name.sql(), target.sql()).isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -1,18 +1,18 @@
 package io.effectivelyonce.jdbc.guarantees.connections;
 
-import io.effectivelyonce.sink.EarlierRecords;
-import io.effectivelyonce.jdbc.dialect.LostTablesCheck;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.dialect.JdbcSessionSource;
+import io.effectivelyonce.jdbc.dialect.LostTablesCheck;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.mysql.MySqlDialect;
 import io.effectivelyonce.jdbc.postgres.PostgresDialect;
 import io.effectivelyonce.jdbc.simulation.SessionContract;
+import io.effectivelyonce.sink.EarlierRecords;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -47,7 +47,10 @@ public abstract class AbstractSessionIT extends SessionContract {
     @Override
     protected WriteSession open(JdbcSinkConfig config) throws DatabaseException {
         Function<JdbcSinkConfig, Dialect> dialect = server.pick(PostgresDialect::new, MySqlDialect::new);
-        return new JdbcSessionSource(dialect.apply(config), new RefreshableConnectionConfig(config.connection()), new LostTablesCheck(config, dialect.apply(config), EarlierRecords.NONE))
+        return new JdbcSessionSource(
+                        dialect.apply(config),
+                        new RefreshableConnectionConfig(config.connection()),
+                        new LostTablesCheck(config, dialect.apply(config), EarlierRecords.NONE))
                 .open(false);
     }
 

@@ -8,6 +8,7 @@ import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.elasticsearch.integration.crashes.AnswerInterceptor;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.DeleteEntries;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -216,6 +217,28 @@ class DeletedDocumentsIT {
         write(Map.of(), topic.product("p1", 8));
 
         assertThat(server.count(index)).isZero();
+    }
+
+    @Test
+    void failsIfEntriesAreLost() {
+        String message;
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
+            task.write(topic.tombstone("p1", 9L));
+            server.ask("DELETE", "/" + DeleteEntries.INDEX, "");
+            server.forgetDeletes(index);
+            message = task.awaitFailureAt(topic.product("p1", 8)).getMessage();
+        }
+        try (SinkTaskHarness restarted = TestConfigs.start(server.url(), WITHOUT_DELETES)) {
+            assertThat(restarted.awaitFailureAt(topic.product("p1", 8))).hasMessageContaining("has lost the deletes");
+        }
+        assertThat(server.count(index)).isZero();
+
+        server.ask("PUT", message.replaceFirst("(?s).*\nPUT (\\S+) .*", "$1"), "{}");
+        write(Map.of(), topic.tombstone("p1", 9L));
+        server.forgetDeletes(index);
+        write(Map.of(), topic.product("p1", 8), topic.product("p2", 1));
+
+        assertThat(server.count(index)).isOne();
     }
 
     private static void cloneIndex(String from, String to) {

@@ -3,17 +3,17 @@ package io.effectivelyonce.elasticsearch.integration.indices;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.sink.testing.Waiting;
 import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector;
 import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkTask;
-import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
-import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.elasticsearch.integration.Validation;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.FakeCluster;
+import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.Waiting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Guarantee 9 for one index: while it takes no writes, its records wait, but those for other indices don't. */
 class UnavailableIndicesIT {
@@ -179,6 +180,27 @@ class UnavailableIndicesIT {
         assertThat(Validation.problems(server.url(), healthy.name(), Map.of())).containsOnlyKeys("index.name.format");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"false", "null"})
+    void rejectsOnlyRecordsOfDeletedTenant(String serverCreates) {
+        Map<String, String> byKey = Map.of("index.name.format", "${topic}-${key}");
+        clusterSetting("action.auto_create_index", serverCreates);
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), byKey)) {
+            task.write(healthy.product("gone", 1), healthy.product("kept", 1));
+            server.ask("DELETE", "/" + healthy.name() + "-gone", "");
+
+            task.write(healthy.product("gone", 2), healthy.product("kept", 2));
+            task.write(healthy.product("gone", 3), healthy.product("kept", 3));
+
+            assertThat(task.deadLetters())
+                    .hasSize(2)
+                    .allSatisfy(letter -> assertThat(letter.reason()).contains("-gone' was deleted"));
+        } finally {
+            clusterSetting("action.auto_create_index", "null");
+        }
+        assertThat(server.versionOf(healthy.name() + "-kept", "kept")).isEqualTo(3);
+    }
+
     @Test
     void failsAtIndexThatWasDeletedDuringStop() {
         SinkRecord first = healthy.product("p1", 1);
@@ -192,7 +214,9 @@ class UnavailableIndicesIT {
 
         for (int restarts = 0; restarts < 2; restarts++) {
             try (SinkTaskHarness task = start(cluster, partition, Map.of())) {
-                assertThat(task.awaitFailure()).hasMessageContaining("is missing, but").hasMessageContaining("index.create=true");
+                assertThat(task.awaitFailure())
+                        .hasMessageContaining("is missing, but")
+                        .hasMessageContaining("index.create=true");
             }
         }
         assertThat(cluster.committed(partition)).isOne();
@@ -208,7 +232,8 @@ class UnavailableIndicesIT {
         SinkRecord first = healthy.product("p1", 1);
         TopicPartition partition = FakeCluster.partitionOf(first);
         FakeCluster cluster = new FakeCluster().withHistory().append(first, healthy.product("p2", 1));
-        new VersionedElasticsearchSinkConnector().alterOffsets(TestConfigs.products(server.url(), Map.of()), Map.of(partition, 1L));
+        new VersionedElasticsearchSinkConnector()
+                .alterOffsets(TestConfigs.products(server.url(), Map.of()), Map.of(partition, 1L));
         cluster.commit(partition, 1);
 
         try (SinkTaskHarness task = start(cluster, partition, Map.of())) {
@@ -232,7 +257,8 @@ class UnavailableIndicesIT {
             cluster.append(healthy.product("p" + i, 1));
         }
 
-        Map<String, String> small = Map.of("behavior.on.null.values", "ignore", "batch.size", "2", "max.buffered.records", "10");
+        Map<String, String> small =
+                Map.of("behavior.on.null.values", "ignore", "batch.size", "2", "max.buffered.records", "10");
         try (SinkTaskHarness task = start(cluster, partition, small)) {
             Waiting.await().until(() -> {
                 long committed = task.poll(7).committable();
@@ -246,7 +272,8 @@ class UnavailableIndicesIT {
 
     private static SinkTaskHarness start(FakeCluster cluster, TopicPartition partition, Map<String, String> options) {
         FakeSinkTaskContext context = new FakeSinkTaskContext(TestConfigs.products(server.url(), options), cluster);
-        return SinkTaskHarness.start(VersionedElasticsearchSinkTask::new, context).assign(partition);
+        return SinkTaskHarness.start(VersionedElasticsearchSinkTask::new, context)
+                .assign(partition);
     }
 
     @Test

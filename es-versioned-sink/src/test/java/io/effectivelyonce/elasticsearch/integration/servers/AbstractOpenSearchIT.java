@@ -51,7 +51,9 @@ abstract class AbstractOpenSearchIT extends AbstractServerVersionIT {
         try (SinkTaskHarness task = start(Map.of("index.settings", "{\"number_of_replicas\": 2}"))) {
             task.write(topic.product("p1", 1)).write(topic.tombstone("p1", 2L));
 
-            assertThat(server.count(DeleteEntries.INDEX)).isOne();
+            assertThat(server.count(DeleteEntries.INDEX))
+                    .as("the delete and the sentinel")
+                    .isEqualTo(2);
         } finally {
             server.ask(
                     "PUT",

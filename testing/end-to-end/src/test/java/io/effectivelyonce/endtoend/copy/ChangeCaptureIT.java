@@ -247,7 +247,10 @@ class ChangeCaptureIT {
         source.runForBoth("update %s set title = 'after the failover' where id = 4");
         pipeline.rest().stop(TO_INDICES);
         indexNames = "%s-2";
-        register(TO_INDICES, Connector.SINK_INDICES, Map.of("index.name.format", "${topic.table}-2", "index.create", "true"));
+        register(
+                TO_INDICES,
+                Connector.SINK_INDICES,
+                Map.of("index.name.format", "${topic.table}-2", "index.create", "true"));
         pipeline.rest().resume(TO_INDICES);
         Map<String, String> moved = new TreeMap<>(source.address());
         moved.put("slot.name", "slot_of_the_new_server");
