@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.dialect;
 
+import org.apache.kafka.connect.errors.ConnectException;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
@@ -41,7 +42,7 @@ public final class LostTablesCheck {
         try {
             Optional<TableName> lost = earlier.exist(topic -> true) ? tableWithoutState(connection) : Optional.empty();
             if (lost.isPresent()) {
-                throw DatabaseException.configuration(EarlierRecords.refusal(
+                throw new ConnectException(EarlierRecords.refusal(
                         "table " + lost.get() + " is missing or empty",
                         "restore the sink's tables with their rows, so that no event is applied twice",
                         option(config)));

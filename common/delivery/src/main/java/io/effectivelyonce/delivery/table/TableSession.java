@@ -1,5 +1,6 @@
 package io.effectivelyonce.delivery.table;
 
+import org.apache.kafka.connect.errors.ConnectException;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
@@ -151,7 +152,7 @@ final class TableSession extends TableConnection {
                     && !table.hasRows(open)
                     && earlier.exist(topic -> true)
                     && !table.hasRows(open)) {
-                throw DatabaseException.configuration(EarlierRecords.refusal(
+                throw new ConnectException(EarlierRecords.refusal(
                         table + " is missing or empty",
                         "restore the table with its rows, so that no event is sent twice",
                         DeliveryOptions.CREATE));
