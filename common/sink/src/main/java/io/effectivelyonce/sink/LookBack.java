@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink;
 
+import io.effectivelyonce.core.Scheduler;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ final class LookBack<E> implements EarlierRecords {
     private final RecordConverter<E> converter;
     private final OffsetTracker<E> tracker;
     private final Rewinder<E> rewinder;
+    private final Scheduler clock;
 
     /** The first question is being answered if {@link #isSearching} is true. */
     private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
@@ -55,7 +57,8 @@ final class LookBack<E> implements EarlierRecords {
     private boolean found;
     private long lastRecordAt;
 
-    LookBack(SinkTaskContext context, RecordConverter<E> converter, OffsetTracker<E> tracker, Rewinder<E> rewinder) {
+    LookBack(SinkTaskContext context, RecordConverter<E> converter, OffsetTracker<E> tracker, Rewinder<E> rewinder, Scheduler clock) {
+        this.clock = clock;
         this.context = context;
         this.converter = converter;
         this.tracker = tracker;
@@ -92,7 +95,7 @@ final class LookBack<E> implements EarlierRecords {
     }
 
     /** Examines the records that belong to the search, and returns the other records of the poll. */
-    Collection<SinkRecord> take(Collection<SinkRecord> records, long now) {
+    Collection<SinkRecord> take(Collection<SinkRecord> records) {
         // Connect has done all seeks before this poll.
         isAway = !reading.isEmpty();
         if (!isAway) {
@@ -101,7 +104,7 @@ final class LookBack<E> implements EarlierRecords {
         Map<Boolean, List<SinkRecord>> bySearch = records.stream()
                 .collect(Collectors.partitioningBy(record -> readFor(record).isPresent()));
         for (SinkRecord record : bySearch.get(true)) {
-            lastRecordAt = now;
+            lastRecordAt = clock.nanoTime();
             readFor(record).ifPresent(assignment -> examine(assignment, record));
         }
         return bySearch.get(false);
@@ -133,21 +136,21 @@ final class LookBack<E> implements EarlierRecords {
     }
 
     /** Ends or begins a search. Must be called after a {@code put} has taken its records and made its other seeks. */
-    void proceed(long now) {
+    void proceed() {
         // The search begins again after a rebalance, because it hasn't seen the records of the lost partitions.
         boolean interrupted = reading.keySet().removeIf(assignment -> !assignment.isActive());
-        if (isSearching && (found || interrupted || reading.isEmpty() || now - lastRecordAt >= MAX_SILENCE.toNanos())) {
+        if (isSearching && (found || interrupted || reading.isEmpty() || clock.nanoTime() - lastRecordAt >= MAX_SILENCE.toNanos())) {
             List.copyOf(reading.keySet()).forEach(this::seekBack);
             isSearching = false;
             if (found || !interrupted) {
                 questions.remove().answer().complete(found);
             }
         } else if (!isSearching && !questions.isEmpty() && !tracker.offsets().isEmpty()) {
-            begin(questions.element().topics(), now);
+            begin(questions.element().topics());
         }
     }
 
-    private void begin(Predicate<String> topics, long now) {
+    private void begin(Predicate<String> topics) {
         tracker.offsets().forEach((assignment, offsets) -> {
             if (topics.test(assignment.partition().topic()) && tracker.startOffset(assignment) > 0) {
                 reading.put(assignment, offsets);
@@ -158,7 +161,7 @@ final class LookBack<E> implements EarlierRecords {
         isSearching = true;
         isAway = true;
         found = false;
-        lastRecordAt = now;
+        lastRecordAt = clock.nanoTime();
     }
 
     /** Returns the partitions that the search reads, which must not be paused. */

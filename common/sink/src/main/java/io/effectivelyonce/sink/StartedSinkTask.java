@@ -86,7 +86,7 @@ public final class StartedSinkTask<E> {
         this.backpressure = new Backpressure(context);
         this.committable = new CommittableOffsets<>(context, writer, tracker);
         this.rewinder = new Rewinder<>(context, writer, tracker, committable);
-        this.lookBack = new LookBack<>(context, converter, tracker, rewinder);
+        this.lookBack = new LookBack<>(context, converter, tracker, rewinder, writer.scheduler());
         this.share = limits.pool().join();
     }
 
@@ -118,7 +118,7 @@ public final class StartedSinkTask<E> {
     public void put(Collection<SinkRecord> polled) {
         rewinder.polled(backpressure::isPaused);
         Collection<SinkRecord> records =
-                lookBack.take(polled, writer.scheduler().nanoTime());
+                lookBack.take(polled);
         if (polled.isEmpty() && !backpressure.hasPaused() && !lookBack.isAway()) {
             committable.polledNothing();
         }
@@ -126,7 +126,7 @@ public final class StartedSinkTask<E> {
         stopIfFailed();
         dispatch(convert(records));
         rewinder.rewindRequested();
-        lookBack.proceed(writer.scheduler().nanoTime());
+        lookBack.proceed();
         processResults();
         waitForRoom();
         stopIfFailed();

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.dialect;
 
+import org.apache.kafka.common.TopicPartition;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.change.ChangeWriter;
@@ -27,6 +28,9 @@ public interface WriteSession extends AutoCloseable {
      * accessed in the current transaction. The sink must have an offsets table.
      */
     PartitionStarts.Rows partitionStartRows();
+
+    /** Records in the offsets table that the current transaction claims an event of this partition. */
+    void storeClaimed(TopicPartition partition) throws SQLException;
 
     /** Returns the rows of the held records, if the task has to respect them. */
     default Optional<HeldRows> heldRows() {

@@ -145,9 +145,8 @@ public abstract class OffsetsTable extends PluginTable {
     }
 
     /** Stores that the transaction claims an event, so that an empty claims table is known to have been emptied. */
-    public static void storeClaimed(PartitionStarts.Rows rows, TopicPartition partition, long millis)
-            throws SQLException {
-        rows.store(partition, CLAIMED, new Start(0, millis));
+    public void storeClaimed(Connection connection, TopicPartition partition) throws SQLException {
+        store(connection, partition, CLAIMED, new Start(0, System.currentTimeMillis()));
     }
 
     /** Removes the evidence of {@link #storeClaimed}. */

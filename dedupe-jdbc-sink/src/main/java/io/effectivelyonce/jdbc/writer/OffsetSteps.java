@@ -191,7 +191,7 @@ final class OffsetSteps {
         Optional<TopicPartition> partition = partitionOfFirstClaim(results, offsets);
         if (partition.isPresent()) {
             try {
-                OffsetsTable.storeClaimed(session.partitionStartRows(), partition.get(), clock.millis());
+                session.storeClaimed(partition.get());
             } catch (SQLException e) {
                 throw SqlStateClassifier.beforeAnyRecord(kind, "writing the offsets table", e);
             }
