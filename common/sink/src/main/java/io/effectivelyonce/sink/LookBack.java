@@ -57,7 +57,12 @@ final class LookBack<E> implements EarlierRecords {
     private boolean found;
     private long lastRecordAt;
 
-    LookBack(SinkTaskContext context, RecordConverter<E> converter, OffsetTracker<E> tracker, Rewinder<E> rewinder, Scheduler clock) {
+    LookBack(
+            SinkTaskContext context,
+            RecordConverter<E> converter,
+            OffsetTracker<E> tracker,
+            Rewinder<E> rewinder,
+            Scheduler clock) {
         this.clock = clock;
         this.context = context;
         this.converter = converter;
@@ -139,7 +144,11 @@ final class LookBack<E> implements EarlierRecords {
     void proceed() {
         // The search begins again after a rebalance, because it hasn't seen the records of the lost partitions.
         boolean interrupted = reading.keySet().removeIf(assignment -> !assignment.isActive());
-        if (isSearching && (found || interrupted || reading.isEmpty() || clock.nanoTime() - lastRecordAt >= MAX_SILENCE.toNanos())) {
+        if (isSearching
+                && (found
+                        || interrupted
+                        || reading.isEmpty()
+                        || clock.nanoTime() - lastRecordAt >= MAX_SILENCE.toNanos())) {
             List.copyOf(reading.keySet()).forEach(this::seekBack);
             isSearching = false;
             if (found || !interrupted) {

@@ -117,8 +117,7 @@ public final class StartedSinkTask<E> {
      */
     public void put(Collection<SinkRecord> polled) {
         rewinder.polled(backpressure::isPaused);
-        Collection<SinkRecord> records =
-                lookBack.take(polled);
+        Collection<SinkRecord> records = lookBack.take(polled);
         if (polled.isEmpty() && !backpressure.hasPaused() && !lookBack.isAway()) {
             committable.polledNothing();
         }

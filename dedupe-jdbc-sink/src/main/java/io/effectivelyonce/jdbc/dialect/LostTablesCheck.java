@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.dialect;
 
-import org.apache.kafka.connect.errors.ConnectException;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
@@ -13,6 +12,7 @@ import io.effectivelyonce.sink.EarlierRecords;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * Keeps a task from starting over after the sink's tables were dropped or truncated. The table at stake is the claims

@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.dialect;
 
-import org.apache.kafka.common.TopicPartition;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.change.ChangeWriter;
@@ -10,6 +9,7 @@ import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.offsets.WrittenOffsets;
 import java.sql.SQLException;
 import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * The operations that a writer needs from a database. When a session exists, the sink's own tables exist and have the
