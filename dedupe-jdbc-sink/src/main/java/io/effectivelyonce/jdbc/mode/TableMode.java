@@ -18,6 +18,7 @@ import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
+import io.effectivelyonce.sink.selector.SelectedValue;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
@@ -131,10 +132,15 @@ final class TableMode implements WriteMode {
 
     /** Returns a hash of the columns outside of the key, except those that differ between duplicates of an event. */
     private long contents(RowChange row) {
-        return fingerprint(row.others().stream()
-                .filter(column ->
-                        !metadata.isMetadata(column.name(), column.value().value()))
-                .toList());
+        long hash = 1;
+        for (ColumnValue column : row.others()) {
+            SelectedValue field = column.value();
+            if (!metadata.isMetadata(column.name(), field.value())) {
+                hash += Fingerprint.ofField(
+                        column.name(), metadata.comparable(column.name(), field.schema(), field.value()));
+            }
+        }
+        return hash;
     }
 
     /** Returns a hash that doesn't depend on the order of the columns. */

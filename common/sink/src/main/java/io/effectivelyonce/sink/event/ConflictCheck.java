@@ -83,7 +83,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
      * The hashes of one record.
      *
      * @param read the hash of its key, value and headers. If that is equal, the written values can differ only in the
-     *     record's position or time, as those of a true duplicate do
+     *     record's position, its time or the {@link RetryFields}, as those of a true duplicate do
      * @param type the hash of its type, or 0 if it has none, as a duplicate that was sent by hand
      */
     private record Contents(long identity, long written, long read, long type) {
@@ -205,7 +205,9 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
         long hash =
                 Fingerprint.combine(Fingerprint.of(record.key()), Fingerprint.of(metadata.removedFrom(record.value())));
         for (Header header : record.headers()) {
-            hash += Fingerprint.ofField(header.key(), header.value());
+            if (metadata.comparesHeader(header.key())) {
+                hash += Fingerprint.ofField(header.key(), header.value());
+            }
         }
         return hash;
     }
@@ -260,6 +262,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
     }
 
     private Optional<RecordException> conflict(String finding) {
-        return Optional.of(new RecordException(RecordException.CONFLICT + finding + ". " + kind.remedy));
+        return Optional.of(new RecordException(RecordException.CONFLICT + finding + ". " + kind.remedy
+                + ". If it is a retry, list the fields in which it differs in " + RetryFields.OPTION));
     }
 }

@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
  * Knows the fields of a value that say how and when an event was captured or delivered. Two duplicates of one event
- * differ in them, as a change and its duplicate in a later snapshot do, so comparisons of contents leave them out.
+ * differ in them, as a change and its duplicate in a later snapshot do, so comparisons of contents leave them out,
+ * together with the {@link RetryFields}.
  */
 public final class MetadataFields {
     /** Matches the names that Debezium's {@code add.fields} gives by default, except those that identify the table. */
@@ -46,8 +48,11 @@ public final class MetadataFields {
     /** The names that the sink's own transforms give to such fields, in lower case. */
     private final Set<String> configured = new HashSet<>();
 
+    private final RetryFields retries;
+
     /** @param props the options of a sink, with those of its transforms */
     public MetadataFields(Map<String, String> props) {
+        this.retries = new RetryFields(props);
         for (String option : props.keySet()) {
             if (INSERTS_POSITION.matcher(option).matches()) {
                 // A final ! or ? only makes the field required or optional.
@@ -111,7 +116,7 @@ public final class MetadataFields {
 
     /** Returns whether a field or column is metadata. The operation of a delete is not, because it changes the data. */
     public boolean isMetadata(String name, Object value) {
-        return isMetadataName(name) && !DELETE.equals(value);
+        return (isMetadataName(name) && !DELETE.equals(value)) || retries.isListed(name);
     }
 
     /** Returns the names of a value's own fields that are metadata. A value that is no struct or map has none. */
@@ -133,19 +138,23 @@ public final class MetadataFields {
         return found;
     }
 
-    /** Returns the value itself if it has no metadata, and otherwise a map of its other fields. */
+    boolean comparesHeader(String name) {
+        return retries.comparesHeader(name);
+    }
+
+    /** Returns the value of a column in a form that is equal for all duplicates of an event. */
+    public Object comparable(String column, Schema schema, Object value) {
+        return retries.comparable(column, schema, value);
+    }
+
+    /** Returns a record's value in a form that is equal for all duplicates of an event. */
     public Object removedFrom(Object value) {
+        Object fields = retries.comparable("", null, value);
         Set<String> metadata = namesIn(value);
         if (metadata.isEmpty()) {
-            return value;
+            return fields;
         }
-        Map<Object, Object> others = new HashMap<>();
-        for (Object name : fieldNames(value)) {
-            // A null differs from its field's default in the data, whereas Debezium's metadata needs its defaults.
-            others.put(
-                    name,
-                    value instanceof Struct struct ? struct.getWithoutDefault((String) name) : field(value, name));
-        }
+        Map<Object, Object> others = new HashMap<>((Map<?, ?>) fields);
         others.keySet().removeAll(metadata);
         Map<String, Object> table = metadata.contains("source") ? tableIn(field(value, "source")) : Map.of();
         if (!table.isEmpty()) {

@@ -14,6 +14,7 @@ import io.effectivelyonce.sink.config.ConverterRetries;
 import io.effectivelyonce.sink.config.IsolationLevel;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.config.RequiredConverters;
+import io.effectivelyonce.sink.event.RetryFields;
 import io.effectivelyonce.sink.filter.EventFilter;
 import io.effectivelyonce.sink.filter.TypeLists;
 import io.effectivelyonce.sink.traits.SinkTraits;
@@ -43,6 +44,7 @@ public abstract class SinkOptions extends ConnectorOptions {
     protected SinkOptions(Consumer<ConfigDef> defineSinkOptions, Risk... sinkRisks) {
         defineSinkOptions.accept(definitions);
         EventFilter.define(new OptionGroup(definitions, "Choosing events"));
+        RetryFields.define(new OptionGroup(definitions, "Duplicates"));
         RetryConfig.define(new OptionGroup(definitions, "Retries"));
         RedriveOptions.define(new OptionGroup(definitions, "Dead letters"));
         CommitMetadata.define(new OptionGroup(definitions, "Monitoring"));

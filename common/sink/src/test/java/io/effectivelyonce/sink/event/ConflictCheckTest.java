@@ -9,9 +9,11 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.OutcomeCheck;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.json.JsonObjects;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.PendingRecords;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,40 @@ class ConflictCheckTest {
         assertThat(order(1, type, status, DUPLICATE).orElseThrow().getMessage())
                 .contains("offset 0", "same event id", "under a new id", "set event.id.from")
                 .doesNotContain(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sentAt  | "2027-01-09T10:00:00Z" | "2027-01-09T10:00:07.5+01:00" |                           |               | false
+            sent_at | 1799516311807          | 1799516318807                 |                           |               | false
+            attempt | 1                      | 2                             | duplicates.ignored.fields | attempt       | false
+            attempt | 1                      | 2                             |                           |               | true
+            paidAt  | "2027-01-09T10:00:00Z" | "2027-01-09T10:00:07Z"        | statements.pay.sql        | f(:a.paidAt)  | true
+            paidAt  | null                   | "2027-01-09T10:00:07Z"        |                           |               | true
+            dueDate | "2027-01-09"           | "2027-01-10"                  |                           |               | true
+            orderId | 1799516311807          | 1799516318807                 |                           |               | true
+            """)
+    void tellsRetryFromOtherEvent(
+            String field, String first, String second, String option, String value, boolean rejects)
+            throws IOException {
+        if (option != null) {
+            props.put(option, value);
+        }
+        for (boolean isParsed : List.of(true, false)) {
+            checkIds();
+            Optional<RecordException> finding = Optional.empty();
+            for (String attempt : List.of(first, second)) {
+                String json = "{\"a\":{\"total\":7,\"" + field + "\":" + attempt + "}}";
+                finding = complete(
+                        orders.key("k")
+                                .header("traceparent", attempt)
+                                .value(isParsed ? JsonObjects.object(json) : json),
+                        attempt.equals(first) ? APPLIED : DUPLICATE);
+            }
+
+            assertThat(finding.isPresent()).isEqualTo(rejects);
+            finding.ifPresent(error -> assertThat(error).hasMessageContaining("duplicates.ignored.fields"));
+        }
     }
 
     @Test

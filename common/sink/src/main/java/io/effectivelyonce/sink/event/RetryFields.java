@@ -1,0 +1,131 @@
+package io.effectivelyonce.sink.event;
+
+import io.effectivelyonce.core.config.Misspellings;
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.RawOptions;
+import io.effectivelyonce.sink.json.JsonObjects;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+
+/**
+ * Knows the parts of a record in which a producer's retry may differ from its first attempt: the fields that the user
+ * has listed, and the timestamps and headers that no option of the sink mentions. A timestamp that a statement or a
+ * template reads by name is data, whereas one that is only stored or sent with the whole value may be a {@code sentAt}.
+ */
+public final class RetryFields {
+    public static final String OPTION = "duplicates.ignored.fields";
+
+    /** Replaces a timestamp, so that it still differs from null. */
+    private static final String ANY_TIMESTAMP = "(timestamp)";
+
+    private static final Pattern ISO_TIMESTAMP =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d[\\d:.]*(Z|[+-][\\d:]+)?(\\[.*])?");
+
+    /** Without a schema, only its name tells an epoch timestamp from an amount or an ID. */
+    private static final Pattern NAME_OF_TIMESTAMP =
+            Pattern.compile(".*(At|Time|Timestamp)|(?i)(.*_)?(at|ts|time|timestamp)(_ms)?");
+
+    private static final long MIN_EPOCH_SECONDS = 1_000_000_000;
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}_]+");
+    private static final int MAX_DEPTH = 20;
+
+    private final Set<String> listed;
+    private final Set<String> wordsOfOptions = new HashSet<>();
+
+    RetryFields(Map<String, String> props) {
+        this.listed = Set.copyOf(RawOptions.list(props, OPTION));
+        for (String option : props.keySet()) {
+            // A mapping lists all fields, without reading any of them.
+            if (!Misspellings.belongsToConnect(option) && !option.equals("index.mapping")) {
+                wordsOfOptions.addAll(words(RawOptions.text(props, option)));
+            }
+        }
+    }
+
+    public static void define(OptionGroup group) {
+        group.list(
+                OPTION,
+                Importance.LOW,
+                "The names of fields, at any depth, or of headers in which a producer's retry may differ from its first"
+                        + " attempt, such as attempt. A record that differs only in them is a duplicate, and not another"
+                        + " event with the same ID or version. Timestamps that no other option mentions are always"
+                        + " ignored.");
+    }
+
+    private static List<String> words(String text) {
+        return List.of(BETWEEN_WORDS.split(text.toLowerCase(Locale.ROOT)));
+    }
+
+    private boolean isMentioned(String name) {
+        return wordsOfOptions.containsAll(words(name));
+    }
+
+    boolean isListed(String name) {
+        return listed.contains(name);
+    }
+
+    boolean comparesHeader(String name) {
+        return !isListed(name) && (name.equals(EventContent.TYPE_HEADER) || isMentioned(name));
+    }
+
+    /** Returns a value, or the value of a field, in a form that is equal for all attempts. */
+    Object comparable(String name, Schema schema, Object value) {
+        return comparable(name, schema, value, 0);
+    }
+
+    private Object comparable(String name, Schema schema, Object value, int depth) {
+        if (value == null || depth > MAX_DEPTH) {
+            return value;
+        }
+        if (value instanceof List<?> list) {
+            List<Object> items = new ArrayList<>();
+            list.forEach(item -> items.add(comparable(name, null, item, depth + 1)));
+            return items;
+        }
+        Map<Object, Object> fields = new HashMap<>();
+        if (value instanceof Struct struct) {
+            for (Field field : struct.schema().fields()) {
+                Object member = struct.getWithoutDefault(field.name());
+                fields.put(field.name(), comparable(field.name(), field.schema(), member, depth + 1));
+            }
+        } else if (value instanceof Map<?, ?> map) {
+            map.forEach((key, member) -> fields.put(key, comparable(String.valueOf(key), null, member, depth + 1)));
+        } else if (depth == 0 && value instanceof String text && text.startsWith("{")) {
+            return ofJson(text);
+        } else {
+            return !name.isEmpty() && isTimestamp(name, schema, value) && !isMentioned(name) ? ANY_TIMESTAMP : value;
+        }
+        fields.keySet().removeIf(key -> isListed(String.valueOf(key)));
+        return fields;
+    }
+
+    /** A sink can store or send JSON that its converter has left as a string. */
+    private Object ofJson(String text) {
+        try {
+            return comparable("", null, JsonObjects.object(text), 1);
+        } catch (IOException e) {
+            return text;
+        }
+    }
+
+    private static boolean isTimestamp(String name, Schema schema, Object value) {
+        if (schema != null && schema.name() != null && schema.name().endsWith("Timestamp")) {
+            return true;
+        }
+        return value instanceof Number number
+                ? number.doubleValue() >= MIN_EPOCH_SECONDS
+                        && NAME_OF_TIMESTAMP.matcher(name).matches()
+                : value instanceof String text && ISO_TIMESTAMP.matcher(text).matches();
+    }
+}
