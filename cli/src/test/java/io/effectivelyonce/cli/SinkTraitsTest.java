@@ -82,25 +82,6 @@ class SinkTraitsTest {
         assertThat(needsEveryEvent(options)).isEqualTo(needsEveryEvent);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            true  | update t set n = :n              | /* update prices */ UPDATE ONLY public."t" o SET n = :n
-            true  | insert into t values (:n)        | with a as (insert into t(n) values (:n)) select 1
-            true  | select app.pay(:n)               | /* Pays. */ select app.pay(:n, :key)
-            false | select app.pay(:n)               | select app.refund(:n)
-            false | update only t set n = :n         | update only u set n = :n
-            false | /* update stock */ call take(:n) | /* update stock */ call give(:n)
-            false | insert into t values (:n)        | delete from t where n = :n
-            """)
-    void comparesTargetsOfStatements(boolean same, String one, String other) {
-        assertThat(destinations(one).equals(destinations(other))).isEqualTo(same);
-    }
-
-    private static List<?> destinations(String sql) {
-        return traits(Map.of("connector.class", "DedupeJdbcSink", "statements", "one", "statements.one.sql", sql))
-                .destinations();
-    }
-
     private static boolean needsEveryEvent(Map<String, String> options) {
         return traits(options).needsEveryEvent();
     }

@@ -18,6 +18,7 @@ import io.effectivelyonce.jdbc.holds.HeldRecordsTable;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.table.TableModeContext;
 import io.effectivelyonce.jdbc.table.TableValidator;
+import io.effectivelyonce.sink.traits.StoredOptions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -81,11 +82,14 @@ final class DatabaseValidator {
 
     private void checkTable(Connection connection, OffsetsConfig offsets) throws SQLException {
         OffsetsTable table = dialect.offsetsTable().orElseThrow();
-        database.run(
-                connection,
-                OffsetOptions.TABLE,
-                "looking at offsets table " + offsets.table(),
-                () -> table.problem(connection, PluginTable.Traces.NONE));
+        database.run(connection, OffsetOptions.TABLE, "looking at offsets table " + offsets.table(), () -> {
+            Optional<String> problem = table.problem(connection, PluginTable.Traces.NONE);
+            if (problem.isEmpty() && !config.redrives()) {
+                StoredOptions options = config.storedOptions();
+                database.add(options.problems(options.changes(table.storedOptions(connection))));
+            }
+            return problem;
+        });
     }
 
     private void checkRows(Connection connection, TableConfig rows) throws SQLException {

@@ -40,7 +40,7 @@ final class ReceiverValidator {
     private Map<String, String> check() throws InterruptedException, ExecutionException {
         Map<String, String> problems = new TreeMap<>(checkReceiver());
         config.deliveryTable()
-                .map(table -> DeliveryTableValidator.problems(table, "idempotent-http-sink-validate", stepTimeout))
+                .map(table -> DeliveryTableValidator.problems(config, "idempotent-http-sink-validate", stepTimeout))
                 .ifPresent(problems::putAll);
         return problems;
     }

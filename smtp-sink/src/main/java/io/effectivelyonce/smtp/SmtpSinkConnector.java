@@ -36,8 +36,8 @@ public final class SmtpSinkConnector extends AbstractSinkConnector {
     protected Map<String, String> serverProblems(AcceptedOptions accepted) {
         SmtpSinkConfig config = new SmtpSinkConfig(accepted.configured());
         return ServerCheck.run(ServerOptions.HOST, stepTimeout, () -> {
-            Map<String, String> problems = new TreeMap<>(DeliveryTableValidator.problems(
-                    config.deliveryTable().orElseThrow(), "smtp-sink-validate", stepTimeout));
+            Map<String, String> problems =
+                    new TreeMap<>(DeliveryTableValidator.problems(config, "smtp-sink-validate", stepTimeout));
             try (MailServer server = new MailServer(config)) {
                 server.check(stepTimeout.multipliedBy(2)); // servers delay their reply to a wrong password by seconds
             } catch (ConnectionException e) {

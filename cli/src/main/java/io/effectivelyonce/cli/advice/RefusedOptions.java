@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.UnresolvedReferences;
 import io.effectivelyonce.core.connector.ServerCheck;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -23,7 +24,7 @@ public final class RefusedOptions {
         if (file.cluster().usesOperatorsLogin()) {
             // The operator's login has other privileges than the sink's, so it would find problems that the sink lacks.
             file.skipped("the server", "with --command-config, the login may not be the sink's");
-        } else if (mayAskServer(file)) {
+        } else if (writesToServer(file) && validatesOnServer(file)) {
             file.problems(/* withServers= */ true).forEach((option, problem) -> {
                 if (isInconclusive(file, option, problem) && !problems.containsKey(option)) {
                     file.cluster().report().warn("the server can't be checked from this machine: " + problem.message());
@@ -32,7 +33,20 @@ public final class RefusedOptions {
                 }
             });
         }
-        return problems.values().stream().map(Sink.Problem::message).toList();
+        List<String> messages = new ArrayList<>(
+                problems.values().stream().map(Sink.Problem::message).toList());
+        if (problems.isEmpty() && !writesToServer(file) && validatesOnServer(file)) {
+            messages.addAll(file.check("the stored options", () -> changedOptions(file), List.of()));
+        }
+        return messages;
+    }
+
+    /** The rest of an HTTP or SMTP sink's validation would contact its receiver. */
+    private static List<String> changedOptions(Sink file) {
+        return file.storedOptions().stream()
+                .flatMap(options -> options.problems(file.changedOptions()).values().stream())
+                .map(file.secrets()::mask)
+                .toList();
     }
 
     /**
@@ -49,9 +63,12 @@ public final class RefusedOptions {
     /**
      * Only a database or a search cluster is asked, so that a preview never contacts the receiver of requests or mails.
      */
-    private static boolean mayAskServer(Sink file) {
+    private static boolean writesToServer(Sink file) {
         ConnectorKind kind = file.connector().kind();
-        return (kind == ConnectorKind.JDBC_SINK || kind == ConnectorKind.ELASTICSEARCH_SINK)
-                && !file.option(ServerCheck.ENABLED).equalsIgnoreCase("false");
+        return kind == ConnectorKind.JDBC_SINK || kind == ConnectorKind.ELASTICSEARCH_SINK;
+    }
+
+    private static boolean validatesOnServer(Sink file) {
+        return !file.option(ServerCheck.ENABLED).equalsIgnoreCase("false");
     }
 }

@@ -37,14 +37,6 @@ final class SinkRules {
         String option = table.map(IdTable::consumerOption).orElse("");
         String inUse = deployed.written(option);
         boolean lacksName = table.isPresent() && !sink.has(option) && !sink.is("redrive.dead.letters", "true");
-        if (!deployed.name().equals(sink.connector().name())) {
-            // The renaming is only inferred, and a further sink with the same consumer name would miss events.
-            return adviseIf(
-                    lacksName,
-                    "if this file renames " + deployed.name() + ", the sink can apply events again; set " + option + "="
-                            + (inUse.isEmpty() ? deployed.name() : inUse)
-                            + ". If it is a further sink, give it a consumer name of its own instead");
-        }
         return adviseIf(
                 lacksName && !inUse.isEmpty(),
                 "without its present consumer name the sink can apply events again; set " + option + "=" + inUse);

@@ -54,10 +54,9 @@ public final class DecisionTopic implements AutoCloseable {
         return "connect-" + name.replaceAll("[^\\w.-]", "_") + SUFFIX;
     }
 
-    /** A renamed sink continues at the offsets and claims of its {@code previous.name}, so it keeps those decisions. */
+    /** A renamed sink continues at the offsets and claims of its earlier names, so it keeps those decisions. */
     private static List<String> namesOf(Sink sink) {
-        return Stream.of(sink.settings().comparable("previous.name"), sink.name())
-                .filter(name -> !name.isEmpty())
+        return Stream.concat(sink.earlierNames().stream(), Stream.of(sink.name()))
                 .distinct()
                 .toList();
     }

@@ -42,10 +42,6 @@ public record HarmfulEdit(List<String> options, String edit, String consequence,
         return value.isEmpty() ? "nothing" : "'" + value + "'";
     }
 
-    HarmfulEdit in(Section other) {
-        return new HarmfulEdit(options, edit, consequence, other);
-    }
-
     boolean hasConsequenceOf(HarmfulEdit other) {
         return consequence.equals(other.consequence);
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.common.config.ConfigException;
 
 /** The harmful edits that the options of two sinks show by themselves, by the rules that the sink declares. */
@@ -46,17 +47,17 @@ public final class OptionEdits {
     }
 
     private void check(EditRule rule, SinkTraits before, SinkTraits after) {
-        List<String> edited = rule.options().stream()
-                .filter(option -> !before.meaning(option).equals(after.meaning(option)))
-                .toList();
+        Predicate<String> isEdited = option -> !before.meaning(option).equals(after.meaning(option));
         try {
-            if (!edited.isEmpty() && rule.applies().getAsBoolean()) {
+            List<String> edited = rule.harmfulOptions(isEdited);
+            if (!edited.isEmpty()) {
                 optionsByHarm
                         .computeIfAbsent(rule.harm(), first -> new ArrayList<>())
                         .addAll(edited);
             }
         } catch (ConfigException e) {
-            edits.add(HarmfulEdit.unchecked(edited, e.getMessage()));
+            edits.add(HarmfulEdit.unchecked(
+                    rule.options().stream().filter(isEdited).toList(), e.getMessage()));
         }
     }
 

@@ -6,7 +6,6 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.traits.Harm;
-import io.effectivelyonce.sink.traits.IdTable;
 import io.effectivelyonce.sink.traits.Section;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +19,14 @@ import org.apache.kafka.common.config.ConfigException;
 public record Replacement(Connector deployed, Sink file) {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
 
-    /** Returns the replacement of the connector that has the file's name, or else of the sink that the file renames. */
+    /** Returns the replacement of the connector that has the file's name, or else of one that has its previous.name. */
     public static Optional<Replacement> by(Sink file, List<Connector> connectors) {
         return connectors.stream()
                 .filter(each -> each.name().equals(file.name()))
                 .findFirst()
-                .or(() -> RenamedSink.among(connectors, file))
+                .or(() -> connectors.stream()
+                        .filter(each -> file.earlierNames().contains(each.name()))
+                        .findFirst())
                 .map(deployed -> new Replacement(deployed, file));
     }
 
@@ -46,16 +47,11 @@ public record Replacement(Connector deployed, Sink file) {
         PositionEdits positions = new PositionEdits(before, after);
         RecordEdits records = new RecordEdits(before, after);
         List<HarmfulEdit> edits = new ArrayList<>();
+        edits.addAll(ofOptions);
         if (deployed.name().equals(file.name())) {
-            edits.addAll(ofOptions);
             edits.addAll(compareIfEdited(positions.optionsOfOffsets(), positions::ofOffsets));
         } else {
             edits.add(ofName(positions));
-            String consumer =
-                    before.traits().idTable().map(IdTable::consumerOption).orElse("");
-            // A new consumer name belongs to the renaming, and links to the manual's section on it. If an edit begins
-            // with another option, the ids change too, which that section doesn't cover.
-            ofOptions.forEach(edit -> edits.add(edit.options().get(0).equals(consumer) ? edit.in(Section.NAME) : edit));
         }
         edits.addAll(compareIfEdited(positions.optionsOfTopics(), positions::ofTopics));
         edits.addAll(ofAddedKey(before, after));

@@ -13,6 +13,7 @@ import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.HeldKey;
 import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
+import io.effectivelyonce.sink.traits.IdTable;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -129,7 +130,11 @@ final class LiveEvidenceSource implements EvidenceSource {
     }
 
     private List<String> topicsIfSameConsumer(Sink other) {
-        boolean isSame = other.traits().consumerOption().map(other::option).equals(consumerName())
+        boolean isSame = other.traits()
+                        .idTable()
+                        .map(IdTable::consumerOption)
+                        .map(other::option)
+                        .equals(consumerName())
                 && other.claimsAddress().mayBe(sink.claimsAddress());
         return isSame ? other.topics() : List.of();
     }

@@ -14,6 +14,7 @@ import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.json.JsonObjects;
+import io.effectivelyonce.sink.traits.StoredOptions;
 import io.effectivelyonce.source.config.SourceOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,6 +61,7 @@ public record UpgradeCheck(
             Settings edited = new Settings(check.edited(connector), cluster.worker());
             check.remaining.addAll(UnsafeSettings.dataLoss(edited, cluster.report()));
             if (check.remaining.isEmpty()) {
+                cluster.asSink(check.edited(connector)).ifPresent(check::confirmEarlierRename);
                 cluster.asSink(check.edited(connector)).ifPresent(check::checkServerAndRecords);
             }
         } catch (CommandException | KafkaException e) {
@@ -106,6 +108,20 @@ public record UpgradeCheck(
         return options.checkInWorker(cluster.worker().resolve(connector.config())).messages().stream()
                 .map(secrets::mask)
                 .toList();
+    }
+
+    /** A stored name that another connector still has is a copy, which the check of the server reports. */
+    private void confirmEarlierRename(Sink sink) {
+        List<String> names =
+                sink.check("the stored options", sink::changedOptions, List.<StoredOptions.Change>of()).stream()
+                        .filter(change -> change.option().equals(StoredOptions.NAME))
+                        .map(StoredOptions.Change::earlier)
+                        .distinct()
+                        .toList();
+        if (!names.isEmpty() && sink.cluster().deployed().stream().noneMatch(other -> names.contains(other.name()))) {
+            changed.add("a renamed connector requires previous.name, even if no other option has changed");
+            add.put(StoredOptions.PREVIOUS + StoredOptions.NAME, String.join(";", names));
+        }
     }
 
     private void checkServerAndRecords(Sink edited) {

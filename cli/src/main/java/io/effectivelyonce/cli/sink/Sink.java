@@ -13,11 +13,13 @@ import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.traits.SinkTraits;
+import io.effectivelyonce.sink.traits.StoredOptions;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -107,6 +109,27 @@ public final class Sink implements AutoCloseable {
     /** Returns whether a rejected record holds its key. This needs none of the sink's secrets. */
     public boolean holdsKeys() {
         return settings.is("preserve.key.order", "true");
+    }
+
+    /** Returns the names in {@code previous.name}. */
+    public List<String> earlierNames() {
+        return StoredOptions.earlierValues(settings.comparable(StoredOptions.PREVIOUS + StoredOptions.NAME));
+    }
+
+    /** Returns the comparison that the sink's tasks make, or empty if they store no options under a consumer name. */
+    public Optional<StoredOptions> storedOptions() {
+        Map<String, String> options = provider.options().normalize(worker().resolve(connector.config()));
+        return traits().idTable().isEmpty() || RedriveOptions.isEnabled(options)
+                ? Optional.empty()
+                : Optional.of(new StoredOptions(provider.options()::traits, options));
+    }
+
+    /** Returns the unaccepted changes of the {@link #storedOptions}. This asks only the sink's database. */
+    public List<StoredOptions.Change> changedOptions() {
+        return storedOptions()
+                .map(options ->
+                        options.changes(inspector().table().orElseThrow().storedOptions()))
+                .orElse(List.of());
     }
 
     public boolean writesIndex() {

@@ -58,6 +58,12 @@ public final class StoredClaims implements DedupeTable {
         return claims.consumer();
     }
 
+    @Override
+    public Map<String, String> storedOptions() {
+        return offsets.map(rows -> database.run("reading " + rows, rows::storedOptions))
+                .orElse(Map.of());
+    }
+
     /** The claims table may not exist yet, because a task creates it with its first transaction. */
     private boolean exists() {
         exists = exists

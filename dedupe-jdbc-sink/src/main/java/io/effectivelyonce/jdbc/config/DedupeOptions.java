@@ -1,12 +1,10 @@
 package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.traits.StoredOptions;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -20,27 +18,19 @@ public final class DedupeOptions {
 
     private DedupeOptions() {}
 
-    /** Returns the options on which the sink's claims and versions depend. */
-    static StoredOptions stored(OptionValues values) {
-        List<String> options = new ArrayList<>();
-        if (values.is(MODE, "table")) {
-            options.addAll(List.of(StoredOptions.NAME, EventIdOptions.FROM));
-        }
-        if (values.is(RetentionOptions.LAYOUT, "daily")) {
-            options.add(RetentionOptions.TIME_FROM);
-        }
-        options.add(TableModeOptions.VERSION_FROM);
-        return new StoredOptions(values, CONSUMER, options);
-    }
-
     static void definePrevious(OptionGroup group) {
         StoredOptions.define(
                 group,
-                List.of(
-                        StoredOptions.NAME,
-                        EventIdOptions.FROM,
-                        RetentionOptions.TIME_FROM,
-                        TableModeOptions.VERSION_FROM));
+                EventIdOptions.FROM,
+                RetentionOptions.TIME_FROM,
+                TableModeOptions.VERSION_FROM,
+                TableModeOptions.VERSION_COLUMN,
+                TableModeOptions.PK_MODE,
+                TableModeOptions.PK_FIELDS,
+                TableModeOptions.TABLE_NAME_FORMAT,
+                TableModeOptions.DELETE_MODE,
+                TableModeOptions.DELETE_COLUMN,
+                TableModeOptions.GUARD_TABLE);
     }
 
     static void define(OptionGroup group) {

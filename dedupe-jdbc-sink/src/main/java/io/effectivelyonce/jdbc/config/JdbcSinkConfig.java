@@ -122,7 +122,7 @@ public record JdbcSinkConfig(
                 HoldOptions.read(options),
                 purpose == TaskPurpose.TEST ? Optional.empty() : offsets(options, consumer),
                 purpose,
-                DedupeOptions.stored(options),
+                new StoredOptions(JdbcSinkOptions.INSTANCE::traits, config),
                 options.getChoice(TooOldBehavior.OPTION, TooOldBehavior.class),
                 options.getBoolean(RedriveOptions.REDRIVE),
                 eventId,

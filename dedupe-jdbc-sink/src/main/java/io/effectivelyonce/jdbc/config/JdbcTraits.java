@@ -17,12 +17,14 @@ import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.sql.StatementEffect;
+import io.effectivelyonce.sink.config.TransformedTopicNames;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.traits.EditRule;
 import io.effectivelyonce.sink.traits.Harm;
 import io.effectivelyonce.sink.traits.IdTable;
 import io.effectivelyonce.sink.traits.ServerAddress;
 import io.effectivelyonce.sink.traits.SinkTraits;
+import io.effectivelyonce.sink.traits.StoredOptions;
 import io.effectivelyonce.sink.traits.TargetNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,7 @@ import java.util.Optional;
 final class JdbcTraits extends SinkTraits {
     private static final IdTable CLAIMS = new IdTable(DedupeOptions.CONSUMER, RetentionOptions.KEEP);
     private static final List<String> TARGET_OPTIONS = List.of(TABLE_NAME_FORMAT, QUOTE);
+    private static final String RECORD_PART = "record_";
     private static final String SCHEMA = DatabaseOptions.PREFIX + "currentSchema";
 
     private final String url = values.text(DatabaseOptions.URL);
@@ -72,11 +75,6 @@ final class JdbcTraits extends SinkTraits {
     }
 
     @Override
-    public boolean definesContent(String option) {
-        return option.endsWith(".sql") || option.equals(TableModeOptions.FIELDS_WHITELIST);
-    }
-
-    @Override
     public boolean readsHeaders() {
         return super.readsHeaders() || values.is(PK_MODE, "record_header");
     }
@@ -84,7 +82,7 @@ final class JdbcTraits extends SinkTraits {
     @Override
     public boolean needsEveryEvent() {
         if (!isTableMode) {
-            return !statements.stream().map(this::effectOf).allMatch(StatementEffect::onlyOverwrites);
+            return !statements.stream().allMatch(this::onlyOverwrites);
         }
         // Each event is a row of its own if it is inserted, or if its position or its event id is the key.
         return values.is(INSERT_MODE, "insert")
@@ -92,8 +90,8 @@ final class JdbcTraits extends SinkTraits {
                 || (values.is(PK_MODE, "record_header") && values.is(PK_FIELDS, "id"));
     }
 
-    private StatementEffect effectOf(String statement) {
-        return StatementEffect.of(text(StatementOptions.sqlOf(statement)), syntax);
+    private boolean onlyOverwrites(String statement) {
+        return StatementEffect.onlyOverwrites(text(StatementOptions.sqlOf(statement)), syntax);
     }
 
     @Override
@@ -137,17 +135,65 @@ final class JdbcTraits extends SinkTraits {
         return Optional.of(TableModeOptions.tables(values).of(topic).parts());
     }
 
-    /** A statement has a destination for each type of event for which it runs. */
     @Override
-    public List<?> destinations() {
-        List<Object> all = new ArrayList<>();
-        for (String name : statements) {
-            StatementEffect effect = effectOf(name);
-            for (String type : text(StatementOptions.whenInOf(name)).split(",", -1)) {
-                all.add(List.of(address(), type, effect.verb(), address().shortName(effect.target())));
-            }
+    protected List<String> storedOptions() {
+        List<String> options = new ArrayList<>();
+        if (hasClaims) {
+            // The column of the IDs shows their type.
+            options.addAll(List.of(StoredOptions.NAME, EventIdOptions.FROM));
         }
-        return isTableMode ? List.of(address()) : all;
+        if (values.is(RetentionOptions.LAYOUT, "daily") && values.isSet(RetentionOptions.TIME_FROM)) {
+            options.add(RetentionOptions.TIME_FROM);
+        }
+        if (hasVersions()) {
+            options.addAll(List.of(VERSION_FROM, VERSION_COLUMN));
+        }
+        if (isTableMode && !values.is(PK_MODE, "none")) {
+            // With pk.mode=kafka, the fields only name the columns.
+            options.addAll(values.is(PK_MODE, "kafka") ? List.of(PK_MODE) : List.of(PK_MODE, PK_FIELDS));
+        }
+        // A sink that only inserts never needs its earlier rows, so it may continue in another table.
+        if (isTableMode && (deletes || !values.is(INSERT_MODE, "insert"))) {
+            options.add(TABLE_NAME_FORMAT);
+        }
+        if (deletes) {
+            options.add(DELETE_MODE);
+        }
+        if (deletesSoftly) {
+            options.add(DELETE_COLUMN);
+        }
+        if (remembersDeleted) {
+            options.add(GUARD_TABLE);
+        }
+        return options;
+    }
+
+    /** Many formats and routers lead to the same table, so the topic's table is stored if the options determine it. */
+    @Override
+    protected String storedValue(String option, String topic) {
+        if (!option.equals(TABLE_NAME_FORMAT)) {
+            return meaning(option);
+        }
+        try {
+            return new TransformedTopicNames(values.configured())
+                    .of(topic)
+                    .or(() -> Optional.of(topic)
+                            .filter(any -> TableModeOptions.tables(values).constant()))
+                    .flatMap(this::tableOf)
+                    .map(address()::shortName)
+                    .orElse(text(option));
+        } catch (IllegalArgumentException e) {
+            return text(option); // The task reports the invalid name.
+        }
+    }
+
+    @Override
+    protected List<String> identitySelectors() {
+        List<String> selectors = new ArrayList<>(super.identitySelectors());
+        if (isTableMode && text(PK_MODE).startsWith(RECORD_PART)) {
+            selectors.add(text(PK_MODE).substring(RECORD_PART.length()));
+        }
+        return selectors;
     }
 
     /**

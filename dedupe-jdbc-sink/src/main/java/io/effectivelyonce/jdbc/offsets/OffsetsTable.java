@@ -8,6 +8,7 @@ import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
+import io.effectivelyonce.sink.traits.StoredOptions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -332,7 +333,46 @@ public abstract class OffsetsTable extends PluginTable {
                         row.partition(),
                         found);
             }
+
+            @Override
+            public boolean hasRead(String topic) throws SQLException {
+                String any = "SELECT 1 FROM " + name.sql()
+                        + " WHERE consumer = ? AND (topic = ? OR (topic = ? AND next_offset > 0)) LIMIT 1";
+                return Sql.text(connection, any, reader, topic + StoredCheckpoint.UNTIL, topic)
+                        .isPresent();
+            }
+
+            @Override
+            public void removeUnusedHashes() throws SQLException {
+                if (privilegeProblem(connection, name, "DELETE").isEmpty()) {
+                    deleteUnusedHashes(connection);
+                }
+            }
         };
+    }
+
+    private void deleteUnusedHashes(Connection connection) throws SQLException {
+        List<String> used = read(connection, "%" + OptionRows.OPTIONS).values().stream()
+                .map(row -> OptionRows.suffixOfText(row.offset()))
+                .toList();
+        String rows = " FROM " + name.sql() + " WHERE consumer = ? AND topic LIKE ?";
+        List<String> parts = Sql.query(
+                connection,
+                "SELECT topic" + rows,
+                row -> new String(row.getBytes(1), UTF_8),
+                config.consumer(),
+                "% (text %");
+        for (String part : parts) {
+            String suffix = part.substring(part.indexOf(' '));
+            if (StoredOptions.containsHash(part) && !used.contains(suffix)) {
+                Sql.execute(connection, "DELETE" + rows, config.consumer(), "%" + suffix);
+            }
+        }
+    }
+
+    /** Returns the consumer's stored options by topic. The result is empty if the table doesn't exist. */
+    public Map<String, String> storedOptions(Connection connection) throws SQLException {
+        return exists(connection) ? new OptionRows(starts(connection)).readAll() : Map.of();
     }
 
     /** Returns the consumer's rows whose topic column matches a LIKE pattern, by topic and partition. */

@@ -5,6 +5,8 @@ import io.effectivelyonce.sink.traits.StoredOptions;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -16,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
  * <pre>{@code
  * topic                                 partition  next_offset
  * orders (options)                      0          4711         the hash of the topic's text
- * effect=5d1c03aa&name=shop (text 4711) 0          0            the first part of that text
+ * name=shop&pk.fields=id (text 4711)    0          0            the first part of that text
  * }</pre>
  *
  * <p>The key of the first row lets only one of two connectors be the first. The rows of a text never change, and all
@@ -40,10 +42,29 @@ public final class OptionRows {
         if (hash == null) {
             return Optional.empty();
         }
-        return Optional.of(rows.read(suffixOfText(hash.offset())).keySet().stream()
+        return Optional.of(text(hash.offset()));
+    }
+
+    /** Returns the texts of all topics, as far as they bind the sink. */
+    Map<String, String> readAll() throws SQLException {
+        Map<Long, String> byHash = new HashMap<>();
+        Map<String, String> byTopic = new HashMap<>();
+        for (Map.Entry<TopicPartition, Start> row : rows.read(OPTIONS).entrySet()) {
+            long hash = row.getValue().offset();
+            if (!byHash.containsKey(hash)) {
+                byHash.put(hash, text(hash));
+            }
+            String topic = row.getKey().topic();
+            byTopic.put(topic, rows.hasRead(topic) ? byHash.get(hash) : StoredOptions.ofUnreadTopic(byHash.get(hash)));
+        }
+        return byTopic;
+    }
+
+    private String text(long hash) throws SQLException {
+        return rows.read(suffixOfText(hash)).keySet().stream()
                 .sorted(Comparator.comparingInt(TopicPartition::partition))
                 .map(TopicPartition::topic)
-                .collect(Collectors.joining()));
+                .collect(Collectors.joining());
     }
 
     /** Stores the topic's text, unless it differs from the one that was found. */
@@ -60,13 +81,16 @@ public final class OptionRows {
         } else if (read(topic).equals(found)) {
             rows.lower(new TopicPartition(topic + OPTIONS, 0), before.offset(), hash);
         }
+        if (found.filter(StoredOptions::containsHash).isPresent()) {
+            rows.removeUnusedHashes();
+        }
     }
 
     private Start hashRow(String topic) throws SQLException {
         return rows.read(OPTIONS).get(new TopicPartition(topic, 0));
     }
 
-    private static String suffixOfText(long hash) {
+    static String suffixOfText(long hash) {
         return " (text " + hash + ")";
     }
 }

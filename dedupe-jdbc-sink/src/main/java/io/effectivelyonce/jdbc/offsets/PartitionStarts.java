@@ -69,6 +69,16 @@ public final class PartitionStarts {
 
         /** Sets the number of any row of the table, unless another writer has changed it from {@code found}. */
         void lower(TopicPartition row, long found, long value) throws SQLException;
+
+        /**
+         * Returns whether the topic has a checkpoint or an offset above zero. A replay doesn't remove the checkpoint.
+         */
+        default boolean hasRead(String topic) throws SQLException {
+            return true;
+        }
+
+        /** Deletes the {@link OptionRows} with a hash of secrets that no topic refers to, if the role may delete. */
+        default void removeUnusedHashes() throws SQLException {}
     }
 
     public PartitionStarts(boolean storesFirstRecords) {

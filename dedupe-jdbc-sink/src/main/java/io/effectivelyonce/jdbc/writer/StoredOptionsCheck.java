@@ -92,6 +92,14 @@ final class StoredOptionsCheck {
         }
 
         @Override
+        public boolean hasRead(String topic) throws SQLException, DatabaseException {
+            OffsetSteps.beginWithoutEventsOrOffsets(session, offsets);
+            boolean hasRead = session.partitionStartRows().hasRead(topic);
+            session.transactionStarter().rollback();
+            return hasRead;
+        }
+
+        @Override
         public void replace(String topic, Optional<String> found, String text) throws SQLException, DatabaseException {
             begin().replace(topic, found, text, clock.millis());
             session.commit();

@@ -6,6 +6,7 @@ import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.elasticsearch.client.ConnectionConfig;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.IndexRequirements;
+import io.effectivelyonce.elasticsearch.index.OptionEntries;
 import io.effectivelyonce.elasticsearch.index.WriteTarget;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordException.Reaction;
@@ -19,6 +20,7 @@ import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.DeleteTargetCheck;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import io.effectivelyonce.sink.traits.StoredOptions;
 import io.effectivelyonce.sink.truncate.Truncates;
 import java.net.URI;
 import java.time.Duration;
@@ -147,7 +149,16 @@ public final class ElasticsearchSinkConfig {
                 !numericDates(),
                 target(),
                 index().dependsOnRecord(),
-                indicesExpire());
+                indicesExpire(),
+                optionEntries());
+    }
+
+    /** A redrive and the CLI write the records of another connector on purpose. */
+    private OptionEntries optionEntries() {
+        return redrives() || purpose.isDetached() || !values.isSet(StoredOptions.NAME)
+                ? OptionEntries.NONE
+                : new OptionEntries(
+                        Optional.of(new StoredOptions(ElasticsearchSinkOptions.INSTANCE::traits, values.configured())));
     }
 
     /** Whether the names of the indices contain a time, by a placeholder or by Kafka's transform for that. */

@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.config;
 
 import io.effectivelyonce.core.config.ForeignOptions;
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.Risk;
@@ -11,6 +12,7 @@ import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import io.effectivelyonce.sink.task.SinkOptions;
 import io.effectivelyonce.sink.traits.SinkTraits;
+import io.effectivelyonce.sink.traits.StoredOptions;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
@@ -40,6 +42,14 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
         IndexOptions.addTo(options);
         WriteOnceOptions.addTo(options);
         BatchOptions.addTo(options);
+        StoredOptions.define(
+                new OptionGroup(options, "Accepting a change"),
+                DocumentOptions.ID_FROM,
+                DocumentOptions.KEY_IGNORE,
+                DocumentOptions.ROUTING_FROM,
+                WriteOnceOptions.METHOD,
+                DocumentOptions.DELETE_MODE,
+                DocumentOptions.SOFT_DELETE_FIELD);
     }
 
     @Override

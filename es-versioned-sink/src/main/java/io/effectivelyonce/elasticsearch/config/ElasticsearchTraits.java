@@ -24,6 +24,7 @@ import io.effectivelyonce.sink.traits.IdTable;
 import io.effectivelyonce.sink.traits.ServerAddress;
 import io.effectivelyonce.sink.traits.SinkTraits;
 import io.effectivelyonce.sink.traits.TargetNames;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -108,9 +109,24 @@ final class ElasticsearchTraits extends SinkTraits {
         return new IndexNames(values).forTopic(topic).map(List::of);
     }
 
+    /** The source of the versions is stored once for the whole index, because all its writers must share it. */
     @Override
-    public List<?> destinations() {
-        return List.of(address());
+    protected List<String> storedOptions() {
+        List<String> options = new ArrayList<>(List.of(ID_FROM, KEY_IGNORE, ROUTING_FROM, METHOD));
+        if (deletes) {
+            options.add(DELETE_MODE);
+        }
+        if (deletesSoftly) {
+            options.add(SOFT_DELETE_FIELD);
+        }
+        return options;
+    }
+
+    @Override
+    protected List<String> identitySelectors() {
+        List<String> selectors = new ArrayList<>(ignoresKey ? List.of() : values.getList(ID_FROM));
+        values.optional(ROUTING_FROM).ifPresent(selectors::add);
+        return selectors;
     }
 
     /** A new index has no documents yet, so most edits are harmful only if the sink keeps its indices. */

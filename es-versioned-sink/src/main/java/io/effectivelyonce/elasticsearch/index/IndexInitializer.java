@@ -10,11 +10,13 @@ import io.effectivelyonce.elasticsearch.client.NodeResponse.Response;
 import io.effectivelyonce.sink.EarlierRecords;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,9 +101,13 @@ final class IndexInitializer {
                     && state.indices().stream().anyMatch(found -> IndexMeta.isIncomplete(found.meta()))) {
                 return NotReady.rejecting(IndexRequirements.whyIncomplete(index));
             }
-            rules.problems(state).values().stream().findFirst().ifPresent(why -> {
-                throw new ConnectException(PrintableText.of(why));
-            });
+            Collection<String> problems = rules.problems(state).values();
+            if (!problems.isEmpty()) {
+                throw new ConnectException(problems.stream()
+                        .flatMap(String::lines)
+                        .map(PrintableText::of)
+                        .collect(Collectors.joining("\n")));
+            }
             if (hasReplacedDeletedIndex(state)) {
                 return markAsIncomplete(state.indices().get(0));
             }

@@ -111,7 +111,8 @@ public final class IndexOptions {
             boolean likeSchema,
             WriteTarget target,
             boolean namedByRecords,
-            boolean indicesExpire) {
+            boolean indicesExpire,
+            OptionEntries options) {
 
         CreateIndexRequest creation = new CreateIndexRequest(json(values, SETTINGS), json(values, MAPPING));
         return new IndexRequirements(
@@ -127,7 +128,8 @@ public final class IndexOptions {
                 Risk.ROLLOVER_DUPLICATES.isAcceptedIn(values.configured()),
                 Risk.UNGUARDED_INDICES.isAcceptedIn(values.configured()),
                 namedByRecords,
-                indicesExpire);
+                indicesExpire,
+                options);
     }
 
     private static IndexRequirements.Deletes deletions(OptionValues values, boolean removesDocuments) {

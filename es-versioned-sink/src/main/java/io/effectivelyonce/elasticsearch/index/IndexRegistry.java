@@ -142,6 +142,7 @@ public final class IndexRegistry {
             for (Iterator<Schema> each = schemas.iterator(); problem.isEmpty() && each.hasNext(); ) {
                 problem = addFields(index, each.next());
             }
+            problem = problem.isPresent() ? problem : storeOptions(index);
             return problem.isPresent() ? problem : storeFirstRanges(index);
         }
     }
@@ -356,6 +357,13 @@ public final class IndexRegistry {
         return changeMapping(index, missing, Duration.ZERO);
     }
 
+    private Optional<NotReady> storeOptions(String index) throws InterruptedException {
+        return change(
+                index,
+                () -> writeIndex(index).flatMap(rules.options()::mappingChange),
+                CONCURRENT_WRITE);
+    }
+
     /** Writes the first ranges. One that is still missing afterwards is written again before a later request. */
     private Optional<NotReady> storeFirstRanges(String index) throws InterruptedException {
         return change(
@@ -410,6 +418,9 @@ public final class IndexRegistry {
         }
         if (!change.containsKey(META)) {
             IndexInitializer.warnUnlessDone(response, name, "its new fields are left to dynamic mapping");
+        } else if (writeIndex(index).flatMap(rules.options()::mappingChange).equals(Optional.of(change))) {
+            // An index that has all other entries has never required the privilege to change its mapping.
+            IndexInitializer.warnUnlessDone(response, name, "an edit of the options for its document IDs would not be noticed");
         } else if (response.status() != 200) {
             Optional<NotReady> wait = initializer.afterRefusedMeta(response, name);
             if (wait.isPresent()) {

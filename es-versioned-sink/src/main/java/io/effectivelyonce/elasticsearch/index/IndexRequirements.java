@@ -37,7 +37,8 @@ public record IndexRequirements(
         boolean acceptsRollover,
         boolean acceptsUnguarded,
         boolean namedByRecords,
-        boolean indicesExpire) {
+        boolean indicesExpire,
+        OptionEntries options) {
 
     /** How the connector deletes documents. */
     public enum Deletes {
@@ -67,7 +68,7 @@ public record IndexRequirements(
     /** Returns the {@code _meta} for an index that the sink creates. */
     Map<String, Object> metaOfNewIndex(String index, Map<String, Object> configured) {
         Map<String, Object> meta = IndexMeta.withLives(
-                IndexMeta.put(configured, target.writesOnce() ? "" : versionSource),
+                options.addTo(IndexMeta.put(configured, target.writesOnce() ? "" : versionSource)),
                 index,
                 List.of(UUID.randomUUID().toString()));
         return remembersDeletes() ? IndexMeta.withDeleteEntries(meta, /* sinceCreation= */ true) : meta;
@@ -82,7 +83,7 @@ public record IndexRequirements(
         boolean needsOwnLife = IndexMeta.hasDeleteEntries(meta) && !IndexMeta.hasOwnLife(meta, index.name());
         return target.writesOnce() || (meta.equals(index.meta()) && !needsOwnLife)
                 ? Optional.empty()
-                : Optional.of(IndexMeta.withLives(meta, index.name(), index.lives()));
+                : Optional.of(IndexMeta.withLives(options.addTo(meta), index.name(), index.lives()));
     }
 
     /** Says why a name that rolls over is refused. */
@@ -133,6 +134,7 @@ public record IndexRequirements(
                                     + IndexOptions.ON_OTHER_SOURCE
                                     + "=accept"));
         }
+        state.writeIndex().map(options::problems).ifPresent(problems::putAll);
         return problems;
     }
 }

@@ -460,7 +460,8 @@ class IndexRegistryTest {
                 false,
                 acceptsUnguarded,
                 false,
-                false);
+                false,
+                OptionEntries.NONE);
     }
 
     private static String mark(String source) {

@@ -128,7 +128,8 @@ class ReportedCasesIT {
                     keyed(4, both, composite));
             assertThat(task.deadLetters()).hasSize(2);
         }
-        Map<String, String> joined = Map.of("version.from", "offset", "document.id.from", "key.tenant,key.id");
+        Map<String, String> joined =
+                Map.of("version.from", "offset", "document.id.from", "key.tenant,key.id", "name", "joined");
         try (SinkTaskHarness task = TestConfigs.start(server.url(), joined)) {
             task.write(keyed(5, both, composite));
             assertThat(task.deadLetters()).isEmpty();

@@ -20,6 +20,7 @@ import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.selector.RecordTemplate;
+import io.effectivelyonce.sink.task.SinkOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,11 @@ public final class HttpSinkConfig extends DeliveryConfig {
     }
 
     /** Whether the receiver recognises a repeated request. */
+    @Override
+    protected SinkOptions options() {
+        return HttpSinkOptions.INSTANCE;
+    }
+
     @Override
     public boolean reliesOnKeys() {
         return new HttpTraits(values).reliesOnKeys();

@@ -10,8 +10,10 @@ import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.auth.CredentialsValidator;
 import io.effectivelyonce.sink.collision.OffsetUse;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.task.SinkOptions;
 import io.effectivelyonce.sink.traits.SinkTraits;
+import io.effectivelyonce.sink.traits.StoredOptions;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
@@ -34,6 +36,14 @@ public final class HttpSinkOptions extends SinkOptions {
         CredentialOptions.define(options);
         ClientOptions.define(options);
         ReceiverOptions.define(new OptionGroup(options, "Connection"));
+        StoredOptions.define(
+                new OptionGroup(options, "Accepting a change"),
+                EventIdOptions.FROM,
+                EventIdOptions.TYPE,
+                IdempotencyOptions.PREFIX,
+                IdempotencyOptions.HEADER,
+                IdempotencyOptions.FORMAT,
+                IdempotencyOptions.BODY_FIELD);
     }
 
     @Override

@@ -10,7 +10,6 @@ import static io.effectivelyonce.http.config.IdempotencyOptions.PREFIX;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.config.DeliveryTraits;
-import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.auth.CredentialsConfig;
 import io.effectivelyonce.sink.traits.EditRule;
@@ -19,7 +18,6 @@ import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a configuration of the HTTP sink means. */
@@ -65,17 +63,6 @@ final class HttpTraits extends DeliveryTraits {
         return CredentialsConfig.signs(values);
     }
 
-    @Override
-    public Optional<String> consumerOption() {
-        return super.consumerOption().or(() -> Optional.of(PREFIX));
-    }
-
-    @Override
-    public boolean definesContent(String option) {
-        return option.equals(RequestOptions.BODY)
-                || Stream.of(Markup.values()).map(Markup::option).anyMatch(option::startsWith);
-    }
-
     /** The headers in delivery.response.fields belong to the response. */
     @Override
     protected boolean selectsHeader(String option) {
@@ -88,8 +75,18 @@ final class HttpTraits extends DeliveryTraits {
     }
 
     @Override
-    public List<?> destinations() {
-        return List.of(List.of(text(RequestOptions.METHOD), text(RequestOptions.URL)));
+    protected List<String> storedOptions() {
+        List<String> options = new ArrayList<>(super.storedOptions());
+        if (namesKey() || values.isSet(WEBHOOK_SECRETS)) {
+            options.add(PREFIX);
+        }
+        if (values.isSet(HEADER)) {
+            options.addAll(List.of(HEADER, FORMAT));
+        }
+        if (values.isSet(BODY_FIELD)) {
+            options.add(BODY_FIELD);
+        }
+        return options;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
+import io.effectivelyonce.sink.testing.ReadCommitted;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Duration;
@@ -124,19 +125,48 @@ abstract class AbstractRecordingIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"http.api.url, URL/warehouse", "headers, X-Tenant:warehouse", "bearer.token, of-the-warehouse"})
-    void stopsCopyForAnotherReceiver(String option, String value) {
+    @CsvSource({"name, copy", "idempotency.key.prefix, shop-"})
+    void rejectsEditUntilConfirmed(String option, String value) {
         Map<String, String> options = table.options("fail");
-        options.putAll(Map.of("auth.type", "BEARER", "bearer.token", "of-the-shop"));
+        options.putAll(Map.of("auth.type", "BEARER", "bearer.token", "old", "topics", mails.name()));
+        options.putAll(Map.of("idempotency.key.header", "Idempotency-Key", "key.window.ms", "86400000"));
         SinkRecord mail = mails.mail(UUID.randomUUID().toString(), "first");
         try (Receiver receiver = Receiver.start()) {
             try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
                 task.write(mail);
             }
-            options.putAll(Map.of("name", "copy", option, value.replace("URL", receiver.url())));
-            try (SinkTaskHarness copy = TestConfigs.start(receiver.url(), options)) {
-                assertThat(copy.awaitFailureAt(mail)).hasMessageContaining("its own delivery.consumer");
+
+            options.putAll(Map.of(option, value, "bearer.token", "rotated"));
+            String problem = new IdempotentHttpSinkConnector()
+                            .validate(ReadCommitted.addedTo(TestConfigs.config(receiver.url(), options)))
+                            .configValues()
+                            .stream()
+                            .filter(each -> each.name().equals("previous." + option))
+                            .flatMap(each -> each.errorMessages().stream())
+                            .findFirst()
+                            .orElseThrow();
+            try (SinkTaskHarness edited = TestConfigs.start(receiver.url(), options)) {
+                assertThat(edited.awaitFailureAt(mail)).hasMessageContainingAll(problem.split("\n"));
             }
+
+            options.put("previous." + option, problem.substring(problem.lastIndexOf('=') + 1));
+            try (SinkTaskHarness confirmed = TestConfigs.start(receiver.url(), options)) {
+                assertThat(confirmed.write(mail).count(Outcome.DUPLICATE)).isOne();
+            }
+        }
+    }
+
+    @Test
+    void sendsWholeValueOfRetryOnce() {
+        Map<String, String> options = table.options("fail");
+        options.put("duplicates.ignored.fields", "attempt");
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            task.write(mails.id(SAME).value(Map.of("text", "paid", "attempt", 1, "sentAt", 1799516311807L)));
+            task.write(mails.id(SAME).value(Map.of("text", "paid", "attempt", 2, "sentAt", 1799516318807L)));
+
+            assertThat(task.count(Outcome.DUPLICATE)).isOne();
+            assertThat(task.deadLetters()).isEmpty();
         }
     }
 

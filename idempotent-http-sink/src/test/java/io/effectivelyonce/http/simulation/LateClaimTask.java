@@ -14,6 +14,7 @@ import io.effectivelyonce.http.request.RequestConverter;
 import io.effectivelyonce.httpcommon.HttpResult;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.task.AbstractSinkTask;
+import io.effectivelyonce.sink.task.SinkOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,11 @@ final class LateClaimTask extends AbstractSinkTask<DeliveryRequest> {
         @Override
         public boolean claimsLate() {
             return true;
+        }
+
+        @Override
+        protected SinkOptions options() {
+            return HttpSinkOptions.INSTANCE;
         }
 
         @Override

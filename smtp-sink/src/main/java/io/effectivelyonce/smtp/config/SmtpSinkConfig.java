@@ -12,6 +12,7 @@ import io.effectivelyonce.delivery.template.MustacheTemplate;
 import io.effectivelyonce.httpcommon.HttpSettings;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.sink.config.TaskPurpose;
+import io.effectivelyonce.sink.task.SinkOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +126,11 @@ public final class SmtpSinkConfig extends DeliveryConfig {
     @Override
     public Duration lease() {
         return SEND_WITHIN.plus(RECORD_WITHIN);
+    }
+
+    @Override
+    protected SinkOptions options() {
+        return SmtpSinkOptions.INSTANCE;
     }
 
     @Override

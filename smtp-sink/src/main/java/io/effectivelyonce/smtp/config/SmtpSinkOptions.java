@@ -15,6 +15,7 @@ import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import io.effectivelyonce.sink.task.SinkOptions;
 import io.effectivelyonce.sink.traits.SinkTraits;
+import io.effectivelyonce.sink.traits.StoredOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ public final class SmtpSinkOptions extends SinkOptions {
         OutcomeOptions.defineRetries(new OptionGroup(options, "Retries"));
         OAuthOptions.define(new OptionGroup(options, "OAuth 2"));
         TlsOptions.addTo(new OptionGroup(options, "TLS"), ServerOptions.TLS);
+        StoredOptions.define(new OptionGroup(options, "Accepting a change"), EventIdOptions.FROM, EventIdOptions.TYPE);
     }
 
     @Override

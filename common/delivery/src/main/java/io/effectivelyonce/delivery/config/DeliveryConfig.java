@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
+import io.effectivelyonce.sink.task.SinkOptions;
 import io.effectivelyonce.sink.traits.StoredOptions;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +41,9 @@ public abstract class DeliveryConfig {
         this.purpose = purpose;
         this.name = values.configured().getOrDefault("name", defaultName);
     }
+
+    /** The definitions of the sink's options. */
+    protected abstract SinkOptions options();
 
     /** Whether the receiver recognises a repeated request by its idempotency key. */
     public abstract boolean reliesOnKeys();
@@ -135,7 +139,7 @@ public abstract class DeliveryConfig {
     /** Empty for a re-drive and for the CLI, which send the events of another connector on purpose. */
     public Optional<StoredOptions> storedOptions() {
         return expectsOrder()
-                ? Optional.of(new StoredOptions(values, DeliveryOptions.CONSUMER, DeliveryOptions.STORED))
+                ? Optional.of(new StoredOptions(options()::traits, values.configured()))
                 : Optional.empty();
     }
 

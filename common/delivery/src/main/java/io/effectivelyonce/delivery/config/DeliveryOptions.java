@@ -9,9 +9,7 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.selector.SelectorRoot;
-import io.effectivelyonce.sink.traits.StoredOptions;
 import java.net.URL;
-import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
@@ -44,9 +42,6 @@ public final class DeliveryOptions {
 
     /** The names of the connection options in messages. */
     public static final ConnectionOptionNames NAMES = new ConnectionOptionNames(URL, USER, PASSWORD, URL + " with ?");
-
-    /** The options on which the rows of the delivery table depend. */
-    static final List<String> STORED = List.of(StoredOptions.NAME, EventIdOptions.FROM, EventIdOptions.TYPE);
 
     private static final long DAY = 86_400_000;
 
@@ -91,7 +86,6 @@ public final class DeliveryOptions {
                         "How long the results of requests are kept in the delivery table, in milliseconds: at least a"
                                 + " day (86400000), or -1 to keep them forever. Keep them longer than the topics keep"
                                 + " their records, because behavior.on.too.old applies to older records.");
-        StoredOptions.define(group, STORED);
     }
 
     /** Checks the name of the delivery table and the address of its database. */

@@ -13,6 +13,7 @@ import io.effectivelyonce.sink.traits.Harm;
 import io.effectivelyonce.sink.traits.IdTable;
 import io.effectivelyonce.sink.traits.ServerAddress;
 import io.effectivelyonce.sink.traits.SinkTraits;
+import io.effectivelyonce.sink.traits.StoredOptions;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,6 +48,11 @@ public abstract class DeliveryTraits extends SinkTraits {
     @Override
     public List<String> addressOptions() {
         return List.of(URL);
+    }
+
+    @Override
+    protected List<String> storedOptions() {
+        return List.of(StoredOptions.NAME, EventIdOptions.FROM, EventIdOptions.TYPE);
     }
 
     @Override

@@ -101,6 +101,13 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
     }
 
     @Override
+    public Map<String, String> storedOptions() {
+        return database.run(
+                "reading the stored options",
+                connection -> new OptionRows(connection, DeliveryTable.of(config)).readAll());
+    }
+
+    @Override
     public Map<String, Evidence> find(Collection<String> ids) {
         Map<String, Evidence> found = new HashMap<>();
         for (DeliveryTableSql.Keys keys : DeliveryTableSql.keys(config.consumer(), ids.stream())) {

@@ -6,25 +6,33 @@ import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.SqlStateHints;
+import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.config.DeliveryTableConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** Checks whether requests can be recorded in the delivery table, without changing the database. */
 public final class DeliveryTableValidator {
 
     private DeliveryTableValidator() {}
 
-    /** The problem found, on the key that causes it. */
-    public static Map<String, String> problems(DeliveryTableConfig table, String application, Duration stepTimeout) {
+    /** The problems found, by the key that causes them. The sink must have a delivery table. */
+    public static Map<String, String> problems(DeliveryConfig sink, String application, Duration stepTimeout) {
+        DeliveryTableConfig table = sink.deliveryTable().orElseThrow();
         try (Connection connection = ConnectionFactory.connect(
                 table.connection(application).within(Math.toIntExact(stepTimeout.toSeconds())))) {
-            return DeliveryTable.of(table)
-                    .validate(connection)
-                    .map(problem -> Map.of(DeliveryOptions.TABLE, problem))
+            DeliveryTable rows = DeliveryTable.of(table);
+            Optional<String> problem = rows.validate(connection);
+            if (problem.isPresent()) {
+                return Map.of(DeliveryOptions.TABLE, problem.get());
+            }
+            Map<String, String> texts = new OptionRows(connection, rows).readAll();
+            return sink.storedOptions()
+                    .map(options -> options.problems(options.changes(texts)))
                     .orElse(Map.of());
         } catch (SQLException e) {
             DatabaseException failure =

@@ -6,6 +6,8 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.sink.traits.StoredOptions;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,6 +33,19 @@ final class OptionRows implements StoredOptions.Store<SQLException> {
         this.table = table;
         this.name = table.config.tableName().sql();
         this.consumer = table.config.consumer() + " (options)";
+    }
+
+    /** Returns the texts of all topics, in the caller's transaction. The result is empty if there is no table. */
+    Map<String, String> readAll() throws SQLException {
+        Map<String, String> texts = new HashMap<>();
+        if (table.exists(connection)) {
+            Sql.forEach(
+                    connection,
+                    "SELECT event_id, coalesce(request, '') FROM " + name + " WHERE consumer = ?",
+                    row -> texts.put(DeliveryTableSql.text(row, 1), DeliveryTableSql.text(row, 2)),
+                    consumer);
+        }
+        return texts;
     }
 
     @Override

@@ -16,6 +16,9 @@ public interface DedupeTable {
      */
     Map<String, Evidence> find(Collection<String> ids);
 
+    /** Returns the texts of the sink's {@code StoredOptions} by topic. */
+    Map<String, String> storedOptions();
+
     /** Records an event as done without applying it, so that the sink drops it as a duplicate. */
     void dismiss(String id, SinkRecord record);
 

@@ -2,6 +2,7 @@ package io.effectivelyonce.sink.traits;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Names options that decide the ids of events, their versions, or the address of what a sink has stored.
@@ -11,5 +12,11 @@ import java.util.function.BooleanSupplier;
 public record EditRule(Harm harm, BooleanSupplier applies, List<String> options) {
     public EditRule(Harm harm, BooleanSupplier applies, String... options) {
         this(harm, applies, List.of(options));
+    }
+
+    /** Returns the edited options of this rule if their edit does the harm, and otherwise none. */
+    public List<String> harmfulOptions(Predicate<String> isEdited) {
+        List<String> edited = options.stream().filter(isEdited).toList();
+        return !edited.isEmpty() && applies.getAsBoolean() ? edited : List.of();
     }
 }

@@ -37,6 +37,10 @@ public enum Harm {
     OTHER_KEY(
             "what the sink has written stays under its old key, so updates write a second copy, and deletes miss it",
             Section.STORED),
+    OTHER_DECODING(
+            "the same record can get another ID or key, so earlier events can be applied again, and updates and deletes"
+                    + " can miss their rows or documents",
+            Section.DECODING),
     OTHER_DELETES(
             "earlier deletes stay in their old form, so what they have deleted can show up again", Section.STORED),
     OTHER_DATABASE(

@@ -4,6 +4,7 @@ package io.effectivelyonce.sink.traits;
 public enum Section {
     CHECKS("docs/reference/cli.md#preview"),
     EVENT_ID("docs/guides/changes.md#change-the-event-id"),
+    DECODING("docs/guides/changes.md#change-a-converter-or-a-transform"),
     CLAIMS("docs/guides/changes.md#turn-deduplication-on"),
     VERSION("docs/guides/changes.md#change-the-version"),
     TABLE("docs/guides/changes.md#rename-a-column-or-a-table"),

@@ -62,16 +62,6 @@ public abstract class SinkTraits {
     /** Returns the options of the table in which the sink records the ids of events, if it has one. */
     public abstract Optional<IdTable> idTable();
 
-    /** Returns the option that keeps two sinks from taking each other's events for duplicates, if there is one. */
-    public Optional<String> consumerOption() {
-        return idTable().map(IdTable::consumerOption);
-    }
-
-    /** Returns whether the option says what a sink with a {@link #consumerOption} writes or sends. */
-    public boolean definesContent(String option) {
-        return false;
-    }
-
     /**
      * Returns whether the sink or its receiver recognises a repeated event by {@code event.id.from}.
      *
@@ -174,8 +164,24 @@ public abstract class SinkTraits {
         return Optional.empty();
     }
 
-    /** Returns where the effects go, apart from the {@link #targetNames}. The elements are only for comparing. */
-    public abstract List<?> destinations();
+    /**
+     * Returns the options that determine this configuration's IDs, keys, versions or rows; see {@link StoredOptions}.
+     */
+    protected abstract List<String> storedOptions();
+
+    /** Returns the form in which one of the {@link #storedOptions} is stored for a topic. */
+    protected String storedValue(String option, String topic) {
+        return meaning(option);
+    }
+
+    /**
+     * Returns the selectors of the IDs and keys that depend on a converter. A single UUID doesn't, because it is either
+     * parsed to the same ID or invalid.
+     */
+    protected List<String> identitySelectors() {
+        List<String> ids = idTable().isPresent() ? values.getList(EventIdOptions.FROM) : List.of();
+        return ids.size() == 1 && values.is(EventIdOptions.TYPE, "uuid") ? List.of() : ids;
+    }
 
     /**
      * Returns the rules for replacing this configuration. A protection that it doesn't have can't be lost, so adding

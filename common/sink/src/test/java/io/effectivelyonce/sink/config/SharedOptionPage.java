@@ -30,7 +30,8 @@ public final class SharedOptionPage extends OptionFile {
     private static final List<Section> SECTIONS = List.of(
             new Section("Choosing events", "when\\..*"),
             new Section("Event ids", "event\\.id\\.(from|type)|behavior\\.on\\.missing\\.id"),
-            new Section("Accepting a change", "previous\\.(name|event\\.id\\..*)"),
+            new Section("Duplicates", "duplicates\\..*"),
+            new Section("Accepting a change", "previous\\.(name|event\\.id\\..*|.*converter|transforms)"),
             new Section("Retries", "retry\\.(backoff\\..*|timeout\\.ms)|record\\.max\\.attempts"),
             new Section("Dead letters and monitoring", "redrive\\.dead\\.letters|offset\\.notes"),
             new Section("Delivery table", "delivery\\.(table\\.create|consumer|connection\\..*|retention\\.ms)"),

@@ -93,15 +93,46 @@ public abstract class AbstractClaimsIT extends SuitePart {
     void continuesUnderAnotherConnectorName() {
         JdbcSinkProperties setup = server.payments().set("dedupe.consumer", "shop");
         writeAlone(setup, payment(0, id(0), 1));
-        writeAlone(setup.set("name", "renamed").set("tasks.max", "2"), payment(0, id(0), 1), payment(1, id(1), 2));
 
-        setup.set("batch.size", "7");
-        assertStops(setup, payment(2, id(2), 4), "previous.name=payments");
-        writeAlone(setup.set("previous.name", "payments"), payment(2, id(2), 4));
+        assertThat(setup.set("name", "renamed")
+                        .set("topics", SinkRecords.PARTITION.topic())
+                        .problems())
+                .containsOnlyKeys("previous.name");
+        assertStops(setup, payment(1, id(1), 2), "previous.name=payments");
+        writeAlone(setup.set("previous.name", "payments"), payment(0, id(0), 1), payment(1, id(1), 2));
+        writeAlone(setup.set("batch.size", "7"), payment(2, id(2), 4));
         assertThat(balance()).isEqualTo("7");
 
-        setup.set("name", "copy").set("batch.size", "8");
-        assertStops(setup, payment(3, id(3), 8), "previous.name=renamed");
+        assertStops(setup.set("name", "copy"), payment(3, id(3), 8), "previous.name=payments;renamed");
+    }
+
+    /** The second text is one that an edit has replaced. */
+    @Test
+    void deletesHashesOfSecrets() {
+        JdbcSinkProperties setup = server.payments();
+        writeAlone(setup, payment(0, id(0), 1));
+        db.run("UPDATE processed_offsets SET next_offset = 7 WHERE topic LIKE '% (options)'");
+        for (String hash : List.of("7", "8")) {
+            db.run("INSERT INTO processed_offsets VALUES ('payments', 'effect=5d1c03a" + hash
+                    + "&event.id.from=header.id&name=payments (text " + hash + ")', 0, 0, now())");
+        }
+
+        writeAlone(setup, payment(1, id(1), 2));
+
+        assertThat(db.count("processed_offsets WHERE topic LIKE '%effect=%'")).isZero();
+        assertStops(setup.set("name", "copy"), payment(2, id(2), 4), "previous.name=payments");
+    }
+
+    @Test
+    void storesWholeValueOfRetryOnce() {
+        db.run("CREATE TABLE log (payload text)");
+        JdbcSinkProperties setup = server.statement("INSERT INTO log VALUES (:value)");
+        writeAlone(
+                setup.set("errors.tolerance", "none"),
+                SinkRecords.event(0, id(1), "Paid", Map.of("amount", 5, "sentAt", "2027-01-09T10:00:00Z")),
+                SinkRecords.event(1, id(1), "Paid", Map.of("amount", 5, "sentAt", "2027-01-09T10:00:07Z")));
+
+        assertThat(db.count("log")).isOne();
     }
 
     @Test

@@ -232,6 +232,7 @@ class FollowedTableIT {
         for (String keyMode : List.of("record_value", "record_key")) {
             JdbcSinkProperties setup = follower()
                     .set("pk.mode", keyMode)
+                    .set("previous.pk.mode", "record_value")
                     .set("pk.fields", "id")
                     .set("delete.when.from", "value.__deleted")
                     .set("accept.risks", "misdirected-deletes")
@@ -460,8 +461,11 @@ class FollowedTableIT {
         assertThat(LogCapture.during(() ->
                         write(follower().set("table.name.format", postgres.name() + ".${topic}"), log)))
                 .contains("set it to " + postgres.name() + ".${topic.table}");
-        assertThat(LogCapture.during(() ->
-                        write(follower().set("table.name.format", postgres.name() + ".${topic.table}"), log)))
+        assertThat(LogCapture.during(() -> write(
+                        follower()
+                                .set("table.name.format", postgres.name() + ".${topic.table}")
+                                .set("previous.table.name.format", "people"),
+                        log)))
                 .doesNotContain("set it to");
         assertThat(postgres.count(postgres.name() + ".people")).isOne();
     }

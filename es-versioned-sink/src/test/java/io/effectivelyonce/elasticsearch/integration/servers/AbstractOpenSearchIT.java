@@ -96,7 +96,8 @@ abstract class AbstractOpenSearchIT extends AbstractServerVersionIT {
         writeTwoEvents("p1", WRITE_ONCE);
         assertThat(server.count(topic.name())).isEqualTo(1);
 
-        writeTwoEvents("p2", with(WRITE_ONCE, "document.id.from", "key,value.name"));
+        writeTwoEvents(
+                "p2", with(with(WRITE_ONCE, "document.id.from", "key,value.name"), "previous.document.id.from", "key"));
         assertThat(server.count(topic.name())).isEqualTo(3);
     }
 

@@ -277,6 +277,32 @@ public abstract class AbstractServerVersionIT {
     }
 
     @Test
+    void rejectsOtherDocumentIdUntilConfirmed() {
+        try (SinkTaskHarness task = start(Map.of())) {
+            task.write(topic.product("p1", 1));
+        }
+        Map<String, String> edit = new HashMap<>(Map.of("document.id.from", "topic,key"));
+        String line = "\nprevious.document.id.from=key";
+        assertThat(problems(edit).get("previous.document.id.from"))
+                .singleElement()
+                .asString()
+                .endsWith(line);
+        try (SinkTaskHarness task = start(edit)) {
+            assertThat(task.awaitFailureAt(topic.product("p1", 2))).hasMessageContaining(line);
+        }
+        assertThat(server.count(topic.name())).isOne();
+
+        edit.put("previous.document.id.from", "key");
+        try (SinkTaskHarness task = start(edit)) {
+            task.write(topic.product("p1", 2));
+        }
+        assertThat(problems(Map.of("document.id.from", "topic,key"))).isEmpty();
+        assertThat(problems(Map.of("name", "further"))).isEmpty();
+        assertThat(problems(Map.of("name", "renamed", "previous.name", "products")))
+                .containsOnlyKeys("previous.document.id.from");
+    }
+
+    @Test
     void anAliasOfTwoIndicesIsRefusedEvenIfARecordNamesIt() {
         String alias = topic.name();
         server.ask("PUT", "/" + alias + "-1", "{\"aliases\":{\"" + alias + "\":{\"is_write_index\":true}}}");

@@ -22,6 +22,7 @@ record Redelivery(String name, SinkConnector first) implements Candidate {
         Map<String, String> config = new HashMap<>(first.config());
         config.put("dedupe.consumer", consumer);
         new SinkConnector(name + "-first", first.table(), first.topic(), 0, config).run(environment, round);
+        config.put("previous.name", name + "-first-" + round);
         SinkConnector again = new SinkConnector(name, first.table(), first.topic(), 0, config);
         ConnectWorker worker = environment.workers().of(config);
         worker.rest().put(consumer, again.whole(environment, consumer));

@@ -52,6 +52,7 @@ class DecisionsIT extends AbstractCommandIT {
         run("decisions " + configFile()).exits(0).hides("cancelled");
         set("previous.name=NAME");
         run("decisions " + configFile()).exits(0).prints("dismissed", "note: cancelled");
+        set("name=NAME-third", "previous.name=NAME;NAME-renamed");
         run("trace " + configFile() + " --record NAME:0:0").prints("dismissed");
     }
 

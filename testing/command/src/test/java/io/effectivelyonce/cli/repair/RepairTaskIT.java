@@ -265,7 +265,7 @@ class RepairTaskIT extends AbstractOffsetsIT {
         String second = name + "-second";
         sql("create schema second_NAME; create table second_NAME.NAME (amount int)");
         Map<String, String> other = new HashMap<>(config);
-        other.putAll(Map.of("name", second, "connection.currentSchema", "second_" + name));
+        other.putAll(Map.of("name", second, "previous.name", name, "connection.currentSchema", "second_" + name));
         connect().put(second, other);
         try {
             removeBefore("dead." + name, 1);

@@ -203,23 +203,40 @@ class EditsIT extends AbstractCommandIT {
         deploy();
         awaitOffset(2);
 
-        preview("name=renamed", "dedupe.consumer=", "tasks.max=2")
-                .exits(3)
+        preview("name=renamed").exits(1).prints("refused: ", "previous.name=" + name);
+        preview("name=renamed", "previous.name=NAME", "tasks.max=2")
+                .exits(1)
                 .prints("changed: name from '" + name + "' to 'renamed'", "reads up to 2 records of " + name + " again")
-                .prints("changed: dedupe.consumer", "#rename-a-connector", "set dedupe.consumer=" + name)
-                .hides("#change-the-event-id", "set dedupe.consumer=renamed");
-        assertNamed(
-                changed(
-                        "name=renamed",
-                        "dedupe.consumer=NAME",
-                        "statements.pay.sql=INSERT INTO NAME (amount) values (:amount)"),
-                "#rename-a-connector");
-        assertThat(changed("name=renamed", "dedupe.consumer=renamed")).hasSize(2);
+                .prints("#rename-a-connector")
+                .hides("refused: ");
         assertHarmless(
                 "name=fees", "dedupe.consumer=fees", "statements.pay.sql=insert into NAME values (:amount::int / 10)");
         sql("create table NAME_copy (like NAME)");
         assertHarmless(
                 "name=second", "dedupe.consumer=second", "statements.pay.sql=insert into NAME_copy values (:amount)");
+    }
+
+    @Test
+    void printsPreviousNameOfSinkThatWasRenamedEarlier() throws Exception {
+        try (Service service = new Service(200)) {
+            httpSink(service);
+            pay(1);
+            deploy();
+            awaitOffset(1);
+            set("connection.validate=true");
+            String renamed = fileWith("name=renamed");
+            run("preview " + renamed).exits(1).prints("refused: ", "previous.name=" + name);
+            run("preview --upgrade " + renamed).exits(1).prints("Remaining:").hides("Add:");
+
+            connect().delete(name);
+            awaitCommand()
+                    .untilAsserted(() -> run("preview --upgrade " + renamed)
+                            .exits(1)
+                            .prints("\"previous.name\": \"" + name + "\"")
+                            .hides("Remaining:"));
+            set("name=renamed", "previous.name=NAME");
+            run("preview --upgrade " + configFile()).exits(0);
+        }
     }
 
     @Test
@@ -339,7 +356,8 @@ class EditsIT extends AbstractCommandIT {
             awaitOffset(1);
 
             assertNamed(changed("delivery.consumer=letters"), "delivery.consumer from '" + name + "' to 'letters'");
-            assertNamed(changed("name=renamed", "mail.subject=On its way"), "#rename-a-connector");
+            assertNamed(
+                    changed("name=renamed", "previous.name=NAME", "mail.subject=On its way"), "#rename-a-connector");
             assertHarmless("mail.subject=On its way", "delivery.table=public.deliveries");
             assertHarmless("name=survey", "delivery.consumer=survey", "template.text=How was it?");
             assertHarmless("name=receipts", "delivery.consumer=receipts", "when.in=Paid");

@@ -951,7 +951,7 @@ class VerifyIT extends AbstractVerifyIT {
                 .prints("1 cannot-know", "an earlier configuration", "--worker-config");
 
         Map<String, String> second = new HashMap<>(config);
-        second.put("name", source());
+        second.putAll(Map.of("name", source(), "previous.name", name));
         connect().put(source(), second);
         awaitCommand()
                 .untilAsserted(() -> run("status NAME")

@@ -11,6 +11,7 @@ import io.effectivelyonce.localstack.connect.ConnectRest;
 import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -223,7 +224,9 @@ final class FailureScenarios {
 
     /** Creates and deletes a connector, which causes rebalances. */
     void rebalance() {
-        rest.put("restless", connectors.get(name("quiet")));
+        Map<String, String> config = new HashMap<>(connectors.get(name("quiet")));
+        config.put("topics", name("restless"));
+        rest.put("restless", config);
         rest.delete("restless");
     }
 

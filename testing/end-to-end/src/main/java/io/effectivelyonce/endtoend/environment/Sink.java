@@ -104,16 +104,25 @@ public final class Sink {
      * the beginning, but keeps its configuration, including the consumer name of its claims.
      */
     public void rename() {
+        confirmName(name);
         names++;
         name = connector.title() + "-" + names;
     }
 
     /** A second connector with another name but the same configuration, including the consumer name of its claims. */
     public Sink twin() {
+        // Each of the two must accept that the other has stored its name last.
+        confirmName(name);
+        confirmName(connector.title() + TWIN);
+        register();
         Sink twin = new Sink(rest, connector, config);
         twin.name = connector.title() + TWIN;
         twin.config.put("name", twin.name);
         return twin;
+    }
+
+    private void confirmName(String earlier) {
+        config.merge("previous.name", earlier, (known, added) -> known + ";" + added);
     }
 
     /** Registers it again and resumes it, after a fault that stopped halfway because a worker refused a request. */

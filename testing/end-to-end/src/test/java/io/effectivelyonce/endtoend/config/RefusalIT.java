@@ -133,7 +133,12 @@ class RefusalIT {
     }
 
     private Map<String, String> config(Connector connector) throws IOException {
-        return checkout.config(connector);
+        Map<String, String> config = checkout.config(connector);
+        // Other tests of the shared pipeline have stored the sinks' names.
+        if (config.containsKey("dedupe.consumer") || config.containsKey("delivery.consumer")) {
+            config.put("previous.name", connector.title());
+        }
+        return config;
     }
 
     private static String problem(Pipeline pipeline, Map<String, String> config, String key) {

@@ -133,7 +133,7 @@ final class ChangesGuide {
         assertThat(shell.paste(preview)).doesNotContain("changed: ");
 
         String renaming = PageConfig.blocks(PAGE + "#Rename a connector", "sh").get(0);
-        editFile("bakery-search", "\"name\": \"bakery-finder\"");
+        editFile("bakery-search", "\"name\": \"bakery-finder\", \"previous.name\": \"bakery-search\"");
         shell.pasteFailing(preview, "#rename-a-connector");
         shell.paste(renaming.replace("sink-business", "bakery-search").replace("sink-orders", "bakery-finder"));
         assertThat(shell.paste(preview)).doesNotContain("changed: ");
@@ -177,7 +177,7 @@ final class ChangesGuide {
     /** A repeated event would not show in the table of the page's own sink, but it would give a second invoice. */
     private void retireAndBringBackInvoices() throws IOException, SQLException {
         shell.paste("""
-                file=$(config_of bakery-invoices | jq 'del(.name)')
+                file=$(config_of bakery-invoices | jq 'del(.name) | ."previous.name" = "bakery-invoices;bakery-successor"')
                 connect PUT /connectors/bakery-successor/config "$file"
                 """);
         for (String block : PageConfig.blocks(EXAMPLE + "#Retire a sink", "sh")) {

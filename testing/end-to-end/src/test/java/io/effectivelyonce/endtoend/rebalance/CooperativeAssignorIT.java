@@ -53,6 +53,7 @@ class CooperativeAssignorIT {
         try (Admin admin = Admin.create(kafka);
                 KafkaProducer<String, String> producer =
                         new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer())) {
+            config.put("previous.name", NAME + ";" + NAME + "-second");
             pipeline.rest().put(NAME, config);
             sendUntilShared(producer, admin, 1);
 
