@@ -358,10 +358,7 @@ public final class IndexRegistry {
     }
 
     private Optional<NotReady> storeOptions(String index) throws InterruptedException {
-        return change(
-                index,
-                () -> writeIndex(index).flatMap(rules.options()::mappingChange),
-                CONCURRENT_WRITE);
+        return change(index, () -> writeIndex(index).flatMap(rules.options()::mappingChange), CONCURRENT_WRITE);
     }
 
     /** Writes the first ranges. One that is still missing afterwards is written again before a later request. */
@@ -420,7 +417,8 @@ public final class IndexRegistry {
             IndexInitializer.warnUnlessDone(response, name, "its new fields are left to dynamic mapping");
         } else if (writeIndex(index).flatMap(rules.options()::mappingChange).equals(Optional.of(change))) {
             // An index that has all other entries has never required the privilege to change its mapping.
-            IndexInitializer.warnUnlessDone(response, name, "an edit of the options for its document IDs would not be noticed");
+            IndexInitializer.warnUnlessDone(
+                    response, name, "an edit of the options for its document IDs would not be noticed");
         } else if (response.status() != 200) {
             Optional<NotReady> wait = initializer.afterRefusedMeta(response, name);
             if (wait.isPresent()) {

@@ -109,7 +109,7 @@ public abstract class AbstractClaimsIT extends SuitePart {
     /** The second text is one that an edit has replaced. */
     @Test
     void deletesHashesOfSecrets() {
-        JdbcSinkProperties setup = server.payments();
+        JdbcSinkProperties setup = server.payments().set("dedupe.consumer", "payments");
         writeAlone(setup, payment(0, id(0), 1));
         db.run("UPDATE processed_offsets SET next_offset = 7 WHERE topic LIKE '% (options)'");
         for (String hash : List.of("7", "8")) {
