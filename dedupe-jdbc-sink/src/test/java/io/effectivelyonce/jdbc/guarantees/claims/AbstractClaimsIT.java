@@ -125,7 +125,7 @@ public abstract class AbstractClaimsIT extends SuitePart {
 
     @Test
     void storesWholeValueOfRetryOnce() {
-        db.run("CREATE TABLE log (payload text)");
+        db.run("CREATE TABLE log (payload json)");
         JdbcSinkProperties setup = server.statement("INSERT INTO log VALUES (:value)");
         writeAlone(
                 setup.set("errors.tolerance", "none"),
