@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch;
 
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.elasticsearch.client.ConnectionConfig;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
@@ -34,6 +35,22 @@ final class ClusterValidator {
         this.config = config;
         this.connection = config.connection();
         this.requestTimeout = requestTimeout;
+    }
+
+    /** Returns the problems that remain however the user corrects the rejected options. */
+    static Map<String, String> independentProblems(AcceptedOptions accepted, Duration requestTimeout) {
+        ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(accepted);
+        boolean knowsIndices = accepted.areValid("index.name.", "topic.", "write.method", "data.stream.", "redrive.");
+        Map<String, String> problems = new TreeMap<>(
+                new ClusterValidator(config, requestTimeout).problems(knowsIndices ? config.topics() : List.of()));
+        if (!accepted.areValid("version.", "external.version.", "behavior.on.version.")) {
+            problems.keySet().removeIf(option -> option.contains("version."));
+        }
+        if (!accepted.areValid("document.", "key.", "value.", "header.", "routing.", "version.", "external.version.")) {
+            problems.keySet().removeIf(option -> option.startsWith("previous."));
+        }
+        problems.keySet().removeAll(accepted.rejected());
+        return problems;
     }
 
     /** The problems found, each on the key that causes it. */
@@ -102,8 +119,12 @@ final class ClusterValidator {
         for (String index : indices) {
             check.problems(index).forEach(problems::putIfAbsent);
         }
-        if (!problems.containsKey(connection.credentialsKey()) && connection.hasCredentials()) {
-            check.missingPrivileges(indices).ifPresent(why -> problems.put(connection.credentialsKey(), why));
+        if (connection.hasCredentials()) {
+            check.missingPrivileges(indices).ifPresent(why -> {
+                // Connect would hide this error under credentials that come from a config provider.
+                problems.put(ServerCheck.ENABLED, why);
+                problems.remove(connection.credentialsKey());
+            });
         }
         missingPipeline(transport).ifPresent(why -> problems.put(DocumentOptions.PIPELINE, why));
         return problems;

@@ -37,8 +37,7 @@ public final class VersionedElasticsearchSinkConnector extends AbstractSinkConne
 
     @Override
     protected Map<String, String> serverProblems(AcceptedOptions accepted) {
-        ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(accepted.configured());
-        return new ClusterValidator(config, stepTimeout).problems(config.topics());
+        return ClusterValidator.independentProblems(accepted, stepTimeout);
     }
 
     @Override

@@ -1,5 +1,11 @@
 package io.effectivelyonce.elasticsearch;
 
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.elasticsearch.integration.TestConfigs;
+import io.effectivelyonce.elasticsearch.integration.Validation;
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
@@ -32,6 +38,51 @@ class ClusterValidatorIT {
         assertThat(problems(alias)).isEmpty();
         server.ask("PUT", "/" + alias + "-2", "{\"aliases\":{\"" + alias + "\":{}}}");
         assertThat(problems(alias).get("index.name.format")).contains("alias of 2 indices");
+    }
+
+    @Test
+    void reportsIndependentMistakesAtOnce() {
+        SinkRecords topic = SinkRecords.newTopic();
+        Map<String, String> options = new HashMap<>(Map.of(
+                "version.from", "",
+                "linger.ms", "soon",
+                "pipeline", topic.name(),
+                "index.settings", "{\"number_of_shardz\": 1}",
+                "index.mapping", "{\"properties\": {\"name\": {\"type\": \"string\"}}}"));
+
+        assertThat(Validation.problems(server.url(), topic.name(), options)).containsOnlyKeys(options.keySet());
+
+        server.ask("PUT", "/_ingest/pipeline/" + topic.name(), "{\"processors\":[]}");
+        options.replaceAll((option, value) ->
+                value.replace("soon", "1").replace("shardz", "shards").replace("string", "keyword"));
+        options.put("version.from", "header.version");
+        assertThat(Validation.problems(server.url(), topic.name(), options)).isEmpty();
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), options)) {
+            assertThat(task.write(topic.product("p1", 1)).count(Outcome.APPLIED)).isOne();
+        }
+    }
+
+    @Test
+    void acceptsMappingWithAnalyzerOfTemplate() {
+        String index = "analyzed-" + UUID.randomUUID();
+        server.ask("PUT", "/_index_template/" + index, """
+                {"index_patterns": ["%s"], "template": {"settings": {"analysis": {"analyzer": {"own": {"type": "simple"}}}}}}
+                """.formatted(index));
+        String mapping = "{\"properties\": {\"name\": {\"type\": \"text\", \"analyzer\": \"own\"}}}";
+
+        assertThat(Validation.problems(server.url(), index, Map.of("index.mapping", mapping))).isEmpty();
+    }
+
+    @Test
+    void judgesMissingIndexByTemplateWithHighestPriority() {
+        String name = "stream-" + UUID.randomUUID();
+        server.ask("PUT", "/_index_template/" + name, """
+                {"index_patterns": ["%s-*"], "priority": 1, "data_stream": {}}""".formatted(name));
+        server.ask("PUT", "/_index_template/" + name + "-plain", """
+                {"index_patterns": ["%s-plain"], "priority": 2}""".formatted(name));
+
+        assertThat(problems(name + "-events").get("index.name.format")).contains("creates data streams only");
+        assertThat(problems(name + "-plain")).isEmpty();
     }
 
     /**

@@ -33,7 +33,7 @@ public final class IdempotentHttpSinkConnector extends AbstractSinkConnector {
 
     @Override
     protected Map<String, String> serverProblems(AcceptedOptions accepted) {
-        return new ReceiverValidator(new HttpSinkConfig(accepted.configured()), stepTimeout).problems();
+        return new ReceiverValidator(accepted, stepTimeout).problems();
     }
 
     @Override

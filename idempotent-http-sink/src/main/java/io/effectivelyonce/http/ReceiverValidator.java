@@ -1,5 +1,6 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.delivery.oauth.NoCredentialsException;
 import io.effectivelyonce.delivery.oauth.OAuthOptions;
@@ -24,11 +25,13 @@ import java.util.concurrent.ExecutionException;
  */
 final class ReceiverValidator {
 
+    private final AcceptedOptions accepted;
     private final HttpSinkConfig config;
     private final Duration stepTimeout;
 
-    ReceiverValidator(HttpSinkConfig config, Duration stepTimeout) {
-        this.config = config;
+    ReceiverValidator(AcceptedOptions accepted, Duration stepTimeout) {
+        this.accepted = accepted;
+        this.config = new HttpSinkConfig(accepted);
         this.stepTimeout = stepTimeout;
     }
 
@@ -39,20 +42,21 @@ final class ReceiverValidator {
 
     private Map<String, String> check() throws InterruptedException, ExecutionException {
         Map<String, String> problems = new TreeMap<>(checkReceiver());
-        config.deliveryTable()
-                .map(table -> DeliveryTableValidator.problems(config, "idempotent-http-sink-validate", stepTimeout))
-                .ifPresent(problems::putAll);
+        problems.putAll(DeliveryTableValidator.independentProblems(config, accepted, "idempotent-http-sink-validate", stepTimeout));
         return problems;
     }
 
     private Map<String, String> checkReceiver() throws InterruptedException, ExecutionException {
+        if (!accepted.areValid("http.", "https.", "ssl.", "proxy.")) {
+            return Map.of();
+        }
         HttpClientConfig client = config.client();
         Optional<Problem> problem = new ConnectionProbe(client, stepTimeout)
-                .problem(config.request().url().origin(), RequestOptions.URL);
+                .problem(config.url().origin(), RequestOptions.URL);
         if (problem.isPresent()) {
             return Map.of(problem.get().option(), problem.get().message() + ServerCheck.REMEDY);
         }
-        if (config.credentials().type() != AuthType.OAUTH2) {
+        if (!accepted.areValid("auth.", "oauth2.", "credentials.", "webhook.", "hmac.") || config.credentials().type() != AuthType.OAUTH2) {
             return Map.of();
         }
         try (HttpSender sender = new HttpSender(client, stepTimeout, stepTimeout)) {

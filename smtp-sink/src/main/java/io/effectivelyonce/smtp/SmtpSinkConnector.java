@@ -34,10 +34,12 @@ public final class SmtpSinkConnector extends AbstractSinkConnector {
 
     @Override
     protected Map<String, String> serverProblems(AcceptedOptions accepted) {
-        SmtpSinkConfig config = new SmtpSinkConfig(accepted.configured());
+        SmtpSinkConfig config = new SmtpSinkConfig(accepted);
         return ServerCheck.run(ServerOptions.HOST, stepTimeout, () -> {
-            Map<String, String> problems =
-                    new TreeMap<>(DeliveryTableValidator.problems(config, "smtp-sink-validate", stepTimeout));
+            Map<String, String> problems = new TreeMap<>(DeliveryTableValidator.independentProblems(config, accepted, "smtp-sink-validate", stepTimeout));
+            if (!accepted.areValid("smtp.", "oauth2.", "mail.smtp.", "spring.mail.")) {
+                return problems;
+            }
             try (MailServer server = new MailServer(config)) {
                 server.check(stepTimeout.multipliedBy(2)); // servers delay their reply to a wrong password by seconds
             } catch (ConnectionException e) {

@@ -112,6 +112,33 @@ abstract class AbstractDeliveryIT {
     }
 
     @Test
+    void reportsIndependentMistakesAtOnce() throws IOException {
+        write(TestConfigs.mails(topic, 1));
+        String user = database.name();
+        database.run(TableFiles.of(database.url(), "deliveries").newUser(user) + "GRANT SELECT ON deliveries TO " + user);
+        config.putAll(Map.of(
+                "delivery.connection.user", user,
+                "delivery.connection.password", TableFiles.PASSWORD,
+                "smtp.security", "starttls",
+                "mail.from", "a@example.com, b@example.com",
+                "template.text", "{{#format.date}}2026-03-04{{/format.date}}"));
+        config.remove("behavior.on.unknown");
+
+        Map<String, String> problems = TestConfigs.problems(config);
+
+        assertThat(problems)
+                .containsOnlyKeys("delivery.table", "smtp.security", "mail.from", "template.timezone", "behavior.on.unknown");
+        database.run(problems.get("delivery.table").split("; run ", 2)[1]);
+        config.putAll(Map.of(
+                "smtp.security", "none",
+                "mail.from", "a@example.com",
+                "template.timezone", "UTC",
+                "behavior.on.unknown", "skip"));
+        assertThat(TestConfigs.problems(config)).isEmpty();
+        assertThat(write(List.of(TestConfigs.mail(topic, "ann"))).count(Outcome.APPLIED)).isOne();
+    }
+
+    @Test
     void sendsOnceFromRacingTasks() {
         List<SinkRecord> mails = TestConfigs.mails(topic, 40);
         write(List.of(TestConfigs.mail(topic, "first")));

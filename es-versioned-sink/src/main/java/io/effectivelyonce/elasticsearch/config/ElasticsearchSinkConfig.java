@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.Risk;
@@ -50,9 +51,18 @@ public final class ElasticsearchSinkConfig {
     }
 
     public ElasticsearchSinkConfig(Map<String, String> props, TaskPurpose purpose) {
+        this(ElasticsearchSinkOptions.INSTANCE.parse(props), purpose);
+    }
+
+    /** Creates a configuration that is only complete enough for validation's checks of the server. */
+    public ElasticsearchSinkConfig(AcceptedOptions accepted) {
+        this(accepted.values(), TaskPurpose.CONNECTOR);
+    }
+
+    private ElasticsearchSinkConfig(OptionValues values, TaskPurpose purpose) {
         this.purpose = purpose;
-        this.values = ElasticsearchSinkOptions.INSTANCE.parse(props);
-        this.name = props.getOrDefault("name", "elasticsearch");
+        this.values = values;
+        this.name = values.configured().getOrDefault("name", "elasticsearch");
         this.connection = ConnectionConfig.of(values);
     }
 

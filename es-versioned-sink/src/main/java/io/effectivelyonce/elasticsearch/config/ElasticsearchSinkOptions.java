@@ -68,6 +68,11 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
     }
 
     @Override
+    protected boolean isIndependentSinkOption(String key) {
+        return !key.matches("(connection|elastic|proxy|aws)\\..*|accept\\.risks|delete\\.mode|index\\.create");
+    }
+
+    @Override
     protected List<OffsetUse> offsetUses(OptionValues values) {
         return OffsetUses.in(values);
     }

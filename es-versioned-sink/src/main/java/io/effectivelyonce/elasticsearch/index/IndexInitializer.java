@@ -235,9 +235,7 @@ final class IndexInitializer {
         if (reply instanceof Response response && response.reason().contains("creates data streams only")) {
             return rules.target().writesOnce()
                     ? createDataStream(index)
-                    : Optional.of(NotReady.misconfigured("'" + index
-                            + "' matches a template that creates data streams only, which accept no writes with versions; change "
-                            + IndexOptions.INDEX + IndexOptions.WRITE_ONCE_REMEDY));
+                    : Optional.of(NotReady.misconfigured(IndexRequirements.whyDataStreamIsRefused(index)));
         }
         if (reply instanceof Response response
                 && gcDeletes.isPresent()

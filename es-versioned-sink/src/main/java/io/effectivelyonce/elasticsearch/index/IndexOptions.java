@@ -37,8 +37,8 @@ public final class IndexOptions {
     static final String ON_OTHER_SOURCE = "behavior.on.version.source.change";
 
     public static final String CREATE = "index.create";
-    private static final String SETTINGS = "index.settings";
-    private static final String MAPPING = "index.mapping";
+    static final String SETTINGS = "index.settings";
+    static final String MAPPING = "index.mapping";
     private static final String GC_DELETES = "index.gc.deletes.ms";
     private static final String SCHEMA_IGNORE = "schema.ignore";
 

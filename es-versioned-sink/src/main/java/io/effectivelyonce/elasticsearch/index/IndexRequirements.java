@@ -86,6 +86,12 @@ public record IndexRequirements(
                 : Optional.of(IndexMeta.withLives(options.addTo(meta), index.name(), index.lives()));
     }
 
+    /** Says why a name that would become a data stream is refused. */
+    static String whyDataStreamIsRefused(String name) {
+        return "'" + name + "' matches a template that creates data streams only, which accept no writes with versions;"
+                + " change " + IndexOptions.INDEX + IndexOptions.WRITE_ONCE_REMEDY;
+    }
+
     /** Says why a name that rolls over is refused. */
     static String whyRolloverIsRefused(String name) {
         return "'" + name + "' " + IndexOptions.ROLLS_OVER + "; or " + Risk.ROLLOVER_DUPLICATES.howToAccept();

@@ -56,8 +56,9 @@ public final class IndexValidator {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        String lacks = "lacks privileges: " + String.join(", ", missing);
-        return Optional.of(lacks.contains(DeleteEntries.INDEX) ? lacks + ". " + DeleteEntryClient.REMEDY : lacks);
+        String lacks = "the role of " + credentialsKey + " lacks privileges: " + String.join(", ", missing);
+        return Optional.of((lacks.contains(DeleteEntries.INDEX) ? lacks + ". " + DeleteEntryClient.REMEDY : lacks)
+                + ". The role needs these entries:\n" + JsonObjects.text(Map.of("indices", grants)));
     }
 
     /** The problems, by the option that causes them. Empty during an outage, because the task checks again. */
@@ -72,6 +73,10 @@ public final class IndexValidator {
                         credentialsKey,
                         "may not read index '" + index + "' (" + response
                                 + "); it needs the privilege view_index_metadata there");
+            case 404 ->
+                rules.creation().isPresent()
+                        ? new IndexCreationValidator(server, rules).problems(index, rules.creation().get())
+                        : Map.of();
             default -> Map.of();
         };
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.delivery.config.AgeLimits;
@@ -41,6 +42,11 @@ public final class HttpSinkConfig extends DeliveryConfig {
 
     public HttpSinkConfig(Map<String, String> configured, TaskPurpose purpose) {
         this(HttpSinkOptions.INSTANCE.parse(configured), purpose);
+    }
+
+    /** Creates a configuration that is only complete enough for validation's checks of the servers. */
+    public HttpSinkConfig(AcceptedOptions accepted) {
+        this(accepted.values());
     }
 
     HttpSinkConfig(OptionValues values) {
@@ -130,6 +136,11 @@ public final class HttpSinkConfig extends DeliveryConfig {
     /** Whether the URL depends on the record, so that status 404 may be caused by a single record. */
     public boolean urlDependsOnRecord() {
         return url(RequestOptions.URL).hasSelectors();
+    }
+
+    /** The URL to which the requests for records are sent. */
+    public UrlTemplate url() {
+        return url(RequestOptions.URL);
     }
 
     private UrlTemplate url(String option) {

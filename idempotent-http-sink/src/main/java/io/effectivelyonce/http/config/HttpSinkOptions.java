@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
@@ -63,6 +64,12 @@ public final class HttpSinkOptions extends SinkOptions {
     @Override
     protected SinkTraits traits(OptionValues values) {
         return new HttpTraits(values);
+    }
+
+    /** Each server check is skipped only if one of its own options is rejected. */
+    @Override
+    protected boolean isIndependentSinkOption(String key) {
+        return !key.equals(ServerCheck.ENABLED);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.effectivelyonce.http.integration;
 
+import io.effectivelyonce.sink.testing.TableFiles;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.http.TestConnectors;
@@ -25,11 +27,15 @@ abstract class AbstractTableValidationIT {
     }
 
     private Map<String, String> problems(String key, String value) {
+        return problems(Map.of(key, value));
+    }
+
+    private Map<String, String> problems(Map<String, String> changes) {
         try (Receiver receiver = Receiver.start()) {
             Map<String, String> config = new HashMap<>(table.options("fail"));
             config.put("topics", "mails");
             config.put("http.api.url", receiver.url());
-            config.put(key, value);
+            config.putAll(changes);
             Map<String, String> problems = new TreeMap<>();
             TestConnectors.withLongTimeout().validate(ReadCommitted.addedTo(config)).configValues().stream()
                     .filter(option -> !option.errorMessages().isEmpty())
@@ -50,6 +56,84 @@ abstract class AbstractTableValidationIT {
                 .containsOnlyKeys("delivery.table")
                 .hasEntrySatisfying(
                         "delivery.table", problem -> assertThat(problem).contains("create it with: CREATE TABLE"));
+    }
+
+    @Test
+    void reportsIndependentMistakesAtOnce() throws IOException {
+        createTable("deliveries");
+        Map<String, String> options = newUser();
+        table.database().run("GRANT SELECT ON deliveries TO " + table.database().name());
+        options.putAll(Map.of(
+                "delivery.retention.ms", "86400000",
+                "behavior.on.unknown", "",
+                "request.method", "GET",
+                "template.text", "{{#format.date}}2026-03-04{{/format.date}}",
+                "max.in.flight.request", "2"));
+
+        Map<String, String> problems = problems(options);
+
+        assertThat(problems)
+                .containsOnlyKeys(
+                        "delivery.table", "behavior.on.unknown", "request.method", "template.timezone", "max.in.flight.request");
+        assertThat(problems.get("delivery.table")).contains("lacks INSERT, UPDATE, DELETE");
+        runRemedy(problems);
+        for (String option : List.of("behavior.on.unknown", "template.timezone")) {
+            options.put(option, problems.get(option).split("\n" + option + "=", 2)[1]);
+        }
+        options.keySet().removeAll(List.of("request.method", "max.in.flight.request"));
+        assertValidAndWrites(options);
+    }
+
+    @Test
+    void printsGrantsWithMissingTable() throws IOException {
+        Map<String, String> options = newUser();
+        if (!(table.database() instanceof PostgresExtension)) {
+            String name = table.database().name();
+            assertThat(problems(options).get("delivery.table")).contains("may not use the database");
+            table.database().run("GRANT CREATE ON " + name + ".* TO " + name);
+        }
+
+        runRemedy(problems(options));
+
+        assertValidAndWrites(options);
+    }
+
+    @Test
+    void printsGrantsForTableThatUserCannotSee() throws IOException {
+        String name = table.database().name();
+        boolean isPostgres = table.database() instanceof PostgresExtension;
+        String tableName = isPostgres ? "hidden.deliveries" : "deliveries";
+        Map<String, String> options = newUser();
+        table.database().run(isPostgres ? "CREATE SCHEMA hidden" : "GRANT CREATE ON " + name + ".* TO " + name);
+        createTable(tableName);
+        options.put("delivery.table", tableName);
+
+        runRemedy(problems(options));
+
+        assertValidAndWrites(options);
+    }
+
+    /** Returns the options for a new user without privileges. */
+    private Map<String, String> newUser() throws IOException {
+        String user = table.database().name();
+        table.database().run(TableFiles.of(table.database().url(), "deliveries").newUser(user));
+        Map<String, String> options = table.options("fail");
+        options.putAll(Map.of("delivery.connection.user", user, "delivery.connection.password", TableFiles.PASSWORD));
+        return options;
+    }
+
+    private void runRemedy(Map<String, String> problems) {
+        table.database().run(problems.get("delivery.table").replaceFirst(".*?(; run|create it with:) ", ""));
+    }
+
+    private void assertValidAndWrites(Map<String, String> options) {
+        assertThat(problems(options)).isEmpty();
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            task.write(SinkRecords.newTopic().id(UUID.randomUUID()).value("mail"));
+
+            assertThat(receiver.done()).hasSize(1);
+        }
     }
 
     @Test

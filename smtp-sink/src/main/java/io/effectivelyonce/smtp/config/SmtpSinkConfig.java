@@ -1,5 +1,6 @@
 package io.effectivelyonce.smtp.config;
 
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.delivery.config.AgeLimits;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
@@ -40,6 +41,11 @@ public final class SmtpSinkConfig extends DeliveryConfig {
 
     public SmtpSinkConfig(Map<String, String> configured, TaskPurpose purpose) {
         this(SmtpSinkOptions.INSTANCE.parse(configured), purpose);
+    }
+
+    /** Creates a configuration that is only complete enough for validation's checks of the servers. */
+    public SmtpSinkConfig(AcceptedOptions accepted) {
+        this(accepted.values(), TaskPurpose.CONNECTOR);
     }
 
     private SmtpSinkConfig(OptionValues values, TaskPurpose purpose) {

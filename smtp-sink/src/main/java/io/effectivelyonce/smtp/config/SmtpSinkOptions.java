@@ -1,5 +1,6 @@
 package io.effectivelyonce.smtp.config;
 
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
@@ -72,6 +73,12 @@ public final class SmtpSinkOptions extends SinkOptions {
     @Override
     protected SinkTraits traits(OptionValues values) {
         return new SmtpTraits(values);
+    }
+
+    /** Each server check is skipped only if one of its own options is rejected. */
+    @Override
+    protected boolean isIndependentSinkOption(String key) {
+        return !key.equals(ServerCheck.ENABLED);
     }
 
     @Override

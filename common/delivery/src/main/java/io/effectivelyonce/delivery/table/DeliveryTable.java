@@ -1,5 +1,7 @@
 package io.effectivelyonce.delivery.table;
 
+import io.effectivelyonce.database.DatabaseCheck.Check;
+import java.util.ArrayList;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.TableName;
@@ -48,6 +50,9 @@ public abstract class DeliveryTable extends PluginTable {
     private static final String UUID_TEXT =
             "lower(insert(insert(insert(insert(hex(event_id), 9, 0, '-'), 14, 0, '-'), 19, 0, '-'), 24, 0, '-'))";
 
+    /** Only a retention period needs the last one. */
+    private static final List<String> PRIVILEGES = List.of("SELECT", "INSERT", "UPDATE", "DELETE");
+
     final DeliveryTableConfig config;
 
     DeliveryTable(DeliveryTableConfig config) {
@@ -63,25 +68,50 @@ public abstract class DeliveryTable extends PluginTable {
     }
 
     /**
-     * Returns why the table can't be used. The key of a view isn't checked, because the catalog shows none. PostgreSQL
-     * itself refuses an attempt if the table behind the view lacks the key.
+     * Returns all reasons why the table can't be used, one on each line.
+     *
+     * @param deletes whether the sink deletes old results
      */
-    Optional<String> validate(Connection connection) throws SQLException {
-        Optional<String> problem = problem(connection, Traces.NONE);
-        if (problem.isPresent() || !exists(connection)) {
-            return problem;
+    Optional<String> validate(Connection connection, boolean deletes) throws SQLException {
+        Optional<String> hidden = visibilityProblem(connection);
+        if (hidden.isPresent()) {
+            return hidden;
         }
-        Optional<String> key = isUsableView(connection)
-                ? Optional.empty()
-                : layoutProblem(connection, name, List.of(), "consumer", "event_id");
-        return key.isPresent()
-                ? Optional.of(unlikeDefinition(key.get()))
-                : privilegeProblem(connection, name, "SELECT", "INSERT", "UPDATE");
+        List<String> privileges = deletes ? PRIVILEGES : PRIVILEGES.subList(0, PRIVILEGES.indexOf("DELETE"));
+        Optional<String> problem = problem(connection, Traces.NONE);
+        if (!exists(connection)) {
+            return Check.first(() -> problem, () -> privilegeProblemOfNewTable(connection, privileges));
+        }
+        if (missingColumns(connection, COLUMNS).isPresent()) {
+            return problem; // The remedy is another table.
+        }
+        List<String> problems = new ArrayList<>();
+        privilegeProblem(connection, name, privileges.toArray(String[]::new)).ifPresent(problems::add);
+        problem.ifPresent(problems::add);
+        keyProblem(connection).map(this::unlikeDefinition).ifPresent(problems::add);
+        return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", problems));
     }
 
-    /** Returns whether the name is that of a view, on a database that lets the sink claim through one. */
-    boolean isUsableView(Connection connection) throws SQLException {
-        return false;
+    /** Returns the privileges that the role needs even to see the table's definition. */
+    abstract Optional<String> visibilityProblem(Connection connection) throws SQLException;
+
+    /** Returns the problem if the role could create the missing table, but not use it. */
+    Optional<String> privilegeProblemOfNewTable(Connection connection, List<String> privileges) throws SQLException {
+        return Optional.empty();
+    }
+
+    /** Returns the problem with the table's key, unless {@link #defect} finds it. */
+    Optional<String> keyProblem(Connection connection) throws SQLException {
+        return Optional.empty();
+    }
+
+    @Override
+    protected String creationByHand(Connection connection) throws SQLException {
+        return definition() + "; " + grant(connection);
+    }
+
+    final String grant(Connection connection) throws SQLException {
+        return "GRANT " + String.join(", ", PRIVILEGES) + " ON " + name.sql() + " TO " + database.grantee(connection);
     }
 
     /**
@@ -94,6 +124,10 @@ public abstract class DeliveryTable extends PluginTable {
                 needed.stream().filter(column -> !present.containsKey(column)).toList();
         if (missing.isEmpty()) {
             return Optional.empty();
+        }
+        if (config.consumer().isEmpty()) {
+            return Optional.of(this + " has no column " + String.join(", ", missing) + ". Set " + DeliveryOptions.CONSUMER
+                    + ", and validate again to get the SQL that copies its IDs to a new table");
         }
         boolean hasStatus = present.containsKey("status");
         TableName newTable = name.with("_deliveries");

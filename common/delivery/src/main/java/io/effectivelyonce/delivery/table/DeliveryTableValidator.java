@@ -1,5 +1,9 @@
 package io.effectivelyonce.delivery.table;
 
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.delivery.config.DeliveryConfig;
+import java.util.TreeMap;
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseError;
@@ -17,16 +21,32 @@ import java.util.Optional;
 
 /** Checks whether requests can be recorded in the delivery table, without changing the database. */
 public final class DeliveryTableValidator {
+    /** The prefixes of the options whose defaults would look like an edit of the stored options. */
+    private static final String[] OPTIONS_OF_IDS = {
+        DeliveryOptions.CONSUMER, "event.", "idempotency.", "webhook.", "credentials.", "key.", "value.", "header.", "previous."
+    };
 
     private DeliveryTableValidator() {}
 
-    /** The problems found, by the key that causes them. The sink must have a delivery table. */
-    public static Map<String, String> problems(DeliveryConfig sink, String application, Duration stepTimeout) {
+    /** Returns the problems that remain however the user corrects the rejected options, by the key that causes them. */
+    public static Map<String, String> independentProblems(
+            DeliveryConfig sink, AcceptedOptions accepted, String application, Duration stepTimeout) {
+        if (!accepted.areValid(DeliveryOptions.TABLE, "delivery.connection.") || sink.deliveryTable().isEmpty()) {
+            return Map.of();
+        }
+        Map<String, String> problems = new TreeMap<>(problems(sink, application, stepTimeout));
+        if (!accepted.areValid(OPTIONS_OF_IDS)) {
+            problems.keySet().removeIf(option -> option.startsWith("previous."));
+        }
+        return problems;
+    }
+
+    private static Map<String, String> problems(DeliveryConfig sink, String application, Duration stepTimeout) {
         DeliveryTableConfig table = sink.deliveryTable().orElseThrow();
         try (Connection connection = ConnectionFactory.connect(
                 table.connection(application).within(Math.toIntExact(stepTimeout.toSeconds())))) {
             DeliveryTable rows = DeliveryTable.of(table);
-            Optional<String> problem = rows.validate(connection);
+            Optional<String> problem = rows.validate(connection, sink.ageLimits().retention().isPresent());
             if (problem.isPresent()) {
                 return Map.of(DeliveryOptions.TABLE, problem.get());
             }
@@ -37,6 +57,13 @@ public final class DeliveryTableValidator {
         } catch (SQLException e) {
             DatabaseException failure =
                     SqlStateClassifier.beforeAnyRecord(table.database().kind(), "connecting to the delivery table", e);
+            if (failure.reason() == FailureCause.NO_PRIVILEGE) {
+                // Connect would hide this error under a URL that contains a config provider reference.
+                return Map.of(
+                        DeliveryOptions.TABLE,
+                        "the role may not use the database in " + DeliveryOptions.URL + "; correct the database's name,"
+                                + " or grant the role access to it, and SELECT, INSERT, UPDATE and DELETE on " + table);
+            }
             return Map.of(
                     failure.is(DatabaseError.LoginProblem.WRONG_CREDENTIALS)
                             ? DeliveryOptions.USER

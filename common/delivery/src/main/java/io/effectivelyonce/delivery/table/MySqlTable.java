@@ -28,6 +28,8 @@ final class MySqlTable extends DeliveryTable {
             in_doubt_since datetime(6), request longblob, updated_at datetime(6) NOT NULL, response json, \
             PRIMARY KEY (consumer, event_id)) ENGINE=InnoDB ROW_FORMAT=DYNAMIC DEFAULT CHARSET=utf8mb4""";
 
+    private static final int NO_SUCH_TABLE = 1146;
+
     private static final List<String> EXACT_COLUMNS =
             List.of("consumer varbinary", "event_id varbinary", "request longblob");
 
@@ -59,6 +61,37 @@ final class MySqlTable extends DeliveryTable {
     @Override
     public Optional<String> problem(Connection connection, Traces traces) throws SQLException {
         return Check.first(() -> MySqlCatalog.serverProblem(connection), () -> super.problem(connection, traces));
+    }
+
+    @Override
+    Optional<String> visibilityProblem(Connection connection) throws SQLException {
+        return exists(connection) && database.columns(connection, name).isEmpty()
+                ? Optional.of("the user may neither read nor write " + this + "; run " + grant(connection))
+                : Optional.empty();
+    }
+
+    /** MySQL gives a user no privileges on the tables that the user creates. */
+    @Override
+    Optional<String> privilegeProblemOfNewTable(Connection connection, List<String> privileges) throws SQLException {
+        for (String privilege : privileges) {
+            if (!isGrantedOnMissingTable(connection, privilege)) {
+                return Optional.of(this + " does not exist, and the user could create it but not use it; if it was in use,"
+                        + " restore it with its rows, and otherwise create it with: " + creationByHand(connection));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The server checks the privilege before it looks for the table. */
+    private boolean isGrantedOnMissingTable(Connection connection, String privilege) throws SQLException {
+        try {
+            return MySqlCatalog.isGranted(connection, name, privilege, List.of("attempt"));
+        } catch (SQLException e) {
+            if (e.getErrorCode() == NO_SUCH_TABLE) {
+                return true;
+            }
+            throw e;
+        }
     }
 
     @Override

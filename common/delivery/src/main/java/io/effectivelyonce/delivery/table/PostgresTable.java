@@ -1,5 +1,6 @@
 package io.effectivelyonce.delivery.table;
 
+import java.util.List;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
@@ -56,6 +57,12 @@ final class PostgresTable extends DeliveryTable {
     private static final String DURABLE = "SELECT set_config('synchronous_commit', 'on', true)"
             + " WHERE current_setting('synchronous_commit') = 'off'";
 
+    private static final String UNUSABLE_SCHEMA =
+            "SELECT quote_ident(nspname) FROM pg_namespace WHERE nspname = ? AND NOT has_schema_privilege(oid, 'USAGE')";
+
+    private static final String IS_IN_SCHEMA =
+            "SELECT true FROM pg_class WHERE relnamespace = ?::regnamespace AND relname = ?";
+
     private final ResultStatement results;
     private final ClaimStatement claims;
     private final String transaction;
@@ -104,8 +111,25 @@ final class PostgresTable extends DeliveryTable {
     }
 
     @Override
-    boolean isUsableView(Connection connection) throws SQLException {
-        return Catalog.isTrue(connection, "SELECT relkind = 'v' FROM pg_class WHERE oid = to_regclass(?)", name.sql());
+    Optional<String> visibilityProblem(Connection connection) throws SQLException {
+        Optional<String> schema = Sql.text(connection, UNUSABLE_SCHEMA, name.schema().orElse(""));
+        if (schema.isEmpty()) {
+            return Optional.empty();
+        }
+        String usage = "GRANT USAGE ON SCHEMA " + schema.get() + " TO " + database.grantee(connection);
+        String remedy = Catalog.isTrue(connection, IS_IN_SCHEMA, schema.get(), name.simpleName())
+                ? "run " + usage + "; " + grant(connection)
+                : "the table doesn't exist either. If it was in use, restore it with its rows, and otherwise create it"
+                        + " with: " + usage + "; " + creationByHand(connection);
+        return Optional.of("the role lacks USAGE on the schema of " + this + "; " + remedy);
+    }
+
+    /** The catalog shows no key for a view. The server itself rejects a claim if the table behind it lacks the key. */
+    @Override
+    Optional<String> keyProblem(Connection connection) throws SQLException {
+        return Catalog.isTrue(connection, "SELECT relkind = 'v' FROM pg_class WHERE oid = to_regclass(?)", name.sql())
+                ? Optional.empty()
+                : layoutProblem(connection, name, List.of(), "consumer", "event_id");
     }
 
     private String addResponse() {

@@ -134,7 +134,7 @@ class SecuredServerIT {
         String[] remedies = {
             "read, write, create_index", "effectively-once-deletes", "delete.mode=soft", "restored-documents"
         };
-        assertThat(problems(login).get("connection.username"))
+        assertThat(problems(login).get("connection.validate"))
                 .singleElement()
                 .asString()
                 .contains(remedies);
@@ -194,7 +194,7 @@ class SecuredServerIT {
         user("reader", "\"read\",\"view_index_metadata\"");
         server.ask("PUT", "/" + topic.name(), "");
         Map<String, String> reader = trusting(credentials("reader"));
-        assertThat(problems(reader).get("connection.username"))
+        assertThat(problems(reader).get("connection.validate"))
                 .singleElement()
                 .asString()
                 .contains("lacks privileges", "write on '" + topic.name() + "'", "create_index");
@@ -205,10 +205,25 @@ class SecuredServerIT {
             assertThat(task.deadLetters()).isEmpty();
         }
         user("blind", "\"write\",\"create_index\"");
-        assertThat(problems(trusting(credentials("blind"))).get("connection.username"))
+        assertThat(problems(trusting(credentials("blind"))).get("connection.validate"))
                 .singleElement()
                 .asString()
                 .contains("view_index_metadata");
+    }
+
+    @Test
+    void reportsAllMissingPrivilegesAsEntriesOfRole() throws Exception {
+        user("newcomer", "\"read\"");
+        Map<String, String> login = trusting(credentials("newcomer"));
+        Map<String, String> mistaken = new HashMap<>(login);
+        mistaken.put("batch.size", "many");
+
+        Map<String, List<String>> problems = problems(mistaken);
+
+        assertThat(problems).containsOnlyKeys("batch.size", "connection.validate");
+        server.ask("PUT", "/_security/role/newcomer", problems.get("connection.validate").get(0).split("\n", 2)[1]);
+        assertThat(problems(login)).isEmpty();
+        writes(login);
     }
 
     @Test

@@ -26,6 +26,7 @@ abstract class AbstractOpenSearchIT extends AbstractServerVersionIT {
                         .path("acknowledged")
                         .asBoolean())
                 .isTrue();
+        assertThat(problems(Map.of()).get("index.name.format").toString()).contains("creates data streams only");
         try (SinkTaskHarness task = start(Map.of())) {
             assertThat(task.awaitFailureAt(topic.product("p1", 7))).hasMessageContaining("data stream");
         }
