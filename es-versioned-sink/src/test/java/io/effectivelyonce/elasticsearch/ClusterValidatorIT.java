@@ -1,17 +1,17 @@
 package io.effectivelyonce.elasticsearch;
 
-import io.effectivelyonce.sink.testing.SinkTaskHarness;
-import io.effectivelyonce.sink.testing.SinkRecords;
-import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.elasticsearch.integration.TestConfigs;
-import io.effectivelyonce.elasticsearch.integration.Validation;
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
+import io.effectivelyonce.elasticsearch.integration.TestConfigs;
+import io.effectivelyonce.elasticsearch.integration.Validation;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.Waiting;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -58,7 +58,8 @@ class ClusterValidatorIT {
         options.put("version.from", "header.version");
         assertThat(Validation.problems(server.url(), topic.name(), options)).isEmpty();
         try (SinkTaskHarness task = TestConfigs.start(server.url(), options)) {
-            assertThat(task.write(topic.product("p1", 1)).count(Outcome.APPLIED)).isOne();
+            assertThat(task.write(topic.product("p1", 1)).count(Outcome.APPLIED))
+                    .isOne();
         }
     }
 
@@ -70,7 +71,8 @@ class ClusterValidatorIT {
                 """.formatted(index));
         String mapping = "{\"properties\": {\"name\": {\"type\": \"text\", \"analyzer\": \"own\"}}}";
 
-        assertThat(Validation.problems(server.url(), index, Map.of("index.mapping", mapping))).isEmpty();
+        assertThat(Validation.problems(server.url(), index, Map.of("index.mapping", mapping)))
+                .isEmpty();
     }
 
     @Test

@@ -42,7 +42,8 @@ final class ReceiverValidator {
 
     private Map<String, String> check() throws InterruptedException, ExecutionException {
         Map<String, String> problems = new TreeMap<>(checkReceiver());
-        problems.putAll(DeliveryTableValidator.independentProblems(config, accepted, "idempotent-http-sink-validate", stepTimeout));
+        problems.putAll(DeliveryTableValidator.independentProblems(
+                config, accepted, "idempotent-http-sink-validate", stepTimeout));
         return problems;
     }
 
@@ -51,12 +52,13 @@ final class ReceiverValidator {
             return Map.of();
         }
         HttpClientConfig client = config.client();
-        Optional<Problem> problem = new ConnectionProbe(client, stepTimeout)
-                .problem(config.url().origin(), RequestOptions.URL);
+        Optional<Problem> problem =
+                new ConnectionProbe(client, stepTimeout).problem(config.url().origin(), RequestOptions.URL);
         if (problem.isPresent()) {
             return Map.of(problem.get().option(), problem.get().message() + ServerCheck.REMEDY);
         }
-        if (!accepted.areValid("auth.", "oauth2.", "credentials.", "webhook.", "hmac.") || config.credentials().type() != AuthType.OAUTH2) {
+        if (!accepted.areValid("auth.", "oauth2.", "credentials.", "webhook.", "hmac.")
+                || config.credentials().type() != AuthType.OAUTH2) {
             return Map.of();
         }
         try (HttpSender sender = new HttpSender(client, stepTimeout, stepTimeout)) {

@@ -36,7 +36,8 @@ public final class SmtpSinkConnector extends AbstractSinkConnector {
     protected Map<String, String> serverProblems(AcceptedOptions accepted) {
         SmtpSinkConfig config = new SmtpSinkConfig(accepted);
         return ServerCheck.run(ServerOptions.HOST, stepTimeout, () -> {
-            Map<String, String> problems = new TreeMap<>(DeliveryTableValidator.independentProblems(config, accepted, "smtp-sink-validate", stepTimeout));
+            Map<String, String> problems = new TreeMap<>(
+                    DeliveryTableValidator.independentProblems(config, accepted, "smtp-sink-validate", stepTimeout));
             if (!accepted.areValid("smtp.", "oauth2.", "mail.smtp.", "spring.mail.")) {
                 return problems;
             }

@@ -115,7 +115,8 @@ abstract class AbstractDeliveryIT {
     void reportsIndependentMistakesAtOnce() throws IOException {
         write(TestConfigs.mails(topic, 1));
         String user = database.name();
-        database.run(TableFiles.of(database.url(), "deliveries").newUser(user) + "GRANT SELECT ON deliveries TO " + user);
+        database.run(
+                TableFiles.of(database.url(), "deliveries").newUser(user) + "GRANT SELECT ON deliveries TO " + user);
         config.putAll(Map.of(
                 "delivery.connection.user", user,
                 "delivery.connection.password", TableFiles.PASSWORD,
@@ -127,7 +128,8 @@ abstract class AbstractDeliveryIT {
         Map<String, String> problems = TestConfigs.problems(config);
 
         assertThat(problems)
-                .containsOnlyKeys("delivery.table", "smtp.security", "mail.from", "template.timezone", "behavior.on.unknown");
+                .containsOnlyKeys(
+                        "delivery.table", "smtp.security", "mail.from", "template.timezone", "behavior.on.unknown");
         database.run(problems.get("delivery.table").split("; run ", 2)[1]);
         config.putAll(Map.of(
                 "smtp.security", "none",
@@ -135,7 +137,8 @@ abstract class AbstractDeliveryIT {
                 "template.timezone", "UTC",
                 "behavior.on.unknown", "skip"));
         assertThat(TestConfigs.problems(config)).isEmpty();
-        assertThat(write(List.of(TestConfigs.mail(topic, "ann"))).count(Outcome.APPLIED)).isOne();
+        assertThat(write(List.of(TestConfigs.mail(topic, "ann"))).count(Outcome.APPLIED))
+                .isOne();
     }
 
     @Test

@@ -1,9 +1,9 @@
 package io.effectivelyonce.elasticsearch.config;
 
-import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.Risk;
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.elasticsearch.client.ConnectionConfig;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.IndexRequirements;

@@ -43,7 +43,8 @@ final class IndexCreationValidator {
                 .isPresent();
         dataStreamProblem(index, isDataStream).ifPresent(why -> problems.put(IndexOptions.INDEX, why));
         if (rules.target() != WriteTarget.DATA_STREAM) {
-            rejection(index, "settings", creation.settings()).ifPresent(why -> problems.put(IndexOptions.SETTINGS, why));
+            rejection(index, "settings", creation.settings())
+                    .ifPresent(why -> problems.put(IndexOptions.SETTINGS, why));
             rejection(index, "mappings", creation.mapping()).ifPresent(why -> problems.put(IndexOptions.MAPPING, why));
         }
         return problems;
@@ -76,23 +77,26 @@ final class IndexCreationValidator {
     }
 
     private static boolean matches(String pattern, String index) {
-        return index.matches(Arrays.stream(pattern.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
+        return index.matches(
+                Arrays.stream(pattern.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
     }
 
     /** Simulates a template with this part, because the server has no dry run for creating an index. */
-    private Optional<String> rejection(String index, String part, Map<String, Object> content) throws InterruptedException {
+    private Optional<String> rejection(String index, String part, Map<String, Object> content)
+            throws InterruptedException {
         if (content.isEmpty()) {
             return Optional.empty();
         }
-        String template = JsonObjects.text(
-                Map.of("index_patterns", List.of(index), "priority", Integer.MAX_VALUE, "template", Map.of(part, content)));
+        String template = JsonObjects.text(Map.of(
+                "index_patterns", List.of(index), "priority", Integer.MAX_VALUE, "template", Map.of(part, content)));
         if (!(server.ask("POST", "/_index_template/_simulate", template) instanceof Response response)
                 || response.status() != 400) {
             return Optional.empty();
         }
         Object error = response.json().get("error");
         while (error instanceof Map<?, ?> cause) {
-            if (cause.get("reason") instanceof String reason && CERTAIN_ERROR.matcher(reason).find()) {
+            if (cause.get("reason") instanceof String reason
+                    && CERTAIN_ERROR.matcher(reason).find()) {
                 return Optional.of("index '" + index + "' can't be created with these " + part + " (" + reason
                         + "); correct them");
             }

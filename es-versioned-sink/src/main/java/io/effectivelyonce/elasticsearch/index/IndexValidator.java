@@ -75,7 +75,8 @@ public final class IndexValidator {
                                 + "); it needs the privilege view_index_metadata there");
             case 404 ->
                 rules.creation().isPresent()
-                        ? new IndexCreationValidator(server, rules).problems(index, rules.creation().get())
+                        ? new IndexCreationValidator(server, rules)
+                                .problems(index, rules.creation().get())
                         : Map.of();
             default -> Map.of();
         };

@@ -1,8 +1,8 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.Risk;
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.delivery.config.AgeLimits;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.config.DeliveryOptions;

@@ -1,11 +1,11 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.Risk;
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.delivery.template.LocalizedOption;
 import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.http.auth.CredentialOptions;

@@ -1,7 +1,5 @@
 package io.effectivelyonce.http.integration;
 
-import io.effectivelyonce.sink.testing.TableFiles;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.http.TestConnectors;
@@ -11,8 +9,10 @@ import io.effectivelyonce.sink.testing.ReadCommitted;
 import io.effectivelyonce.sink.testing.ReservedPort;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.TableFiles;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -74,7 +74,11 @@ abstract class AbstractTableValidationIT {
 
         assertThat(problems)
                 .containsOnlyKeys(
-                        "delivery.table", "behavior.on.unknown", "request.method", "template.timezone", "max.in.flight.request");
+                        "delivery.table",
+                        "behavior.on.unknown",
+                        "request.method",
+                        "template.timezone",
+                        "max.in.flight.request");
         assertThat(problems.get("delivery.table")).contains("lacks INSERT, UPDATE, DELETE");
         runRemedy(problems);
         for (String option : List.of("behavior.on.unknown", "template.timezone")) {

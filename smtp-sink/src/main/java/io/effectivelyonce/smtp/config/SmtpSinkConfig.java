@@ -1,7 +1,7 @@
 package io.effectivelyonce.smtp.config;
 
-import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.delivery.config.AgeLimits;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.config.DeliveryOptions;

@@ -1,7 +1,6 @@
 package io.effectivelyonce.delivery.table;
 
 import io.effectivelyonce.database.DatabaseCheck.Check;
-import java.util.ArrayList;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.TableName;
@@ -10,6 +9,7 @@ import io.effectivelyonce.delivery.config.DeliveryTableConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,8 +126,9 @@ public abstract class DeliveryTable extends PluginTable {
             return Optional.empty();
         }
         if (config.consumer().isEmpty()) {
-            return Optional.of(this + " has no column " + String.join(", ", missing) + ". Set " + DeliveryOptions.CONSUMER
-                    + ", and validate again to get the SQL that copies its IDs to a new table");
+            return Optional.of(
+                    this + " has no column " + String.join(", ", missing) + ". Set " + DeliveryOptions.CONSUMER
+                            + ", and validate again to get the SQL that copies its IDs to a new table");
         }
         boolean hasStatus = present.containsKey("status");
         TableName newTable = name.with("_deliveries");

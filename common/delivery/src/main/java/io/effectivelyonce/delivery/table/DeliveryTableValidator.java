@@ -1,13 +1,11 @@
 package io.effectivelyonce.delivery.table;
 
-import io.effectivelyonce.database.FailureCause;
-import io.effectivelyonce.delivery.config.DeliveryConfig;
-import java.util.TreeMap;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
@@ -18,12 +16,21 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Checks whether requests can be recorded in the delivery table, without changing the database. */
 public final class DeliveryTableValidator {
     /** The prefixes of the options whose defaults would look like an edit of the stored options. */
     private static final String[] OPTIONS_OF_IDS = {
-        DeliveryOptions.CONSUMER, "event.", "idempotency.", "webhook.", "credentials.", "key.", "value.", "header.", "previous."
+        DeliveryOptions.CONSUMER,
+        "event.",
+        "idempotency.",
+        "webhook.",
+        "credentials.",
+        "key.",
+        "value.",
+        "header.",
+        "previous."
     };
 
     private DeliveryTableValidator() {}
@@ -31,7 +38,8 @@ public final class DeliveryTableValidator {
     /** Returns the problems that remain however the user corrects the rejected options, by the key that causes them. */
     public static Map<String, String> independentProblems(
             DeliveryConfig sink, AcceptedOptions accepted, String application, Duration stepTimeout) {
-        if (!accepted.areValid(DeliveryOptions.TABLE, "delivery.connection.") || sink.deliveryTable().isEmpty()) {
+        if (!accepted.areValid(DeliveryOptions.TABLE, "delivery.connection.")
+                || sink.deliveryTable().isEmpty()) {
             return Map.of();
         }
         Map<String, String> problems = new TreeMap<>(problems(sink, application, stepTimeout));

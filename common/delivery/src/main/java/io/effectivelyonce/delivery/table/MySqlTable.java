@@ -75,7 +75,8 @@ final class MySqlTable extends DeliveryTable {
     Optional<String> privilegeProblemOfNewTable(Connection connection, List<String> privileges) throws SQLException {
         for (String privilege : privileges) {
             if (!isGrantedOnMissingTable(connection, privilege)) {
-                return Optional.of(this + " does not exist, and the user could create it but not use it; if it was in use,"
+                return Optional.of(this
+                        + " does not exist, and the user could create it but not use it; if it was in use,"
                         + " restore it with its rows, and otherwise create it with: " + creationByHand(connection));
             }
         }

@@ -1,6 +1,5 @@
 package io.effectivelyonce.delivery.table;
 
-import java.util.List;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
@@ -11,6 +10,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -112,7 +112,8 @@ final class PostgresTable extends DeliveryTable {
 
     @Override
     Optional<String> visibilityProblem(Connection connection) throws SQLException {
-        Optional<String> schema = Sql.text(connection, UNUSABLE_SCHEMA, name.schema().orElse(""));
+        Optional<String> schema =
+                Sql.text(connection, UNUSABLE_SCHEMA, name.schema().orElse(""));
         if (schema.isEmpty()) {
             return Optional.empty();
         }

@@ -221,7 +221,10 @@ class SecuredServerIT {
         Map<String, List<String>> problems = problems(mistaken);
 
         assertThat(problems).containsOnlyKeys("batch.size", "connection.validate");
-        server.ask("PUT", "/_security/role/newcomer", problems.get("connection.validate").get(0).split("\n", 2)[1]);
+        server.ask(
+                "PUT",
+                "/_security/role/newcomer",
+                problems.get("connection.validate").get(0).split("\n", 2)[1]);
         assertThat(problems(login)).isEmpty();
         writes(login);
     }
