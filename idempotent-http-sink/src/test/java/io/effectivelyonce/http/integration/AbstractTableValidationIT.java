@@ -67,6 +67,7 @@ abstract class AbstractTableValidationIT {
                 "delivery.retention.ms", "86400000",
                 "behavior.on.unknown", "",
                 "request.method", "GET",
+                "request.body", "[\"${template.text}\"]",
                 "template.text", "{{#format.date}}2026-03-04{{/format.date}}",
                 "max.in.flight.request", "2"));
 
