@@ -54,7 +54,8 @@ public final class DeliveryTableValidator {
         try (Connection connection = ConnectionFactory.connect(
                 table.connection(application).within(Math.toIntExact(stepTimeout.toSeconds())))) {
             DeliveryTable rows = DeliveryTable.of(table);
-            Optional<String> problem = rows.validate(connection, sink.ageLimits().retention().isPresent());
+            Optional<String> problem =
+                    rows.validate(connection, sink.ageLimits().retention().isPresent());
             if (problem.isPresent()) {
                 return Map.of(DeliveryOptions.TABLE, problem.get());
             }
