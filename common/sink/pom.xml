@@ -131,6 +131,7 @@
                 <include>io/effectivelyonce/sink/config/Option*</include>
                 <include>io/effectivelyonce/sink/config/SharedOptionPage*</include>
                 <include>io/effectivelyonce/sink/simulation/**</include>
+                <include>io/effectivelyonce/sink/task/WithoutConsumer*</include>
                 <include>io/effectivelyonce/sink/testing/**</include>
                 <include>org/apache/kafka/connect/runtime/**</include>
               </includes>
