@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.sink.RecordException;
@@ -35,6 +36,30 @@ class SizeLimitsIT extends AbstractCommandIT {
         produce(450_000, 500_000, this::deadLetter);
         inPagesHeap("replay NAME --from beginning").exits(3).prints(REFUSAL, "close the old ones");
         inPagesHeap("dead-letters list NAME --record NAME:0:499999").exits(1).prints("open: 1");
+    }
+
+    /** The blocked key makes the command read the queue again, together with all the decisions that it has stored. */
+    @Test
+    void redrivesHundredThousandDeadLetters() throws Exception {
+        int count = 100_000;
+        jdbcSink();
+        useQueue();
+        set("event.id.from=header.id", "dedupe.table.name=NAME_claims", "preserve.key.order=true");
+        produce(0, count, offset -> event(name, offset));
+        deployAt(count);
+        produce(0, count, this::deadLetter);
+        produce(count, count + 1, offset -> event(name, offset));
+        awaitOffset(count + 1);
+        connect().stop(name);
+        // The unread record belongs to the blocked key.
+        send(idOf(count), idOf(count + 1), VALUE);
+        sql("alter table NAME drop constraint small");
+
+        String redrive = "dead-letters redrive NAME --all --force --execute";
+        inPagesHeap(redrive).exits(0).prints("100001 of 100001");
+        inPagesHeap(redrive).exits(0).prints("No such dead letter is open");
+
+        assertThat(amounts()).hasSize(count + 1);
     }
 
     @Test
@@ -96,9 +121,14 @@ class SizeLimitsIT extends AbstractCommandIT {
                 + " from generate_series(" + first + ", " + last + ")");
     }
 
-    private ProducerRecord<String, String> deadLetter(int offset) {
-        ProducerRecord<String, String> record = new ProducerRecord<>("dead." + name, VALUE);
+    private static ProducerRecord<String, String> event(String topic, int offset) {
+        ProducerRecord<String, String> record = new ProducerRecord<>(topic, idOf(offset), VALUE);
         record.headers().add("id", idOf(offset).getBytes(UTF_8));
+        return record;
+    }
+
+    private ProducerRecord<String, String> deadLetter(int offset) {
+        ProducerRecord<String, String> record = event("dead." + name, offset);
         // Connect adds the header for the topic first.
         record.headers().add("__connect.errors.topic", name.getBytes(UTF_8));
         Map.of(
@@ -114,7 +144,8 @@ class SizeLimitsIT extends AbstractCommandIT {
     }
 
     private ProducerRecord<String, String> dismissal(int offset) {
-        String fingerprint = DeadLetter.fingerprint(new ConsumerRecord<>(name, 0, offset, null, VALUE.getBytes(UTF_8)));
+        String fingerprint = DeadLetter.fingerprint(
+                new ConsumerRecord<>(name, 0, offset, idOf(offset).getBytes(UTF_8), VALUE.getBytes(UTF_8)));
         String decision = """
                 {"connector": "%s", "decision": "dismissed", "finished": true, "at": "%s", "record": "%s", "id": "%s",
                  "by": "ann", "note": "", "queue": {"dead.%1$s-0": 500000}}""";
