@@ -40,9 +40,14 @@ final class ClusterValidator {
     /** Returns the problems that remain however the user corrects the rejected options. */
     static Map<String, String> independentProblems(AcceptedOptions accepted, Duration requestTimeout) {
         ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(accepted);
-        boolean knowsIndices = accepted.areValid("index.name.", "topic.", "write.method", "data.stream.", "redrive.");
+        boolean knowsPrivileges = accepted.areValid("accept.risks", "delete.mode", "index.create");
+        boolean knowsIndices = knowsPrivileges
+                && accepted.areValid("index.name.", "topic.", "write.method", "data.stream.", "redrive.");
         Map<String, String> problems = new TreeMap<>(
                 new ClusterValidator(config, requestTimeout).problems(knowsIndices ? config.topics() : List.of()));
+        if (!knowsPrivileges) {
+            problems.remove(ServerCheck.ENABLED);
+        }
         if (!accepted.areValid("version.", "external.version.", "behavior.on.version.")) {
             problems.keySet().removeIf(option -> option.contains("version."));
         }

@@ -64,6 +64,15 @@ class ClusterValidatorIT {
     }
 
     @Test
+    void checksServerAlthoughOptionsOfPrivilegesAreRejected() {
+        String name = SinkRecords.newTopic().name();
+        Map<String, String> options =
+                Map.of("accept.risks", "none-such", "delete.mode", "gentle", "index.create", "maybe", "pipeline", name);
+
+        assertThat(Validation.problems(server.url(), name, options)).containsOnlyKeys(options.keySet());
+    }
+
+    @Test
     void acceptsMappingWithAnalyzerOfTemplate() {
         String index = "analyzed-" + UUID.randomUUID();
         server.ask("PUT", "/_index_template/" + index, """

@@ -69,7 +69,7 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
 
     @Override
     protected boolean isIndependentSinkOption(String key) {
-        return !key.matches("(connection|elastic|proxy|aws)\\..*|accept\\.risks|delete\\.mode|index\\.create");
+        return !key.matches("(connection|elastic|proxy|aws)\\..*");
     }
 
     @Override

@@ -25,23 +25,31 @@ final class IndexCreationValidator {
     private final ClusterClient server;
     private final IndexRequirements rules;
 
+    /** Null until they have been read. */
+    private List<?> knownTemplates;
+
     IndexCreationValidator(ClusterClient server, IndexRequirements rules) {
         this.server = server;
         this.rules = rules;
     }
 
-    /** Returns the problems by the option that causes them. */
+    /**
+     * Returns the problems by the option that causes them. All indices share the templates, settings and mapping, so
+     * only the first index needs requests.
+     */
     Map<String, String> problems(String index, CreateIndexRequest creation) throws InterruptedException {
         Map<String, String> problems = new TreeMap<>();
+        if (knownTemplates != null) {
+            dataStreamProblem(index).ifPresent(why -> problems.put(IndexOptions.INDEX, why));
+            return problems;
+        }
         if (!(server.ask("GET", "/_index_template", "") instanceof Response response)
                 || response.status() != 200
                 || !(response.json().get("index_templates") instanceof List<?> templates)) {
             return problems;
         }
-        boolean isDataStream = templateFor(index, templates)
-                .filter(template -> template.containsKey("data_stream"))
-                .isPresent();
-        dataStreamProblem(index, isDataStream).ifPresent(why -> problems.put(IndexOptions.INDEX, why));
+        knownTemplates = templates;
+        dataStreamProblem(index).ifPresent(why -> problems.put(IndexOptions.INDEX, why));
         if (rules.target() != WriteTarget.DATA_STREAM) {
             rejection(index, "settings", creation.settings())
                     .ifPresent(why -> problems.put(IndexOptions.SETTINGS, why));
@@ -50,7 +58,10 @@ final class IndexCreationValidator {
         return problems;
     }
 
-    private Optional<String> dataStreamProblem(String index, boolean isDataStream) {
+    private Optional<String> dataStreamProblem(String index) {
+        boolean isDataStream = templateFor(index, knownTemplates)
+                .filter(template -> template.containsKey("data_stream"))
+                .isPresent();
         if (!isDataStream) {
             return rules.target() == WriteTarget.DATA_STREAM
                     ? Optional.of("data stream '" + index + "' doesn't exist, and no index template with data_stream"

@@ -14,12 +14,14 @@ public final class IndexValidator {
     private final ClusterClient server;
     private final IndexRequirements rules;
     private final String credentialsKey;
+    private final IndexCreationValidator missingIndices;
 
     /** @param credentialsKey the option to check if a privilege is missing */
     public IndexValidator(ClusterClient server, IndexRequirements rules, String credentialsKey) {
         this.server = server;
         this.rules = rules;
         this.credentialsKey = credentialsKey;
+        this.missingIndices = new IndexCreationValidator(server, rules);
     }
 
     /** The privileges that the credentials lack. Only Elasticsearch with its built-in security reports them. */
@@ -75,8 +77,7 @@ public final class IndexValidator {
                                 + "); it needs the privilege view_index_metadata there");
             case 404 ->
                 rules.creation().isPresent()
-                        ? new IndexCreationValidator(server, rules)
-                                .problems(index, rules.creation().get())
+                        ? missingIndices.problems(index, rules.creation().get())
                         : Map.of();
             default -> Map.of();
         };

@@ -370,8 +370,19 @@ class IndexRegistryTest {
         IndexValidator check = new IndexValidator(server, rules(true), "connection.api.key");
         assertThat(check.missingPrivileges(List.of("products")))
                 .hasValueSatisfying(why ->
-                        assertThat(why).contains("create_index on 'products'").doesNotContain("write"));
+                        assertThat(why).contains("lacks privileges: create_index on 'products'. The role needs"));
         assertThat(check.missingPrivileges(List.of("products"))).isEmpty();
+    }
+
+    @Test
+    void readsTemplatesOnceForAllMissingIndices() throws InterruptedException {
+        server.then(404, "{}").then(200, """
+                {"index_templates":[{"index_template":{"index_patterns":["logs-*"],"data_stream":{}}}]}""").then(404, "{}");
+        IndexValidator check = new IndexValidator(server, rules(true), "connection.api.key");
+
+        assertThat(check.problems("products")).isEmpty();
+        assertThat(check.problems("logs-shop")).containsOnlyKeys(IndexOptions.INDEX);
+        assertThat(server.questions()).hasSize(3);
     }
 
     @Test
