@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.repair;
 
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.DeadLetterEvidence;
 import io.effectivelyonce.cli.evidence.Holds;
 import io.effectivelyonce.cli.evidence.KeySequences;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
@@ -104,7 +105,7 @@ record ChosenRecords(
                         hasBlocked(record.evidence()))));
         Set<HeldRecord> rows = selection.rows(sink, evidence, found);
         Map<HeldKey, RecordPosition> starts = purpose == Purpose.DISMISS
-                ? startsOfDismissal(selected, rows, evidence.holds())
+                ? startsOfDismissal(selected, rows, new DeadLetterEvidence(evidence, sink.reader()), keys)
                 : firstOfEachKey(selected, rows);
 
         List<Rejection> withoutRow = selected.stream()
@@ -161,15 +162,28 @@ record ChosenRecords(
 
     /**
      * A dismissal applies only what has waited behind a blocking record, so it starts at that record, open or closed.
-     * If the blocking record is closed and not selected, the dismissal starts at the first waiting record.
+     * If no blocking record is open or selected, the dismissal starts at the first waiting record.
      */
     private static Map<HeldKey, RecordPosition> startsOfDismissal(
-            List<Selected> selected, Set<HeldRecord> rows, Holds stored) {
+            List<Selected> selected, Set<HeldRecord> rows, DeadLetterEvidence deadLetters, KeySequences keys) {
+        Holds stored = deadLetters.sink().holds();
         Map<HeldKey, RecordPosition> starts = new HashMap<>();
         for (Selected each : selected) {
             each.blockedKey()
                     .filter(key -> each.hasBlocked())
                     .ifPresent(key -> starts.merge(key, each.deadLetter().original(), ChosenRecords::later));
+        }
+        if (starts.keySet().stream().anyMatch(key -> stored.of(key).stream().allMatch(HeldRecord::isFollower))) {
+            // The selected record may have blocked its key earlier, and only the queue shows the latest block.
+            List<Rejection> blocking = deadLetters.sink().queue().all().stream()
+                    .filter(each -> !each.precedesSink() && !each.isOfFollower())
+                    .toList();
+            deadLetters
+                    .pages(blocking)
+                    .flatMap(List::stream)
+                    .forEach(record -> keys.blockedKeyOf(record)
+                            .filter(key -> starts.containsKey(key) && hasBlocked(record.evidence()))
+                            .ifPresent(key -> starts.merge(key, record.position(), ChosenRecords::later)));
         }
         for (HeldKey key : firstOfEachKey(selected, rows).keySet()) {
             stored.of(key).stream()

@@ -114,17 +114,24 @@ record SinkHealth(
         boolean lacksSecret = wait.origin()
                 .filter(origin -> origin.server() == WaitOrigin.Server.CREDENTIAL_SOURCE)
                 .isPresent();
-        Health health = lacksSecret
-                ? Health.stuck(
-                        "the task can't obtain its OAuth token or secret for " + servers.targetName(),
-                        "check the token server or the secret, as the worker's log says; the task tries again on its own")
-                : explain(wait, record);
+        Health health = lacksSecret ? missingSecret(wait.cause()) : explain(wait, record);
         String response = wait.origin()
                 .filter(origin -> !origin.code().isEmpty())
                 .map(origin -> (origin.server() == WaitOrigin.Server.DATABASE ? " (error code " : " (status ")
                         + origin.code() + ")")
                 .orElse("");
         return new Health(health.state(), health.why() + response, health.remedy()).withSince(wait.since());
+    }
+
+    private Health missingSecret(WaitCause cause) {
+        Optional<String> tokenServer =
+                cause == WaitCause.UNAVAILABLE ? servers.unreachable("oauth2.token.url") : Optional.empty();
+        return tokenServer
+                .map(SinkHealth::down)
+                .orElseGet(
+                        () -> Health.stuck(
+                                "the task can't obtain its OAuth token or secret for " + servers.targetName(),
+                                "check the token server or the secret, as the worker's log says; the task tries again on its own"));
     }
 
     /** A check from this machine tells more than a server's name, but not which of two servers the task waits for. */

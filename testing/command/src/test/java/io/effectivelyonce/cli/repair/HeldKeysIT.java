@@ -223,6 +223,26 @@ class HeldKeysIT extends AbstractWalletsIT {
         assertThat(heldRows()).isZero();
     }
 
+    @Test
+    void appliesNoEarlierRecordAfterRepeatedDismissalOfEarlierBlock() throws Exception {
+        rejectCodes();
+        book("ann", 1, BAD).get();
+        deploy();
+        awaitOffset(1);
+        String dismissFirstBlock = "dead-letters dismiss NAME --record NAME:0:0 --execute";
+        run(dismissFirstBlock).exits(0);
+        bookWithCode("ann", 2, 2);
+        book("ann", 3, BAD).get();
+        book("ann", 4, 4).get();
+        awaitOffset(4);
+        acceptAllCodes();
+        run("dead-letters dismiss NAME --record NAME:0:2 --execute").exits(1).prints(name + ":0:1 is still open");
+
+        run(dismissFirstBlock).exits(1).prints(name + ":0:1 is still open");
+
+        assertThat(balances("ann")).isEmpty();
+    }
+
     /** Each wallet's third event blocks it, and its fourth waits. Afterwards the sink would accept all four. */
     private void blockAfterTwoRejectionsOfTransform(String... wallets) throws Exception {
         rejectCodes();

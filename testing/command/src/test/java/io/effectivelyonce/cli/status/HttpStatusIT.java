@@ -104,6 +104,24 @@ class HttpStatusIT extends AbstractCommandIT {
     }
 
     @Test
+    void namesTokenServerThatIsDown() throws Exception {
+        try (Service service = new Service(200)) {
+            String tokenUrl;
+            try (Service tokens = new Service(200)) {
+                tokenUrl = tokens.url();
+            }
+            httpSink(service);
+            set("auth.type=OAUTH2", "oauth2.token.url=" + tokenUrl, "oauth2.client.id=shop");
+            set("oauth2.client.secret=" + stack.secret("token"), "connection.validate=false");
+            pay(1);
+            deploy();
+
+            awaitStatus("the server is down or can't be reached: "
+                    + URI.create(tokenUrl).getAuthority());
+        }
+    }
+
+    @Test
     void namesDatabaseOfDeliveryTable() throws Exception {
         try (Service service = new Service(200);
                 Connection other = stack.database.connection()) {
