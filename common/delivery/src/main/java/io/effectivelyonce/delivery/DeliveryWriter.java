@@ -141,7 +141,7 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
                         results::fail);
     }
 
-    /** A stopped task doesn't wait out a database outage, because its retries could lock the account. */
+    /** A stopped task doesn't wait out a long outage or a refused login, because its retries could lock the account. */
     private void awaitResultsWhileWritable() {
         long deadline = scheduler().nanoTime() + longestAttempt.toNanos();
         boolean finished = false;

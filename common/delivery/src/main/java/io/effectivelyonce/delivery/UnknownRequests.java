@@ -86,14 +86,17 @@ final class UnknownRequests {
                 "it is unknown whether the request was processed (" + result.message() + "). Add the rule for what"
                         + " the service means to " + DeliveryOptions.RULES + ": reject" + match + " if the record is"
                         + " invalid, retry" + match + " if the request may succeed later, wait" + match + " if all"
-                        + " requests must wait, or success" + match + " if the request was processed. "
+                        + " requests must wait, or success" + match + " if the request was processed. A"
+                        + " rule's text matches anywhere in the body, so check that it occurs exactly so in the"
+                        + " failure, and in no successful response; otherwise choose another text. "
                         + howToResume());
     }
 
     private String howToResume() {
         return hasTable
-                ? "Then ask the receiver, set the status of each unknown event in the delivery table to sent or to"
-                        + " not_done, and restart the task"
+                ? "An edit restarts the tasks, so keep this order: stop the connector, add the rule, ask the receiver,"
+                        + " set the status of each unknown event in the delivery table to sent or to not_done, and"
+                        + " resume the connector"
                 : "Then restart the task, which sends the request again";
     }
 }

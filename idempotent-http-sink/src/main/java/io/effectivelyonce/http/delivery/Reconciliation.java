@@ -193,8 +193,7 @@ final class Reconciliation {
                 .map(meaning -> meaning != ResponseMeaning.SUCCESS && meaning != ResponseMeaning.REJECT)
                 .orElseGet(() -> HtmlPages.isPage(response)
                         || HtmlPages.isUndecided(response)
-                        || (query.text().isEmpty()
-                                && ReportedFailures.in(response).isPresent()));
+                        || ReportedFailures.in(response).isPresent());
     }
 
     private static String textOf(HttpResult.Response response) {

@@ -40,17 +40,18 @@ final class ReportedFailures {
         Map<String, JsonToken> fields = topLevelFields(response.body());
         for (String flag : List.of("ok", "success")) {
             if (fields.get(flag) == JsonToken.VALUE_FALSE) {
-                return Optional.of(spelling(body, flag, "false"));
+                return Optional.of(spelling(body, flag, "false", "false"));
             }
         }
         if (fields.get("errors") != JsonToken.START_ARRAY) {
             return Optional.empty();
         }
         if (fields.get("data") == JsonToken.VALUE_NULL) {
-            return Optional.of(spelling(body, "data", "null"));
+            return Optional.of(spelling(body, "data", "null", "null"));
         }
+        // The text includes the start of the first error, because a success may have an empty array.
         return GRAPHQL_FIELDS_WITHOUT_DATA.containsAll(fields.keySet())
-                ? Optional.of(spelling(body, "errors", "["))
+                ? Optional.of(spelling(body, "errors", "\\[ *+[{\"]", "[{"))
                 : Optional.empty();
     }
 
@@ -83,9 +84,10 @@ final class ReportedFailures {
         return count;
     }
 
-    private static String spelling(String body, String field, String value) {
-        Matcher found = Pattern.compile('"' + field + "\" *+: *+" + Pattern.quote(value))
-                .matcher(body);
-        return found.find() ? found.group() : '"' + field + "\":" + value;
+    /** Returns the compact form if the response has the field on several lines. */
+    private static String spelling(String body, String field, String valuePattern, String compactValue) {
+        Matcher found =
+                Pattern.compile('"' + field + "\" *+: *+" + valuePattern).matcher(body);
+        return found.find() ? found.group() : '"' + field + "\":" + compactValue;
     }
 }

@@ -365,6 +365,25 @@ abstract class AbstractRecordingIT {
     }
 
     @Test
+    void recordsRequestsInFlightAfterBriefOutageDuringStop() {
+        CountDownLatch fast = new CountDownLatch(1);
+        CountDownLatch slow = new CountDownLatch(1);
+        try (Receiver receiver =
+                Receiver.start().treating(mail -> Reply.ok().heldBy(mail.body().equals("fast") ? fast : slow))) {
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+                task.put(List.of(mails.mail("a", "fast"), mails.mail("b", "slow")));
+                await().until(() -> receiver.arrivals().size() == 2);
+                table.database().run("ALTER TABLE deliveries RENAME TO kept");
+                fast.countDown();
+            }
+            table.database().run("ALTER TABLE kept RENAME TO deliveries");
+            slow.countDown();
+
+            await().untilAsserted(() -> assertThat(table.statuses()).containsExactly("sent", "sent"));
+        }
+    }
+
+    @Test
     void aRefusedRequestIsSentAgainAndIsNeverUnknown() {
         AtomicInteger arrivals = new AtomicInteger();
         try (Receiver receiver = Receiver.start()

@@ -257,15 +257,16 @@ abstract class AbstractUnknownOutcomesIT {
     }
 
     /** The receiver has processed both requests, and only one of its servers is in maintenance. */
-    @Test
-    void takesNoPageForNoEvenIfControlQuerySucceeds() {
+    @ParameterizedTest
+    @CsvSource({"<html>Back soon</html>", "{\"ok\":false}"})
+    void takesNoFailureForNoEvenIfControlQuerySucceeds(String failure) {
         AtomicBoolean firstQuestion = new AtomicBoolean(true);
         Map<String, String> options = Map.of(
                 "reconcile.url", receiver.url() + "?text=${value}",
                 "reconcile.delivered.text", "found",
                 "reconcile.settle.ms", "0");
         receiver.answeringQuestions(
-                usual -> firstQuestion.getAndSet(false) ? Reply.ok().saying("<html>Back soon</html>") : usual);
+                usual -> firstQuestion.getAndSet(false) ? Reply.ok().saying(failure) : usual);
 
         try (SinkTaskHarness task = start("reconcile", options)) {
             task.write(mails.mail("a", "first"));
@@ -312,7 +313,8 @@ abstract class AbstractUnknownOutcomesIT {
         replyOnce(Reply.refused(200).saying("{\"ok\":false}"));
 
         try (SinkTaskHarness task = start("resend", Map.of())) {
-            assertThat(task.awaitFailureAt(mails.mails(1))).hasMessageContaining("reject:200:\"ok\":false");
+            assertThat(task.awaitFailureAt(mails.mails(1)))
+                    .hasMessageContainingAll("reject:200:\"ok\":false", "stop the connector, add the rule");
         }
         assertThat(receiver.arrivals()).hasSize(1);
         assertThat(table.statuses()).containsExactly("unknown");

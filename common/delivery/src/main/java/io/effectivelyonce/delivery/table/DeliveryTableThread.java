@@ -11,6 +11,7 @@ import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -30,6 +31,10 @@ import org.slf4j.LoggerFactory;
 public final class DeliveryTableThread implements RequestStore {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryTableThread.class);
 
+    /** How long a stopped task waits for a failing database, so that a brief outage leaves no request in doubt. */
+    private static final Duration MAX_OUTAGE_AFTER_STOP = Duration.ofSeconds(10);
+
+    private final InstantSource clock;
     private final TableConnection connection;
     private final TableTransaction transaction;
     private final Outage outage;
@@ -66,6 +71,7 @@ public final class DeliveryTableThread implements RequestStore {
             WaitingMetrics waiting,
             Executor caller,
             Consumer<ConnectException> onFailure) {
+        this.clock = scheduler;
         this.connection = connection;
         this.transaction = new TableTransaction(config, connection);
         this.queue = new TableQueue(scheduler);
@@ -190,7 +196,10 @@ public final class DeliveryTableThread implements RequestStore {
 
     @Override
     public boolean isWritable() {
-        return !ended && outage.since() == 0 && slowSince() == 0;
+        long since = outage.since();
+        boolean hasFailed = since != 0
+                && (waitCause == WaitCause.CREDENTIALS || clock.millis() - since >= MAX_OUTAGE_AFTER_STOP.toMillis());
+        return !ended && !hasFailed && slowSince() == 0;
     }
 
     @Override

@@ -41,7 +41,10 @@ public interface RequestStore {
     /** Writes all attempts and results since the last call together. */
     default void flush() {}
 
-    /** Returns whether results can be written: the store has a database that neither fails nor hangs. Thread-safe. */
+    /**
+     * Returns whether results can be written soon: the store has a database that accepts the login, doesn't hang, and
+     * has been failing for a few seconds at most. Thread-safe.
+     */
     default boolean isWritable() {
         return false;
     }

@@ -147,7 +147,8 @@ class AnswersTest {
             {"ok":false,"error":"Zoe is unknown"};                "ok":false
             {"lines": [[], {"ok": true}], "success" : false};     "success" : false
             {"data": null, "errors": [{"message": "Zoe"}]};       "data": null
-            {"errors":[{"message":"Zoe"}],"extensions":{"a":1}};  "errors":[
+            {"errors":[{"message":"Zoe"}],"extensions":{"a":1}};  "errors":[{
+            {"errors": [ "Zoe" ]};                                "errors": [ "
             """)
     void failsAtReportedFailureUntilRuleGivesItsMeaning(String body, String field) {
         List<SinkRecord> records = mails.mails(1);
@@ -162,6 +163,9 @@ class AnswersTest {
             try (SinkTaskHarness task =
                     TestConfigs.start(receiver.url(), Map.of("response.rules", "reject:200:" + field))) {
                 assertThat(task.write(records).deadLetters()).hasSize(1);
+
+                receiver.treating(mail -> Reply.ok().saying("{\"data\":{},\"errors\":[]}"));
+                assertThat(task.write(mails.mails(1)).count(Outcome.APPLIED)).isOne();
             }
         }
     }
