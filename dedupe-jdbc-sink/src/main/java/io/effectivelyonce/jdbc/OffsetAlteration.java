@@ -15,6 +15,7 @@ import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -42,6 +43,9 @@ final class OffsetAlteration {
             Dialect dialect = Dialects.of(config);
             dialect.limitWaits(connection);
             dialect.offsetsTable().orElseThrow().alter(connection, offsets, CheckpointPolicy.of(config));
+            if (offsets.values().stream().allMatch(Objects::isNull)) {
+                acceptEmptyClaimsTable(connection, dialect);
+            }
             connection.commit();
         } catch (SQLException e) {
             DatabaseException error = SqlStateClassifier.beforeAnyRecord(
@@ -52,7 +56,17 @@ final class OffsetAlteration {
         }
     }
 
-    /** Lets the sink start at an operator's offsets even if its tables are new, or its claims table is empty. */
+    /** A reset of the offsets makes the sink a new one. Any other change keeps the proof that claims were lost. */
+    private static void acceptEmptyClaimsTable(Connection connection, Dialect dialect) throws SQLException {
+        if (dialect.claimsTable().isPresent()
+                && OffsetsTable.tracesOfClaims(connection, dialect.offsetsTable())
+                        .exist()
+                && !dialect.claimsTable().get().hasRows(connection)) {
+            dialect.offsetsTable().orElseThrow().removeClaimed(connection);
+        }
+    }
+
+    /** Lets the sink start at an operator's offsets even if its tables are new. */
     static void prepareTables(JdbcSinkConfig config) {
         try (Connection connection =
                 ConnectionFactory.connect(config.connection().within(CONNECT_SECONDS))) {
@@ -64,8 +78,6 @@ final class OffsetAlteration {
                         .toList()) {
                     table.create(connection);
                 }
-            } else if (claims.isPresent() && !claims.get().hasRows(connection)) {
-                offsets.orElseThrow().removeClaimed(connection);
             }
         } catch (SQLException e) {
             throw new ConnectException(

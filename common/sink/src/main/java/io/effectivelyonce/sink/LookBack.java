@@ -32,7 +32,13 @@ final class LookBack<E> implements EarlierRecords {
     private static final Logger LOG = LoggerFactory.getLogger(LookBack.class);
 
     /** A partition that retention has emptied delivers no record, so the search ends after this time without one. */
-    private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
+
+    /**
+     * A partition that has delivered a record will deliver it again, so silence means a slow broker or a pause. There
+     * is still a limit, because with {@code auto.offset.reset=latest} the seek in a trimmed topic lands at the end.
+     */
+    private static final Duration MAX_SILENCE_BEFORE_KNOWN_RECORD = Duration.ofMinutes(5);
 
     private record Question(Predicate<String> topics, CompletableFuture<Boolean> answer) {}
 
@@ -54,6 +60,7 @@ final class LookBack<E> implements EarlierRecords {
     private volatile boolean stopped;
     private boolean isSearching;
     private boolean isAway;
+    private boolean hasJustReturned;
     private boolean found;
     private long lastRecordAt;
 
@@ -72,7 +79,7 @@ final class LookBack<E> implements EarlierRecords {
 
     @Override
     public boolean exist(Predicate<String> topics) throws InterruptedException {
-        if (lateTopics.stream().noneMatch(topics)) {
+        if (!startsLate(topics)) {
             return false;
         }
         Question question = new Question(topics, new CompletableFuture<>());
@@ -85,6 +92,11 @@ final class LookBack<E> implements EarlierRecords {
         } catch (CancellationException | ExecutionException e) {
             throw new InterruptedException("the task has stopped");
         }
+    }
+
+    /** Returns whether a partition of these topics has started after offset 0. Writers may call this method too. */
+    boolean startsLate(Predicate<String> topics) {
+        return lateTopics.stream().anyMatch(topics);
     }
 
     /** Must be called before the writer learns of records or offsets, because it may then call {@link #exist}. */
@@ -102,6 +114,11 @@ final class LookBack<E> implements EarlierRecords {
     /** Examines the records that belong to the search, and returns the other records of the poll. */
     Collection<SinkRecord> take(Collection<SinkRecord> records) {
         // Connect has done all seeks before this poll.
+        hasJustReturned = isAway && reading.isEmpty();
+        if (hasJustReturned) {
+            // Only a commit shows the starts of idle partitions that were assigned during the search.
+            context.requestCommit();
+        }
         isAway = !reading.isEmpty();
         if (!isAway) {
             return records;
@@ -144,19 +161,24 @@ final class LookBack<E> implements EarlierRecords {
     void proceed() {
         // The search begins again after a rebalance, because it hasn't seen the records of the lost partitions.
         boolean interrupted = reading.keySet().removeIf(assignment -> !assignment.isActive());
-        if (isSearching
-                && (found
-                        || interrupted
-                        || reading.isEmpty()
-                        || clock.nanoTime() - lastRecordAt >= MAX_SILENCE.toNanos())) {
+        if (isSearching && (found || interrupted || reading.isEmpty() || hasTimedOut())) {
             List.copyOf(reading.keySet()).forEach(this::seekBack);
             isSearching = false;
             if (found || !interrupted) {
                 questions.remove().answer().complete(found);
             }
-        } else if (!isSearching && !questions.isEmpty() && !tracker.offsets().isEmpty()) {
+        } else if (!isSearching
+                && !hasJustReturned
+                && !questions.isEmpty()
+                && !tracker.offsets().isEmpty()) {
             begin(questions.element().topics());
         }
+    }
+
+    private boolean hasTimedOut() {
+        boolean awaitsKnownRecord = reading.keySet().stream().anyMatch(tracker::hasSeenAny);
+        Duration limit = awaitsKnownRecord ? MAX_SILENCE_BEFORE_KNOWN_RECORD : MAX_SILENCE;
+        return clock.nanoTime() - lastRecordAt >= limit.toNanos();
     }
 
     private void begin(Predicate<String> topics) {

@@ -162,6 +162,11 @@ public final class StartedSinkTask<E> {
         return lookBack;
     }
 
+    /** Returns whether a partition of these topics has started after offset 0. Any thread may call this method. */
+    public boolean startsLate(Predicate<String> topics) {
+        return lookBack.startsLate(topics);
+    }
+
     /** Returns whether the task is looking for {@link EarlierRecords}, so that Connect's positions show no progress. */
     public boolean isLookingBack() {
         return lookBack.isAway();

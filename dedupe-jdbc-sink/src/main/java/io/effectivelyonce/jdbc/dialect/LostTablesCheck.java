@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.dialect;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -11,6 +11,7 @@ import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.sink.EarlierRecords;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.connect.errors.ConnectException;
 
@@ -22,6 +23,9 @@ public final class LostTablesCheck {
     private final JdbcSinkConfig config;
     private final Dialect dialect;
     private final EarlierRecords earlier;
+
+    /** The search for earlier records can outlast a connection, so it isn't repeated. */
+    private volatile boolean hasPassed;
 
     public LostTablesCheck(JdbcSinkConfig config, Dialect dialect, EarlierRecords earlier) {
         this.config = config;
@@ -36,49 +40,66 @@ public final class LostTablesCheck {
 
     /** Must be called before the task's first session creates tables. */
     void check(Connection connection) throws SQLException, DatabaseException {
-        if (earlier.equals(EarlierRecords.NONE) || tableWithoutState(connection).isEmpty()) {
+        if (hasPassed || earlier.equals(EarlierRecords.NONE)) {
             return;
         }
+        Optional<TableName> table = tableAtStake();
+        if (table.isPresent()
+                && lacksState(connection, table.get())
+                && hasEarlierRecords(connection)
+                && lacksState(connection, table.get())) {
+            throw new ConnectException(EarlierRecords.refusal(
+                    "table " + table.get() + " is missing or empty",
+                    "restore the sink's tables with their rows, so that no event is applied twice",
+                    option(config)));
+        }
+        hasPassed = true;
+    }
+
+    /** Without an offsets table, a lost table of deleted rows looks the same as deletes that were just turned on. */
+    private Optional<TableName> tableAtStake() {
+        if (config.claims().isPresent()) {
+            return Optional.of(config.claims().get().table());
+        }
+        return config.table()
+                .filter(table ->
+                        table.remembersDeleted() && dialect.offsetsTable().isPresent())
+                .flatMap(TableConfig::versioning)
+                .map(TableConfig.Versioning::deletedRowsTable);
+    }
+
+    /** The offsets table is read first, because its evidence is committed with or after a row of the other table. */
+    private boolean lacksState(Connection connection, TableName table) throws SQLException {
+        Optional<OffsetsTable> offsets = dialect.offsetsTable();
+        if (offsets.isPresent() && offsets.get().showsProgress(connection) && !mustHaveClaims(connection)) {
+            return false;
+        }
+        if (!config.connection().database().exists(connection, table)) {
+            return true;
+        }
+        return offsets.isPresent()
+                && Sql.text(connection, "SELECT 1 FROM " + table.sql() + " LIMIT 1")
+                        .isEmpty();
+    }
+
+    /** A retention period can empty the table. A missing table of a known consumer is reported when it is prepared. */
+    private boolean mustHaveClaims(Connection connection) throws SQLException {
+        return config.claims().filter(claims -> claims.retention().isEmpty()).isPresent()
+                && OffsetsTable.tracesOfClaims(connection, dialect.offsetsTable())
+                        .exist()
+                && dialect.claimsTable().orElseThrow().exists(connection);
+    }
+
+    /** Leaves out the topics in which another consumer has an offset, because that may be the sink's earlier name. */
+    private boolean hasEarlierRecords(Connection connection) throws SQLException, DatabaseException {
+        Optional<OffsetsTable> offsets = dialect.offsetsTable();
+        List<String> takenOver = offsets.isEmpty() || mustHaveClaims(connection)
+                ? List.of()
+                : offsets.get().topicsWithProgress(connection);
         try {
-            Optional<TableName> lost = earlier.exist(topic -> true) ? tableWithoutState(connection) : Optional.empty();
-            if (lost.isPresent()) {
-                throw new ConnectException(EarlierRecords.refusal(
-                        "table " + lost.get() + " is missing or empty",
-                        "restore the sink's tables with their rows, so that no event is applied twice",
-                        option(config)));
-            }
+            return earlier.exist(topic -> !takenOver.contains(topic));
         } catch (InterruptedException e) {
             throw DatabaseException.interrupted();
         }
-    }
-
-    private Optional<TableName> tableWithoutState(Connection connection) throws SQLException {
-        if (config.claims().isPresent()) {
-            return lacksClaims(connection) ? Optional.of(config.claims().get().table()) : Optional.empty();
-        }
-        Optional<TableName> deletedRows = config.table()
-                .filter(TableConfig::remembersDeleted)
-                .flatMap(TableConfig::versioning)
-                .map(TableConfig.Versioning::deletedRowsTable);
-        // The table of deleted rows may be empty for good, so only the offsets table shows the loss of both.
-        boolean lost = deletedRows.isPresent()
-                && dialect.offsetsTable().isPresent()
-                && !dialect.offsetsTable().get().showsProgress(connection);
-        return lost ? deletedRows : Optional.empty();
-    }
-
-    private boolean lacksClaims(Connection connection) throws SQLException {
-        ClaimsTable claims = dialect.claimsTable().orElseThrow();
-        Optional<OffsetsTable> offsets = dialect.offsetsTable();
-        if (offsets.isEmpty()) {
-            return !config.connection()
-                    .database()
-                    .exists(connection, config.claims().orElseThrow().table());
-        }
-        // A retention period can empty the table. The evidence is read first, because it is committed with a claim.
-        boolean mustHaveClaims = config.claims().orElseThrow().retention().isEmpty()
-                && OffsetsTable.tracesOfClaims(connection, offsets).exist()
-                && claims.exists(connection);
-        return (mustHaveClaims || !offsets.get().showsProgress(connection)) && !claims.hasRows(connection);
     }
 }

@@ -163,11 +163,17 @@ public abstract class OffsetsTable extends PluginTable {
         }
     }
 
-    /** Returns whether any consumer has got beyond offset 0. A task stores that offset even for an empty partition. */
+    /** Returns whether the consumer has got beyond offset 0. A task stores that offset even for an empty partition. */
     public boolean showsProgress(Connection connection) throws SQLException {
+        String any = "SELECT 1 FROM " + name.sql() + " WHERE consumer = ? AND next_offset > 0 LIMIT 1";
         return exists(connection)
-                && Sql.text(connection, "SELECT 1 FROM " + name.sql() + " WHERE next_offset > 0 LIMIT 1")
-                        .isPresent();
+                && Sql.text(connection, any, config.consumer()).isPresent();
+    }
+
+    /** Returns the topics in which any consumer has got beyond offset 0. */
+    public List<String> topicsWithProgress(Connection connection) throws SQLException {
+        String all = "SELECT DISTINCT topic FROM " + name.sql() + " WHERE next_offset > 0 AND topic NOT LIKE '% (%'";
+        return exists(connection) ? Sql.texts(connection, all) : List.of();
     }
 
     /** Stores the first hold of a partition, so that a missing table of held records is known to be lost. */

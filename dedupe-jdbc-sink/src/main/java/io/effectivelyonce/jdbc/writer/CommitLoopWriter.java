@@ -205,7 +205,7 @@ final class CommitLoopWriter {
             addEvents(session, message);
             // This must precede checkResults, which would count on an offset that the loop may never raise.
             offsets.mayStopEarly();
-            transactions.checkResults(session, message.results().values(), offsets);
+            transactions.checkResults(session, message.results().values(), offsets, /* arePlanned= */ true);
         } else {
             // checkResults makes sure that the offsets table would reveal lost commits. It is left out here, because
             // the failed message has passed it, and may since have raised the offsets beyond these records.

@@ -63,6 +63,10 @@ final class OffsetSteps {
 
     /** Whether a committed transaction of this writer has stored that the consumer has claims, or none needs to. */
     private boolean claimsAreKnown;
+    /** Whether the latest call of {@link #committing} has stored that. */
+    private boolean isStoringClaimed;
+    /** Whether this writer has committed an event. */
+    private boolean hasApplied;
 
     OffsetSteps(WriterContext task, RecreatedTopicCheck recreatedTopics, MovedKeyCheck movedKeys) {
         this.kind = task.config().connection().kind();
@@ -185,11 +189,17 @@ final class OffsetSteps {
         movedKeys.beforeCommit(session, results, offsets);
     }
 
-    /** Remembers which records may be written from now on. */
-    void committing(WriteSession session, Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets)
+    /**
+     * Remembers which records may be written from now on.
+     *
+     * @param arePlanned whether the transaction is committed before these events, which may then never be applied
+     */
+    void committing(
+            WriteSession session, Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets, boolean arePlanned)
             throws DatabaseException {
         Optional<TopicPartition> partition = partitionOfFirstClaim(results, offsets);
-        if (partition.isPresent()) {
+        isStoringClaimed = partition.isPresent() && (hasApplied || !arePlanned);
+        if (isStoringClaimed) {
             try {
                 session.storeClaimed(partition.get());
             } catch (SQLException e) {
@@ -217,7 +227,9 @@ final class OffsetSteps {
     /** Keeps what the transaction has read and stored, and reports signs of a recreated topic. */
     void committed(List<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
         starts.committed();
-        claimsAreKnown |= partitionOfFirstClaim(results, offsets).isPresent();
+        claimsAreKnown |=
+                isStoringClaimed && partitionOfFirstClaim(results, offsets).isPresent();
+        hasApplied = hasApplied || results.stream().anyMatch(TransactionWriter::isApplied);
         recreatedTopics.afterCommit(results, offsets);
     }
 }

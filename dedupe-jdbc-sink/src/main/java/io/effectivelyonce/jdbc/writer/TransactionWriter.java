@@ -89,7 +89,7 @@ final class TransactionWriter {
             Claimed claimed = claim(session, records, offsets, attempt);
             Committed applied = apply(session, claimed, attempt, fallback);
             if (offsets.isPresent()) {
-                checkResults(session, applied.results(), offsets.get());
+                checkResults(session, applied.results(), offsets.get(), /* arePlanned= */ false);
             }
             committing = true;
             commit(session, records, applied);
@@ -272,13 +272,14 @@ final class TransactionWriter {
      * transaction changes the offsets table, because that change lets the sink notice if a failover loses the
      * transaction.
      */
-    void checkResults(WriteSession session, Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets)
+    void checkResults(
+            WriteSession session, Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets, boolean arePlanned)
             throws DatabaseException {
         offsetSteps.checkDropped(session, results, offsets);
         if (offsets.ensureLossWouldShow(() -> appliedRecords(results).toList()) == Decision.REPEAT) {
             throw new RepeatException(RepeatReason.COUNTER_ROW_NEEDED);
         }
-        offsetSteps.committing(session, results, offsets);
+        offsetSteps.committing(session, results, offsets, arePlanned);
     }
 
     private static Stream<PendingRecord<JdbcEvent>> appliedRecords(Collection<WriteResult<JdbcEvent>> results) {

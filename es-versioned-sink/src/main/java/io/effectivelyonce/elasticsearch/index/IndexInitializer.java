@@ -43,6 +43,9 @@ final class IndexInitializer {
     /** The index that each name had at its last check, unless that index may be deleted on purpose. */
     private final Map<String, IndexState.Concrete> lastSeen = new ConcurrentHashMap<>();
 
+    /** Missing indices without earlier records. That search can be long, so it isn't repeated after an outage. */
+    private final Set<String> knownAsNew = ConcurrentHashMap.newKeySet();
+
     /** Indices whose {@code _meta} can't be written, which the user has accepted. */
     private final Set<String> withUnwritableMapping = ConcurrentHashMap.newKeySet();
 
@@ -82,12 +85,11 @@ final class IndexInitializer {
             }
             Response response = (Response) reply;
             if (saysMissing(response)) {
-                if (rules.creation().isEmpty()) {
+                boolean seemsLost = seemsLost(index);
+                if (!seemsLost && rules.creation().isEmpty()) {
                     return new LeftToServer();
                 }
-                Optional<NotReady> wait = !lastSeen.containsKey(index) && history.hasEarlierRecords(index)
-                        ? refuseIfLost(index)
-                        : create(index);
+                Optional<NotReady> wait = seemsLost ? refuseIfLost(index) : create(index);
                 if (wait.isPresent()) {
                     return wait.get();
                 }
@@ -96,6 +98,7 @@ final class IndexInitializer {
             if (response.status() != 200) {
                 return unreadable(index, response);
             }
+            knownAsNew.remove(index);
             IndexState state = IndexState.of(index, response.json());
             if (rules.namedByRecords()
                     && state.indices().stream().anyMatch(found -> IndexMeta.isIncomplete(found.meta()))) {
@@ -140,6 +143,17 @@ final class IndexInitializer {
             }
         }
         return NotReady.outage("index " + index + " is repeatedly created, changed or deleted by another client");
+    }
+
+    private boolean seemsLost(String index) throws InterruptedException {
+        if (lastSeen.containsKey(index) || knownAsNew.contains(index)) {
+            return false;
+        }
+        if (history.hasEarlierRecords(index)) {
+            return true;
+        }
+        knownAsNew.add(index);
+        return false;
     }
 
     private static boolean saysMissing(NodeResponse reply) {

@@ -51,7 +51,7 @@ public final class IndexOptions {
                         CREATE,
                         Importance.MEDIUM,
                         "Whether the sink creates a missing index before its first write. Index templates apply. Unless"
-                                + " you set this option, the task fails if an index with a fixed name is missing although Kafka has"
+                                + " you set this option to true, the task fails if an index with a fixed name is missing although Kafka has"
                                 + " earlier records for it.")
                 .add(
                         SETTINGS,

@@ -50,6 +50,9 @@ final class TableSession extends TableConnection {
     /** Whether this task has used the table before. */
     private boolean prepared;
 
+    /** Whether {@link #refuseLostTable} has passed. Its search can outlast a connection, so it isn't repeated. */
+    private boolean isTableAccepted;
+
     private long usedAt = System.nanoTime();
     private long nextCleanup = System.nanoTime();
 
@@ -129,8 +132,9 @@ final class TableSession extends TableConnection {
         writer = Optional.of(Thread.currentThread());
         try {
             connection = config.open();
-            if (!prepared) {
+            if (!isTableAccepted) {
                 refuseLostTable(connection);
+                isTableAccepted = true;
             }
             table.prepare(connection, prepared, PluginTable.Traces.NONE);
             prepared = true;

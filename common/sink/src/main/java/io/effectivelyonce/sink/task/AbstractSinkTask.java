@@ -21,6 +21,7 @@ import io.effectivelyonce.sink.selector.DefaultedRecord;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -74,11 +75,15 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
      */
     protected final EarlierRecords earlierRecords(Map<String, String> props, String createOption) {
         String reset = RawOptions.text(props, "consumer.override.auto.offset.reset");
-        boolean chosen = RawOptions.text(props, createOption).equalsIgnoreCase("true")
-                || !(reset.isEmpty() || reset.equalsIgnoreCase("earliest"));
-        return chosen || !canReadAgain
-                ? EarlierRecords.NONE
-                : topics -> started.earlierRecords().exist(topics);
+        if (!canReadAgain || RawOptions.text(props, createOption).equalsIgnoreCase("true")) {
+            return EarlierRecords.NONE;
+        }
+        return switch (reset.toLowerCase(Locale.ROOT)) {
+            case "", "earliest" -> topics -> started.earlierRecords().exist(topics);
+            // A seek to the beginning of a trimmed topic would fail this consumer.
+            case "none" -> topics -> started.startsLate(topics);
+            default -> EarlierRecords.NONE;
+        };
     }
 
     /** Tells the task before its start that its records come from a caller that can't seek, and not from Kafka. */

@@ -214,6 +214,87 @@ public abstract class AbstractLostRowsIT extends SuitePart {
     }
 
     @Test
+    void failsAfterLossAlthoughAnotherSinkHasStoredOffsets() {
+        writeFiveEventsAndStop(server.counting());
+        db.run("DROP TABLE processed_events");
+        db.run("DELETE FROM processed_offsets WHERE topic <> 'orders'");
+        db.run("UPDATE processed_offsets SET consumer = 'replica', topic = 'customers'");
+
+        assertFailsAtLostClaims(server.counting());
+    }
+
+    /** These rows remain of a sink that had no claims, and gets them together with a new consumer name. */
+    @Test
+    void startsBehindOffsetsOfEarlierConsumerName() {
+        writeFiveEventsAndStop(server.counting());
+        db.run("DROP TABLE processed_events");
+        db.run("DELETE FROM processed_offsets WHERE topic <> 'orders'");
+        db.run("UPDATE processed_offsets SET consumer = 'earlier'");
+
+        start(server.counting());
+        task.awaitOutcomes();
+
+        assertThat(balance()).isEqualTo("7");
+    }
+
+    @Test
+    void acceptsEmptiedClaimsOnlyAfterResetOfOffsets() {
+        writeFiveEventsAndStop(server.counting());
+        db.run("TRUNCATE processed_events");
+        DedupeJdbcSinkConnector connector = new DedupeJdbcSinkConnector();
+        connector.alterOffsets(server.counting().config(), Map.of(PARTITION, 3L));
+        cluster.commit(PARTITION, 3);
+
+        assertFailsAtLostClaims(server.counting());
+
+        task.stop();
+        connector.alterOffsets(server.counting().config(), Collections.singletonMap(PARTITION, null));
+        connector.alterOffsets(server.counting().config(), Map.of(PARTITION, 5L));
+        cluster.commit(PARTITION, 5);
+        start(server.counting());
+        task.awaitOutcomes();
+        assertThat(balance()).isEqualTo("7");
+    }
+
+    @Test
+    void failsAfterLossWithoutAutomaticOffsetReset() {
+        writeFiveEventsAndStop(server.counting());
+        db.run("DROP TABLE processed_events; DROP TABLE processed_offsets");
+
+        assertFailsAtLostClaims(server.counting().set("consumer.override.auto.offset.reset", "none"));
+    }
+
+    /** On PostgreSQL, the trigger sends these events through the server's commit loop. */
+    @Test
+    void restartsAfterDatabaseHasRejectedAllEvents() {
+        db.run(server.pick(
+                JdbcSinkProperties.triggerOn("accounts"),
+                "CREATE TRIGGER unchanged BEFORE UPDATE ON accounts FOR EACH ROW SET NEW.trail = NEW.trail"));
+        db.run("ALTER TABLE accounts ADD CONSTRAINT stays_empty CHECK (id <> 1 OR balance = 0)");
+        writeFiveEventsAndStop(server.counting());
+        db.run("ALTER TABLE accounts DROP CONSTRAINT stays_empty");
+
+        start(server.counting());
+        task.awaitOutcomes();
+
+        assertThat(balance()).isEqualTo("2");
+    }
+
+    /** Two further events arrive during the stop. */
+    private void writeFiveEventsAndStop(JdbcSinkProperties setup) {
+        cluster.withHistory().append(payments(0, 5));
+        start(setup);
+        task.awaitOutcomes().stop();
+        cluster.append(payments(5, 7));
+    }
+
+    private void assertFailsAtLostClaims(JdbcSinkProperties setup) {
+        start(setup);
+        assertThat(task.awaitFailure()).hasMessageContaining("table processed_events is missing or empty");
+        assertThat(balance()).isEqualTo("5");
+    }
+
+    @Test
     void startsInTrimmedTopic() {
         cluster.withHistory().beginAt(PARTITION, 100);
         cluster.append(payments(100, 105));

@@ -212,8 +212,9 @@ class UnavailableIndicesIT {
         server.ask("DELETE", "/" + healthy.name(), "");
         cluster.append(healthy.product("p2", 1));
 
-        for (int restarts = 0; restarts < 2; restarts++) {
-            try (SinkTaskHarness task = start(cluster, partition, Map.of())) {
+        for (Map<String, String> options :
+                List.<Map<String, String>>of(Map.of(), Map.of(), Map.of("index.create", "false"))) {
+            try (SinkTaskHarness task = start(cluster, partition, options)) {
                 assertThat(task.awaitFailure())
                         .hasMessageContaining("is missing, but")
                         .hasMessageContaining("index.create=true");

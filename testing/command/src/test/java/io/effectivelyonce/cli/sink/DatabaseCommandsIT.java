@@ -18,6 +18,35 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DatabaseCommandsIT extends AbstractOffsetsIT {
+    /** The task finds the earlier records by seeking on a real broker. */
+    @Test
+    void failsAfterTablesAreDroppedDuringStop() throws Exception {
+        jdbcSink();
+        set("dedupe.table.name=NAME_events", "offsets.table.name=NAME_offsets");
+        pay(1, 2);
+        deploy();
+        awaitOffset(2);
+        connect().stop(name);
+        sql("drop table NAME_events, NAME_offsets");
+        pay(3);
+
+        for (int starts = 0; starts < 2; starts++) {
+            connect().requestResume(name);
+            awaitFailure();
+            assertThat(connect().status(name).at("/tasks/0/trace").asText())
+                    .contains(name + "_events is missing or empty", "\ndedupe.table.create=true\n");
+            connect().stop(name);
+            assertThat(committed()).isEqualTo(2);
+        }
+        assertThat(amounts()).containsExactly("1", "2");
+
+        set("dedupe.table.create=true");
+        deploy();
+        connect().requestResume(name);
+        awaitOffset(3);
+        assertThat(amounts()).containsExactly("1", "2", "3");
+    }
+
     @Test
     @Tag("slow")
     void settlesDeadLettersOnce() throws Exception {
