@@ -225,12 +225,15 @@ class HeldKeysIT extends AbstractWalletsIT {
 
     @Test
     void appliesNoEarlierRecordAfterRepeatedDismissalOfEarlierBlock() throws Exception {
-        rejectCodes();
         book("ann", 1, BAD).get();
         deploy();
         awaitOffset(1);
         String dismissFirstBlock = "dead-letters dismiss NAME --record NAME:0:0 --execute";
         run(dismissFirstBlock).exits(0);
+        connect().stop(name);
+        rejectCodes();
+        deploy();
+        connect().resume(name);
         bookWithCode("ann", 2, 2);
         book("ann", 3, BAD).get();
         book("ann", 4, 4).get();
