@@ -25,6 +25,8 @@ import io.effectivelyonce.sink.task.AbstractSinkTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -57,14 +59,15 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
         WriteMode mode = WriteMode.of(config, dialect, new MetadataFields(props));
         RecordConverter<JdbcEvent> converter = new JdbcRecordConverter(config);
         List<OutcomeCheck<JdbcEvent>> checks = new ArrayList<>();
-        if (config.claims().isPresent() && !config.eventId().isOfCoordinates()) {
-            checks.add(ConflictCheck.ofIds(
-                    event -> event.id().map(EventId::text),
-                    (record, event) -> mode.fingerprint(record, event.change()),
-                    props));
+        boolean checksIds = config.claims().isPresent() && !config.eventId().isOfCoordinates();
+        Function<JdbcEvent, Optional<String>> checkedId =
+                event -> checksIds ? event.id().map(EventId::text) : Optional.empty();
+        if (checksIds) {
+            checks.add(
+                    ConflictCheck.ofIds(checkedId, (record, event) -> mode.fingerprint(record, event.change()), props));
         }
         checks.add(ConflictCheck.ofVersions(
-                (record, event) -> mode.versionedWrite(record, event.change()), props, metrics));
+                (record, event) -> mode.versionedWrite(record, event.change()), checkedId, props, metrics));
         connection = new RefreshableConnectionConfig(config.connection());
         String name = props.getOrDefault("name", "task");
         LostTablesCheck lostTables =

@@ -50,7 +50,10 @@ public final class VersionedElasticsearchSinkTask extends AbstractSinkTask<BulkO
                 index -> earlier.exist(topic -> config.fixedIndexOf(topic).equals(Optional.of(index))));
         RecordConverter<BulkOperation> converter = new DocumentConverter(config, indices);
         OutcomeCheck<BulkOperation> versions = ConflictCheck.ofVersions(
-                new VersionedDocuments(config, new MetadataFields(props))::strictWriteOf, props, metrics);
+                new VersionedDocuments(config, new MetadataFields(props))::strictWriteOf,
+                operation -> Optional.empty(),
+                props,
+                metrics);
         ElasticsearchSinkWriter writer =
                 new ElasticsearchSinkWriter(transport, indices, config, tolerance, new BulkMetrics(metrics));
         return new Parts<>(converter, writer, config.limits().sharing(MEMORY), List.of(versions));

@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.evidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.event.EventContent;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,13 +29,20 @@ public final class SharedVersionComparison {
 
     private static final int REMEMBERED = 2 * EARLIER_OFFSETS;
 
-    private record First(RecordPosition position, WrittenContents contents) {}
+    private record Compared(
+            RecordPosition position, WrittenContents contents, Optional<String> id, EventContent event) {
+        /** A producer's retry may have another timestamp, so only its event ID tells it from another change. */
+        boolean matches(Compared other) {
+            return contents.matches(other.contents)
+                    || (id.isPresent() && id.equals(other.id) && event.matches(other.event));
+        }
+    }
 
     private final Sink sink;
     private final SinkEvidence evidence;
 
     /** The key is a hash of the row and the version. */
-    private final Map<Long, First> firstByRowAndVersion = new LinkedHashMap<>();
+    private final Map<Long, Compared> firstByRowAndVersion = new LinkedHashMap<>();
 
     /** The highest stale version of each row. The key is a hash of the row. */
     private final Map<Long, Long> highestByRow = new LinkedHashMap<>();
@@ -106,13 +114,18 @@ public final class SharedVersionComparison {
             return record;
         }
         VersionedWrite write = found.get();
-        WrittenContents contents = WrittenContents.of(record.raw(), write);
-        First first =
-                firstByRowAndVersion.putIfAbsent(write.rowAndVersionHash(), new First(record.position(), contents));
+        Compared compared = new Compared(
+                record.position(),
+                WrittenContents.of(record.raw(), write),
+                record.evidence()
+                        .consumerName()
+                        .flatMap(name -> record.evidence().id()),
+                record.evidence().inspected().content());
+        Compared first = firstByRowAndVersion.putIfAbsent(write.rowAndVersionHash(), compared);
         highestByRow.merge(write.rowHash(), write.supersedesUpTo(), Math::max);
         forgetOldest(firstByRowAndVersion);
         forgetOldest(highestByRow);
-        if (first != null && !first.contents().matches(contents)) {
+        if (first != null && !first.matches(compared)) {
             return record.with(new Judgement(
                     RecordState.CONFLICTING,
                     "it was dropped, because " + first.position() + " has its key and its version with other contents;"

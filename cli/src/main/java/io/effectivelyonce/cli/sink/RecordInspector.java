@@ -347,7 +347,7 @@ public final class RecordInspector {
 
     private InspectedRecord withEvidence(Decoded decoded, Evidence evidence) {
         SinkRecord record = decoded.record().orElseThrow();
-        EventContent content = EventContent.of(record, inspector.metadata());
+        EventContent content = inspector.content(record);
         boolean filtered = decoded.id().isPresent() && inspector.filters(record);
         return new InspectedRecord(decoded.raw(), decoded.id(), evidence, Optional.empty(), content, filtered);
     }

@@ -75,9 +75,10 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
 
     /**
      * @param identity the hash of the event id, or of the row and the version
+     * @param checkedId the hash of an event id that another check compares, or 0
      * @param written computes the hash of the values that the sink writes
      */
-    private record Write(long identity, LongSupplier written) {}
+    private record Write(long identity, long checkedId, LongSupplier written) {}
 
     /**
      * The hashes of one record.
@@ -86,8 +87,11 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
      *     record's position, its time or the {@link RetryFields}, as those of a true duplicate do
      * @param type the hash of its type, or 0 if it has none, as a duplicate that was sent by hand
      */
-    private record Contents(long identity, long written, long read, long type) {
+    private record Contents(long identity, long checkedId, long written, long read, long type) {
         boolean differsFrom(Contents other) {
+            if (checkedId != 0 && checkedId == other.checkedId) {
+                return false; // The check of ids decides whether this is a retry.
+            }
             return (written != other.written && read != other.read)
                     || (type != other.type && type != 0 && other.type != 0);
         }
@@ -135,7 +139,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
         this.stopsTask = !RawOptions.text(props, ErrorTolerance.TOLERANCE).equalsIgnoreCase("all");
         this.kind = kind;
         this.typeFrom = typeFrom;
-        this.metadata = new MetadataFields(props);
+        this.metadata = kind == Kind.ID ? MetadataFields.underOneId(props) : new MetadataFields(props);
         this.writes = MetadataFields.mayBeHidden(props) ? (record, event) -> Optional.empty() : writes;
     }
 
@@ -151,7 +155,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
         return new ConflictCheck<E>(
                 Kind.ID,
                 (record, event) -> id.apply(event)
-                        .map(text -> new Write(Fingerprint.of(text), () -> written.applyAsLong(record, event))),
+                        .map(text -> new Write(Fingerprint.of(text), 0, () -> written.applyAsLong(record, event))),
                 Optional.of(Selector.parse(typeFrom.isEmpty() ? "header." + EventContent.TYPE_HEADER : typeFrom)),
                 props);
     }
@@ -160,15 +164,20 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
      * Returns the check of versions, and registers its metric. Types don't count, because the row is the same.
      *
      * @param writes returns the write of a record, if the target would drop it for an equal version
+     * @param checkedId returns the event's id if the sink has the check {@link #ofIds} too
      */
     public static <E> OutcomeCheck<E> ofVersions(
             BiFunction<SinkRecord, E, Optional<VersionedWrite>> writes,
+            Function<E, Optional<String>> checkedId,
             Map<String, String> props,
             TaskMetrics metrics) {
         ConflictCheck<E> check = new ConflictCheck<>(
                 Kind.VERSION,
                 (record, event) -> writes.apply(record, event)
-                        .map(write -> new Write(write.rowAndVersionHash(), write.contents())),
+                        .map(write -> new Write(
+                                write.rowAndVersionHash(),
+                                checkedId.apply(event).map(Fingerprint::of).orElse(0L),
+                                write.contents())),
                 Optional.empty(),
                 props);
         metrics.register(CONFLICTS, check.conflicts::sum);
@@ -181,7 +190,12 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
                 .filter(write -> isWorthHashing(write.identity()))
                 .ifPresent(write -> pending.put(
                         entry,
-                        new Contents(write.identity(), write.written().getAsLong(), read(record), type(record))));
+                        new Contents(
+                                write.identity(),
+                                write.checkedId(),
+                                write.written().getAsLong(),
+                                read(record),
+                                type(record))));
     }
 
     private boolean isWorthHashing(long identity) {

@@ -50,9 +50,22 @@ public final class MetadataFields {
 
     private final RetryFields retries;
 
-    /** @param props the options of a sink, with those of its transforms */
+    /**
+     * Creates the fields for records that share only a key and a version. Their timestamps are data.
+     *
+     * @param props the options of a sink, with those of its transforms
+     */
     public MetadataFields(Map<String, String> props) {
-        this.retries = new RetryFields(props);
+        this(props, new RetryFields(props, /* ignoresTimestamps= */ false));
+    }
+
+    /** Returns the fields for records that have the same event ID, and so are probably attempts of one event. */
+    public static MetadataFields underOneId(Map<String, String> props) {
+        return new MetadataFields(props, new RetryFields(props, /* ignoresTimestamps= */ true));
+    }
+
+    private MetadataFields(Map<String, String> props, RetryFields retries) {
+        this.retries = retries;
         for (String option : props.keySet()) {
             if (INSERTS_POSITION.matcher(option).matches()) {
                 // A final ! or ? only makes the field required or optional.

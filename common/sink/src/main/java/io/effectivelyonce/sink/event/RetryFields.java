@@ -5,6 +5,7 @@ import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,8 +21,9 @@ import org.apache.kafka.connect.data.Struct;
 
 /**
  * Knows the parts of a record in which a producer's retry may differ from its first attempt: the fields that the user
- * has listed, and the timestamps and headers that no option of the sink mentions. A timestamp that a statement or a
- * template reads by name is data, whereas one that is only stored or sent with the whole value may be a {@code sentAt}.
+ * has listed, and the headers that no option of the sink mentions. Between records with one event ID, so may the
+ * timestamps that no option mentions: one that a statement or a template reads by name is data, whereas one that is
+ * only stored or sent with the whole value may be a {@code sentAt}.
  */
 public final class RetryFields {
     public static final String OPTION = "duplicates.ignored.fields";
@@ -38,12 +40,15 @@ public final class RetryFields {
 
     private static final long MIN_EPOCH_SECONDS = 1_000_000_000;
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}_]+");
+    private static final Pattern START_OF_JSON = Pattern.compile("\\s*[{\\[]");
     private static final int MAX_DEPTH = 20;
 
+    private final boolean ignoresTimestamps;
     private final Set<String> listed;
     private final Set<String> wordsOfOptions = new HashSet<>();
 
-    RetryFields(Map<String, String> props) {
+    RetryFields(Map<String, String> props, boolean ignoresTimestamps) {
+        this.ignoresTimestamps = ignoresTimestamps;
         this.listed = Set.copyOf(RawOptions.list(props, OPTION));
         for (String option : props.keySet()) {
             // A mapping lists all fields, without reading any of them.
@@ -59,8 +64,8 @@ public final class RetryFields {
                 Importance.LOW,
                 "The names of fields, at any depth, or of headers in which a producer's retry may differ from its first"
                         + " attempt, such as attempt. A record that differs only in them is a duplicate, and not another"
-                        + " event with the same ID or version. Timestamps that no other option mentions are always"
-                        + " ignored.");
+                        + " event with the same ID or version. Between records with the same event ID, timestamps that"
+                        + " no other option mentions are always ignored.");
     }
 
     private static List<String> words(String text) {
@@ -101,21 +106,30 @@ public final class RetryFields {
             }
         } else if (value instanceof Map<?, ?> map) {
             map.forEach((key, member) -> fields.put(key, comparable(String.valueOf(key), null, member, depth + 1)));
-        } else if (depth == 0 && value instanceof String text && text.startsWith("{")) {
-            return ofJson(text);
+        } else if (depth == 0 && value instanceof String text && startsLikeJson(text)) {
+            return ofJson(text, value);
+        } else if (depth == 0 && value instanceof byte[] bytes) {
+            String text = new String(bytes, StandardCharsets.UTF_8);
+            return startsLikeJson(text) ? ofJson(text, value) : value;
         } else {
-            return !name.isEmpty() && isTimestamp(name, schema, value) && !isMentioned(name) ? ANY_TIMESTAMP : value;
+            boolean isIgnored =
+                    ignoresTimestamps && !name.isEmpty() && isTimestamp(name, schema, value) && !isMentioned(name);
+            return isIgnored ? ANY_TIMESTAMP : value;
         }
         fields.keySet().removeIf(key -> isListed(String.valueOf(key)));
         return fields;
     }
 
-    /** A sink can store or send JSON that its converter has left as a string. */
-    private Object ofJson(String text) {
+    private static boolean startsLikeJson(String text) {
+        return START_OF_JSON.matcher(text).lookingAt();
+    }
+
+    /** A sink can store or send JSON that its converter has left as a string or as bytes. */
+    private Object ofJson(String text, Object unparsed) {
         try {
-            return comparable("", null, JsonObjects.object(text), 1);
+            return comparable("", null, JsonObjects.value(text), 1);
         } catch (IOException e) {
-            return text;
+            return unparsed;
         }
     }
 

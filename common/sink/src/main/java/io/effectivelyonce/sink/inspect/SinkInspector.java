@@ -4,6 +4,7 @@ import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.config.TaskPurpose;
+import io.effectivelyonce.sink.event.EventContent;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.MetadataFields;
@@ -45,6 +46,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     private final RecordConverter<E> converter;
     private final Optional<EventIdExtractor> ids;
     private final MetadataFields metadata;
+    private final MetadataFields metadataUnderOneId;
     private final Optional<String> transformUsingTimestamp;
 
     protected SinkInspector(Map<String, String> props, RecordConverter<E> converter, Optional<EventIdExtractor> ids) {
@@ -53,11 +55,17 @@ public abstract class SinkInspector<E> implements AutoCloseable {
                 MalformedValues.rejectedBefore(DefaultedRecord.markingFor(props, EventFilter.around(props, converter)));
         this.ids = ids;
         this.metadata = new MetadataFields(props);
+        this.metadataUnderOneId = MetadataFields.underOneId(props);
         this.transformUsingTimestamp = RestampedRecord.transformUsingTimestamp(props);
     }
 
-    /** Returns the fields that comparisons of this sink's records leave out. */
-    public final MetadataFields metadata() {
+    /** Returns the content by which the record is compared with another that has its event ID. */
+    public final EventContent content(SinkRecord record) {
+        return EventContent.of(record, metadataUnderOneId);
+    }
+
+    /** Returns the fields that comparisons of records with one key and version leave out. */
+    protected final MetadataFields metadata() {
         return metadata;
     }
 

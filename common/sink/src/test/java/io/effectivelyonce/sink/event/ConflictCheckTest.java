@@ -14,6 +14,7 @@ import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.PendingRecords;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ class ConflictCheckTest {
     private final PendingRecords<String> pending = new PendingRecords<>("event");
     private OutcomeCheck<String> check;
     private Object key;
+    private String checkedId;
 
     @BeforeEach
     void assign() {
@@ -68,21 +70,40 @@ class ConflictCheckTest {
         if (option != null) {
             props.put(option, value);
         }
-        for (boolean isParsed : List.of(true, false)) {
+        for (String form : List.of("map", "string", "bytes")) {
             checkIds();
             Optional<RecordException> finding = Optional.empty();
             for (String attempt : List.of(first, second)) {
                 String json = "{\"a\":{\"total\":7,\"" + field + "\":" + attempt + "}}";
+                Object record = switch (form) {
+                    case "map" -> JsonObjects.object(json);
+                    case "string" -> json;
+                    default -> (" [" + json + "]").getBytes(StandardCharsets.UTF_8);
+                };
                 finding = complete(
-                        orders.key("k")
-                                .header("traceparent", attempt)
-                                .value(isParsed ? JsonObjects.object(json) : json),
+                        orders.key("k").header("traceparent", attempt).value(record),
                         attempt.equals(first) ? APPLIED : DUPLICATE);
             }
 
             assertThat(finding.isPresent()).isEqualTo(rejects);
             finding.ifPresent(error -> assertThat(error).hasMessageContaining("duplicates.ignored.fields"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"starts_at,,,,true", "created_at,a,b,,true", "sentAt,a,a,,false", "sentAt,,,sentAt,false"})
+    void comparesTimestampsOfOneVersionUnlessIdIsEqual(
+            String field, String firstId, String secondId, String ignored, boolean rejects) {
+        if (ignored != null) {
+            props.put("duplicates.ignored.fields", ignored);
+        }
+        checkVersions();
+        checkedId = firstId;
+        write("a", Map.of(field, "2027-01-09T09:00:00Z"), APPLIED);
+        checkedId = secondId;
+
+        assertThat(write("a", Map.of(field, "2027-01-09T14:00:00Z"), DUPLICATE).isPresent())
+                .isEqualTo(rejects);
     }
 
     @Test
@@ -207,6 +228,7 @@ class ConflictCheckTest {
         check = ConflictCheck.ofVersions(
                 (record, event) -> Optional.of(new VersionedWrite(
                         Fingerprint.of(record.key()), 1, () -> Fingerprint.of(metadata.removedFrom(record.value())))),
+                event -> Optional.ofNullable(checkedId),
                 props,
                 TaskMetrics.detached());
     }

@@ -309,6 +309,24 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
+    void ignoresTimestampOfOneVersionOnlyUnderOneId() throws Exception {
+        versionedSink("table");
+        sql("alter table NAME add at text");
+        set("event.id.from=value.event", "event.id.type=text", "fields.whitelist=", "fields.blacklist=event,v");
+        String event = "{\"event\":\"%s\",\"v\":1,\"at\":\"2027-01-09T%s:00Z\"}";
+        send("a", event.formatted("first", "09:00"));
+        send("a", event.formatted("first", "09:01"));
+        deploy();
+        awaitOffset(2);
+        run("verify NAME").exits(0);
+
+        replaceTask();
+        send("a", event.formatted("second", "14:00"));
+        awaitOffset(3);
+        run("verify NAME").exits(1).prints("1 conflicting", name + ":0:2");
+    }
+
+    @Test
     void findsSharedVersionsWithoutClaims() throws Exception {
         versionedSink("table");
         set("dedupe.mode=none");
