@@ -19,9 +19,11 @@ import io.effectivelyonce.source.config.SourceOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 
 /**
@@ -121,6 +123,13 @@ public record UpgradeCheck(
         if (!names.isEmpty() && sink.cluster().deployed().stream().noneMatch(other -> names.contains(other.name()))) {
             changed.add("a renamed connector requires previous.name, even if no other option has changed");
             add.put(StoredOptions.PREVIOUS + StoredOptions.NAME, String.join(";", names));
+            if (!names.containsAll(sink.earlierNames())) {
+                // Until the upgrade, the workers accept only the stored name.
+                Set<String> all = new LinkedHashSet<>(names);
+                all.addAll(sink.earlierNames());
+                remaining.add("after the upgrade, list all earlier names, so that the CLI finds their decisions:"
+                        + " previous.name=" + String.join(";", all));
+            }
         }
     }
 

@@ -40,6 +40,8 @@ class StoredOptionsTest {
             statements | event.id.from=key,value.n value.converter=Json | value.converter=ExactJson | value.converter=JsonConverter
             statements | event.id.type=text header.converter=Json | header.converter=String | header.converter=JsonConverter
             table      |                                | version.from=offset          | version.from=header.version
+            table      |                                | version.from= version.column= | version.from=header.version
+            table      | key.converter=Json key.converter.schemas.enable=true | key.converter.schemas.enable=false | key.converter.schemas.enable=true
             table      |                                | version.column=revision      | version.column=version
             table      |                                | pk.mode=record_value         | pk.mode=record_key
             table      |                                | pk.fields=id                 | pk.fields=shop,id
@@ -65,6 +67,8 @@ class StoredOptionsTest {
             requests   |                                | idempotency.key.header=Key   | idempotency.key.header=idempotency-key
             requests   |                                | idempotency.key.format=quoted | idempotency.key.format=bare
             requests   | idempotency.key.body.field=a   | idempotency.key.body.field=b | idempotency.key.body.field=a
+            requests   |                                | idempotency.key.header= idempotency.key.body.field=a | idempotency.key.header=idempotency-key
+            requests   | webhook.secrets=a              | webhook.header.prefix=svix-  | webhook.header.prefix=webhook-
             mails      |                                | event.id.type=text           | event.id.type=uuid
             """)
     void requiresConfirmation(String sink, String first, String edit, String line) {
@@ -97,7 +101,7 @@ class StoredOptionsTest {
             table      |                               | pk.fields=shop, id pk.mode=RECORD_KEY delete.mode=hard insert.mode=update
             table      | delete.mode=soft              | pk.fields=id,shop
             table      |                               | delete.mode=soft
-            table      |                               | delete.enabled=false version.from= version.column=
+            table      |                               | delete.enabled=false
             table      | version.from= version.column= | version.from=offset version.column=version
             table      |                               | table.name.format=public."orders" quote.sql.identifiers=never
             table      |                               | transforms=m transforms.m.type=com.example.Mask$Value
@@ -108,6 +112,9 @@ class StoredOptionsTest {
             index      | key.ignore=true key.converter=String | write.method=upsert key.converter=Json
             index      | transforms=k transforms.k.type=ValueToKey | transforms=other transforms.other.type=ValueToKey
             requests   | bearer.token=old              | bearer.token=new idempotency.key.header=IDEMPOTENCY-KEY request.body={}
+            requests   | idempotency.key.header=       | idempotency.key.header=Key idempotency.key.prefix=a
+            requests   |                               | idempotency.key.body.field=a webhook.secrets=a webhook.header.prefix=svix-
+            table      | key.converter=Json            | key.converter.schemas.enable=true
             mails      |                               | smtp.host=relay mail.subject=Thanks
             """)
     void acceptsHarmlessEdit(String sink, String first, String edit) {
@@ -125,17 +132,26 @@ class StoredOptionsTest {
         assertThat(problems(options, text)).isEmpty();
         assertThat(problems(options + " name=renamed", text)).containsOnlyKeys("previous.name");
         assertThat(stored(options).updated("orders", text))
-                .isEqualTo("event.id.from=value.id&event.id.type=uuid&idempotency.key.format=bare"
-                        + "&idempotency.key.header=idempotency-key&idempotency.key.prefix=&name=sink");
+                .isEqualTo(
+                        "event.id.from=value.id&event.id.type=uuid&idempotency.key.body.field=&idempotency.key.format=bare"
+                                + "&idempotency.key.header=idempotency-key&idempotency.key.prefix=&name=sink");
     }
 
     @Test
     void remembersOptionThatIsSwitchedOffMeanwhile() {
-        String versioned = options("table", null);
-        String text = stored(versioned + " version.from=")
-                .updated("orders", stored(versioned).updated("orders", ""));
+        String deleting = options("table", null);
+        String text = stored(deleting + " delete.enabled=false")
+                .updated("orders", stored(deleting).updated("orders", ""));
 
-        assertThat(problems(versioned + " version.from=offset", text)).containsOnlyKeys("previous.version.from");
+        assertThat(problems(deleting + " guard.table.name=gone", text)).containsOnlyKeys("previous.guard.table.name");
+    }
+
+    @Test
+    void acceptsVersionThatWasRemovedUnderLastRelease() {
+        String text = "effect=5d1c03aa&event.id.from=header.id&name=sink&version.from=offset";
+
+        assertThat(problems(options("table", "version.from= version.column="), text))
+                .isEmpty();
     }
 
     @Test

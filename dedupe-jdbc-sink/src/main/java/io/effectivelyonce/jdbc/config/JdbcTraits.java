@@ -145,8 +145,12 @@ final class JdbcTraits extends SinkTraits {
         if (values.is(RetentionOptions.LAYOUT, "daily") && values.isSet(RetentionOptions.TIME_FROM)) {
             options.add(RetentionOptions.TIME_FROM);
         }
+        if (isTableMode) {
+            // It is stored even if it is empty, because its removal is a harmful edit too.
+            options.add(VERSION_FROM);
+        }
         if (hasVersions()) {
-            options.addAll(List.of(VERSION_FROM, VERSION_COLUMN));
+            options.add(VERSION_COLUMN);
         }
         if (isTableMode && !values.is(PK_MODE, "none")) {
             // With pk.mode=kafka, the fields only name the columns.

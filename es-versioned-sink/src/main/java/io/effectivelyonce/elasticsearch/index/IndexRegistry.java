@@ -415,10 +415,6 @@ public final class IndexRegistry {
         }
         if (!change.containsKey(META)) {
             IndexInitializer.warnUnlessDone(response, name, "its new fields are left to dynamic mapping");
-        } else if (writeIndex(index).flatMap(rules.options()::mappingChange).equals(Optional.of(change))) {
-            // An index that has all other entries has never required the privilege to change its mapping.
-            IndexInitializer.warnUnlessDone(
-                    response, name, "an edit of the options for its document IDs would not be noticed");
         } else if (response.status() != 200) {
             Optional<NotReady> wait = initializer.afterRefusedMeta(response, name);
             if (wait.isPresent()) {

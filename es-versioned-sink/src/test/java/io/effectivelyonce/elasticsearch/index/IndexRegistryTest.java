@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.effectivelyonce.elasticsearch.client.ClusterClient;
 import io.effectivelyonce.elasticsearch.client.FakeClusterClient;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
+import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.PendingRecords;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.traits.StoredOptions;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -156,6 +158,20 @@ class IndexRegistryTest {
     void failsIfMetaMayNotBeWritten() {
         server.then(200, index("\"_meta\":{}")).then(403, "{\"error\":{\"type\":\"security_exception\"}}");
         assertThatThrownBy(this::admit)
+                .isInstanceOf(ConnectException.class)
+                .hasMessageContainingAll("manage", "unguarded-indices");
+    }
+
+    @Test
+    void failsIfOnlyOptionsMayNotBeWritten() {
+        server.then(200, index("\"_meta\":" + mark("header.version")))
+                .then(200, index("\"_meta\":" + mark("header.version")))
+                .then(403, "{\"error\":{\"type\":\"security_exception\"}}");
+        OptionEntries options = new OptionEntries(
+                Optional.of(new StoredOptions(ElasticsearchSinkOptions.INSTANCE::traits, Map.of("name", "products"))));
+        IndexRegistry storing = new IndexRegistry(server, rules(true, false, options), "connection.api.key", true);
+
+        assertThatThrownBy(() -> storing.ensureReady("products", List.of()))
                 .isInstanceOf(ConnectException.class)
                 .hasMessageContainingAll("manage", "unguarded-indices");
     }
@@ -458,6 +474,10 @@ class IndexRegistryTest {
     }
 
     private static IndexRequirements rules(boolean creates, boolean acceptsUnguarded) {
+        return rules(creates, acceptsUnguarded, OptionEntries.NONE);
+    }
+
+    private static IndexRequirements rules(boolean creates, boolean acceptsUnguarded, OptionEntries options) {
         return new IndexRequirements(
                 "header.version",
                 "version.from",
@@ -472,7 +492,7 @@ class IndexRegistryTest {
                 acceptsUnguarded,
                 false,
                 false,
-                OptionEntries.NONE);
+                options);
     }
 
     private static String mark(String source) {

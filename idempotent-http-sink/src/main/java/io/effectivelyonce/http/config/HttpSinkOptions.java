@@ -44,7 +44,8 @@ public final class HttpSinkOptions extends SinkOptions {
                 IdempotencyOptions.PREFIX,
                 IdempotencyOptions.HEADER,
                 IdempotencyOptions.FORMAT,
-                IdempotencyOptions.BODY_FIELD);
+                IdempotencyOptions.BODY_FIELD,
+                CredentialOptions.WEBHOOK_PREFIX);
     }
 
     @Override

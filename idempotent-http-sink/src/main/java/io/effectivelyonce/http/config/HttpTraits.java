@@ -77,14 +77,17 @@ final class HttpTraits extends DeliveryTraits {
     @Override
     protected List<String> storedOptions() {
         List<String> options = new ArrayList<>(super.storedOptions());
-        if (namesKey() || values.isSet(WEBHOOK_SECRETS)) {
+        // These are stored even if they are empty, because their removal is a harmful edit too.
+        options.addAll(List.of(HEADER, BODY_FIELD));
+        boolean maySign = values.isSet(WEBHOOK_SECRETS) || values.isSet(CredentialOptions.FILE);
+        if (namesKey() || maySign) {
             options.add(PREFIX);
         }
         if (values.isSet(HEADER)) {
-            options.addAll(List.of(HEADER, FORMAT));
+            options.add(FORMAT);
         }
-        if (values.isSet(BODY_FIELD)) {
-            options.add(BODY_FIELD);
+        if (maySign) {
+            options.add(WEBHOOK_PREFIX);
         }
         return options;
     }

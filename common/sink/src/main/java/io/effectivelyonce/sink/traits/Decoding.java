@@ -17,8 +17,11 @@ final class Decoding {
     private static final String CONVERTER = ".converter";
     private static final String TRANSFORMS = "transforms";
 
+    /** Decides whether the key is the payload of an envelope or the whole envelope. */
+    private static final String KEY_SCHEMAS = "key.converter.schemas.enable";
+
     static final List<String> OPTIONS =
-            List.of("key" + CONVERTER, "value" + CONVERTER, "header" + CONVERTER, TRANSFORMS);
+            List.of("key" + CONVERTER, KEY_SCHEMAS, "value" + CONVERTER, "header" + CONVERTER, TRANSFORMS);
 
     /** The options by which Kafka's transforms choose fields. Other options of a transform may contain secrets. */
     private static final List<String> FIELD_OPTIONS =
@@ -40,6 +43,10 @@ final class Decoding {
             }
             if (part.equals("key")) {
                 meanings.put(TRANSFORMS, keyTransforms(configured));
+                String hasSchemas = RawOptions.text(configured, KEY_SCHEMAS);
+                if (!converter.isEmpty() && !hasSchemas.isEmpty()) {
+                    meanings.put(KEY_SCHEMAS, hasSchemas.toLowerCase(Locale.ROOT));
+                }
             }
         }
         return meanings;

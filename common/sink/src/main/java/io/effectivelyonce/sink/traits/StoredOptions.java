@@ -161,6 +161,10 @@ public final class StoredOptions {
     public List<Change> changes(String subject, String text) {
         Map<String, String> stored = parse(text);
         Map<String, String> present = present(subject);
+        if (stored.containsKey(HASH)) {
+            // Such a text may still have an option that was removed long ago.
+            present.values().removeIf(String::isEmpty);
+        }
         Map<String, String> edited = new TreeMap<>(stored);
         edited.entrySet()
                 .removeIf(option -> !present.containsKey(option.getKey())

@@ -214,6 +214,7 @@ class FollowedTableIT {
         try (SinkTaskHarness task = follower()
                 .set("insert.mode", "insert")
                 .without("version.from")
+                .set("previous.version.from", "offset")
                 .without("version.column")
                 .start()) {
             task.write(person(3, "Cid", UNAVAILABLE));

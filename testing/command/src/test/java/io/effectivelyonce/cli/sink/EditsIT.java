@@ -234,6 +234,9 @@ class EditsIT extends AbstractCommandIT {
                             .exits(1)
                             .prints("\"previous.name\": \"" + name + "\"")
                             .hides("Remaining:"));
+            run("preview --upgrade " + fileWith("name=renamed", "previous.name=second"))
+                    .exits(1)
+                    .prints("after the upgrade", "previous.name=" + name + ";second");
             set("name=renamed", "previous.name=NAME");
             run("preview --upgrade " + configFile()).exits(0);
         }
