@@ -23,7 +23,9 @@ record ChangedDefault(Predicate<Settings> affects, String description, Function<
             RequiredChoices.TIMEZONE,
             new ChangedDefault(
                     connector -> connector.has("db.timezone") && !connector.is("db.timezone", "(Etc/)?UTC"),
-                    "db.timezone now also applies to Debezium's timestamps without a zone that are written to a timestamptz outside the key",
+                    "db.timezone now also applies to Debezium's timestamps without a zone that are written to a timestamptz outside the key."
+                            + " In a statement, only the fields of the record's key count as the key, so any other timestamp"
+                            + " in WHERE or ON CONFLICT shifts and no longer matches its stored row",
                     connector -> Map.of()),
             WorkerConverters.change());
 }

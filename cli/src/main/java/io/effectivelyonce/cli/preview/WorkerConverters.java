@@ -21,8 +21,8 @@ final class WorkerConverters {
         return new ChangedDefault(
                 connector -> !missing(connector).isEmpty(),
                 "a sink must specify its converters. These lines copy the worker's, so stored IDs, keys and versions stay"
-                        + " the same. SimpleHeaderConverter changes headers such as 01067 or 1234567.89; use StringConverter"
-                        + " instead unless a stored key or version comes from such a header or from a timestamp header",
+                        + " the same. Statements that bind a header get StringConverter, because SimpleHeaderConverter"
+                        + " changes headers such as 01067 or 1234567.89",
                 WorkerConverters::optionsToAdd);
     }
 
@@ -45,7 +45,10 @@ final class WorkerConverters {
             if (connector.ofWorker(converter).isEmpty()) {
                 throw new CommandException("--worker-config has no " + converter);
             }
-            add.putAll(connector.writtenOfWorker(converter));
+            add.putAll(
+                    converter.equals(RequiredConverters.HEADER) && bindsConvertedHeader(connector)
+                            ? stringHeaders(connector)
+                            : connector.writtenOfWorker(converter));
             // Connect ignores a connector's options for a converter until the connector specifies that converter.
             List<String> ignored = connector.connector().config().keySet().stream()
                     .filter(option -> option.startsWith(converter + ".") && !add.containsKey(option))
@@ -57,5 +60,20 @@ final class WorkerConverters {
             }
         }
         return add;
+    }
+
+    private static boolean bindsConvertedHeader(Settings connector) {
+        return connector.ofWorker(RequiredConverters.HEADER).contains("SimpleHeader")
+                && connector.connector().config().entrySet().stream()
+                        .anyMatch(option -> option.getKey().startsWith("statement")
+                                && option.getValue().contains(":header."));
+    }
+
+    private static Map<String, String> stringHeaders(Settings connector) {
+        if (connector.is("event.time.from", "header\\..*")) {
+            throw new CommandException("choose header.converter yourself. StringConverter keeps headers such as 01067"
+                    + " intact, but shifts the times of event.time.from once unless the workers run in UTC");
+        }
+        return Map.of(RequiredConverters.HEADER, RequiredConverters.STRINGS);
     }
 }

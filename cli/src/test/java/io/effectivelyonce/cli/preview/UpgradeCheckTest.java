@@ -170,6 +170,28 @@ class UpgradeCheckTest {
         assertThat(check(sink, WorkerConverters.change()).changed()).isEmpty();
     }
 
+    @Test
+    void addsStringConverterToStatementThatBindsHeader(@TempDir Path folder) throws IOException {
+        Map<String, String> sink = new HashMap<>(Map.of(
+                "name", "orders",
+                "connector.class", "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector",
+                "connection.url", "jdbc:postgresql://localhost/shop",
+                "statements", "ship",
+                "statements.ship.sql", "insert into parcels values (:header.zip)",
+                "key.converter", "StringConverter",
+                "value.converter", "ExactJsonConverter"));
+        workerConfig = Optional.of(Files.writeString(folder.resolve("worker.properties"), "group.id=connect"));
+
+        assertThat(check(sink, WorkerConverters.change()).add())
+                .isEqualTo(Map.of("header.converter", "org.apache.kafka.connect.storage.StringConverter"));
+
+        sink.put("event.time.from", "header.at");
+        assertThat(check(sink, WorkerConverters.change()).remaining())
+                .singleElement()
+                .asString()
+                .contains("choose header.converter yourself");
+    }
+
     private static ChangedDefault adding(String option, String value) {
         return new ChangedDefault(
                 connector -> !connector.has(option), option + " has no default", connector -> Map.of(option, value));

@@ -12,14 +12,13 @@ import io.effectivelyonce.sink.json.ClaimCheckMarkers;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.LostBytes;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Selects from a record the values for the parameters of a statement. */
@@ -68,10 +67,10 @@ final class StatementArguments {
         if (!(parameter instanceof NamedParameter.FromRecord place)) {
             return false;
         }
+        // In Debezium's envelope, the column is the last part of the name, as in after.id.
+        String name = place.selector().canonical();
         return place.selector().root() == SelectorRoot.KEY
-                || (record.key() instanceof Struct key
-                        && key.schema().fields().stream()
-                                .anyMatch(field -> place.selector().isWithinValueField(Set.of(field.name()))));
+                || Selector.fieldNames(record.key()).stream().anyMatch(field -> name.endsWith("." + field));
     }
 
     private static String idText(StatementConfig statement, NamedParameter parameter, EventId id, int position) {

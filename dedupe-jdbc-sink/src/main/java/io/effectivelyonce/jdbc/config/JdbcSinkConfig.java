@@ -126,7 +126,8 @@ public record JdbcSinkConfig(
                 options.getChoice(TooOldBehavior.OPTION, TooOldBehavior.class),
                 options.getBoolean(RedriveOptions.REDRIVE),
                 eventId,
-                options.optional(RetentionOptions.TIME_FROM).map(EventTimeExtractor::parse),
+                options.optional(RetentionOptions.TIME_FROM)
+                        .map(from -> EventTimeExtractor.parse(from, options.is(RetentionOptions.LAYOUT, "daily"))),
                 ordinary,
                 statements(options, StatementOptions.fallbackNames(options), ordinary.size()),
                 TableModeOptions.isChosen(options) ? Optional.of(TableModeOptions.read(options)) : Optional.empty(),
@@ -289,7 +290,7 @@ public record JdbcSinkConfig(
                         .toList(),
                 options.getList(StatementOptions.onConstraintOf(name)),
                 UnavailableValue.of(options).unlessNamedIn(sql.toString()),
-                ValueOptions.encoder(options));
+                ValueOptions.encoder(options, /* isTableMode= */ false));
     }
 
     /** Parses the value of an option such as {@code behavior.on.unmatched}. The result is empty for {@code ignore}. */

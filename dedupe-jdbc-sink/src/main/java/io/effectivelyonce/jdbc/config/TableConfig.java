@@ -65,9 +65,9 @@ public record TableConfig(
         boolean statedOrigin,
         TransactionPerEvent transactionPerEvent) {
 
-    /** Returns whether records with the same Kafka key can insert different rows. */
+    /** Returns whether records with the same Kafka key can insert different rows, whose offsets aren't stored. */
     public boolean mayAppendRowsOfKey() {
-        return mode != InsertMode.UPDATE && keyMode != KeyMode.RECORD_KEY;
+        return mode != InsertMode.UPDATE && keyMode != KeyMode.RECORD_KEY && keyMode != KeyMode.KAFKA;
     }
 
     /** The way in which a record that isn't a deletion changes its row. */

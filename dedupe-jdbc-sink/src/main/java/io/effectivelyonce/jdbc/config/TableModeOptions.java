@@ -249,7 +249,7 @@ public final class TableModeOptions {
                 JdbcSinkConfig.reaction(options.text(ON_MISSING_ROW)),
                 UnavailableValue.of(options),
                 options.getChoice(NulBehavior.OPTION, NulBehavior.class),
-                ValueOptions.encoder(options),
+                ValueOptions.encoder(options, /* isTableMode= */ true),
                 TransformedTopicNames.in(options.configured()),
                 new TransformedTopicNames(options.configured()),
                 options.is(REPLICATION_ROLE, "replica"),

@@ -42,7 +42,7 @@ public final class ValueOptions {
                         + " letter. They may quote values, so they are left out if errors.log.enable is true.");
     }
 
-    static NamedValueEncoder encoder(OptionValues options) {
+    static NamedValueEncoder encoder(OptionValues options, boolean isTableMode) {
         // Decoding also sorts the keys of maps, and parses JSON inside text. By default, a value without one of
         // Debezium's times therefore keeps the JSON that existing rows and copies have.
         boolean decodes = options.getBoolean(DECODE);
@@ -50,7 +50,8 @@ public final class ValueOptions {
         return new NamedValueEncoder(
                 value -> decodes && (isChosen || JsonEncoder.containsDebeziumTime(value)),
                 options.isSet(ConnectionOptions.TIME_ZONE),
-                Risk.NON_FINITE_NUMBERS.isAcceptedIn(options.configured()) || unwrapsChanges(options.configured()));
+                Risk.NON_FINITE_NUMBERS.isAcceptedIn(options.configured())
+                        || (isTableMode && unwrapsChanges(options.configured())));
     }
 
     /** Without a schema, only Debezium's transform shows that records are the rows of a source table. */

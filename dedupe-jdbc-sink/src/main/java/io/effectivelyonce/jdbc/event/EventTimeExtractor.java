@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.event;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.event.EventTimes;
-import io.effectivelyonce.sink.event.HeaderTimeWarning;
+import io.effectivelyonce.sink.event.HeaderTimes;
 import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
@@ -26,7 +27,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class EventTimeExtractor {
     private static final String IN_ID = "uuidv7";
 
-    /** Accepts the texts that {@link #parse(String)} accepts, and also null and an empty string. */
+    /** Accepts the texts that {@link #parse(String, boolean)} accepts, and also null and an empty string. */
     public static final ConfigDef.Validator VALIDATOR = (key, value) -> {
         if (isInId(String.valueOf(value)) || isRecordTimestamp(String.valueOf(value))) {
             return;
@@ -45,22 +46,27 @@ public final class EventTimeExtractor {
     /** Selects the time in a record. It is empty if the time is inside the event id. */
     private final Optional<Selector> selector;
 
-    private final Optional<HeaderTimeWarning> headerTimes;
+    private final boolean isDaily;
     private final Clock clock;
 
-    private EventTimeExtractor(Optional<Selector> selector, Clock clock) {
+    private EventTimeExtractor(Optional<Selector> selector, boolean isDaily, Clock clock) {
         this.selector = selector;
-        this.headerTimes = selector.map(HeaderTimeWarning::new);
+        this.isDaily = isDaily;
         this.clock = clock;
     }
 
-    /** Reads the option {@code event.time.from}. */
-    public static EventTimeExtractor parse(String text) {
-        return parse(text, Clock.systemUTC());
+    /**
+     * Reads the option {@code event.time.from}.
+     *
+     * @param isDaily whether a claim is found only in the partition of its event's day
+     */
+    public static EventTimeExtractor parse(String text, boolean isDaily) {
+        return parse(text, isDaily, Clock.systemUTC());
     }
 
-    static EventTimeExtractor parse(String text, Clock clock) {
-        return new EventTimeExtractor(isInId(text) ? Optional.empty() : Optional.of(Selector.parse(text)), clock);
+    static EventTimeExtractor parse(String text, boolean isDaily, Clock clock) {
+        return new EventTimeExtractor(
+                isInId(text) ? Optional.empty() : Optional.of(Selector.parse(text)), isDaily, clock);
     }
 
     /** Returns whether the option names the time inside the event id. */
@@ -113,7 +119,16 @@ public final class EventTimeExtractor {
         if (!selected.hasValue()) {
             throw new RecordException("the event's time is missing in " + selector + selector.hint(record) + REMEDY);
         }
-        headerTimes.orElseThrow().check(selected.value());
+        if (isDaily && HeaderTimes.isShifted(selector, selected)) {
+            throw new RecordException(
+                    RecordException.Reaction.FAIL,
+                    "the header converter has read the time at " + selector + " in the time zone "
+                            + ZoneId.systemDefault() + " instead of UTC, so a worker in another zone could apply a"
+                            + " repeated event again. The remedy shifts the times once, so if this sink has already"
+                            + " applied events, never replay or redrive those afterwards. Run all workers with"
+                            + " -Duser.timezone=UTC, or set:\n"
+                            + "header.converter=org.apache.kafka.connect.storage.StringConverter");
+        }
         try {
             return instant(selector, selected);
         } catch (DateTimeException | ArithmeticException e) {

@@ -132,6 +132,11 @@ public final class RowChange {
         return fromSourceTable;
     }
 
+    /** Returns whether the record's schema shows that it is a whole row from Debezium. */
+    public boolean isWhole() {
+        return whole;
+    }
+
     /** Returns whether the record had no placeholder for a value that its source has left out. */
     public boolean hadAllValues() {
         return hadAllValues;

@@ -24,8 +24,8 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
          */
         SEPARATE_COMMIT,
         /**
-         * Only events with different Kafka keys share a transaction, because the rows of one key would get the same
-         * timestamp, and nothing else would show their order. The writes of such a transaction may be combined.
+         * Only events with different Kafka keys share a transaction, or on MySQL a statement, because the rows of one
+         * key would get the same timestamp, and nothing else would show their order.
          */
         DISTINCT_KEYS,
         /** Events share a transaction, but several executions are never combined into one SQL statement. */
@@ -84,7 +84,7 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
             case SEPARATE_FLUSH ->
                 "Each event commits separately in a loop on the server, with a flush for each event, because " + reason
                         + "." + advice;
-            case DISTINCT_KEYS -> "Events share a transaction only until a key recurs, because " + reason + ".";
+            case DISTINCT_KEYS -> "Events are written together only until a key recurs, because " + reason + ".";
             case SEPARATE_COMMIT ->
                 "Each event commits separately in a loop on the server, with one flush for many events, because "
                         + reason + "." + advice;

@@ -71,7 +71,7 @@ public record EncodedChange(
                 textValues.add(text(
                         change.fromSourceTable() ? withFlagAsNumber(column, shape) : column,
                         shape.type(),
-                        change.fromSourceTable(),
+                        change.isWhole(),
                         encoder));
             }
         }

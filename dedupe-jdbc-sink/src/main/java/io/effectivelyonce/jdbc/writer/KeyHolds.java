@@ -45,6 +45,9 @@ final class KeyHolds {
     /** While records are held, their rows are read again at this interval, because a repair tells no task. */
     private static final Duration BETWEEN_READS = Duration.ofSeconds(30);
 
+    /** Each multiple of this many rows adds one interval, so that reading them takes a bounded share of the time. */
+    private static final int ROWS_PER_INTERVAL = 10_000;
+
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
 
     /**
@@ -141,7 +144,8 @@ final class KeyHolds {
 
     /** The first read is due even if no record arrives, because the metrics must show the holds of a quiet topic. */
     private boolean isReadDue() {
-        return lastRead.map(at -> count > 0 && context.scheduler().nanoTime() - at >= BETWEEN_READS.toNanos())
+        long interval = BETWEEN_READS.toNanos() * Math.max(1, count / ROWS_PER_INTERVAL);
+        return lastRead.map(at -> count > 0 && context.scheduler().nanoTime() - at >= interval)
                 .orElse(config.holdsKeys());
     }
 

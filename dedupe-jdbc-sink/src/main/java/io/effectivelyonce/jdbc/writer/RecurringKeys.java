@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
@@ -14,8 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Ends a shared transaction where a Kafka key recurs, if its events need {@link Need#DISTINCT_KEYS}. Only the writer's
- * thread uses this class.
+ * Separates the events of a Kafka key, if they need {@link Need#DISTINCT_KEYS}. PostgreSQL's now() is the time of the
+ * transaction, so the transaction ends where a key recurs. MySQL's is the time of the statement, so only the write ends
+ * there. Only the writer's thread uses this class.
  */
 final class RecurringKeys {
     /** With fewer events in each transaction, the commit loop is faster. */
@@ -39,8 +41,9 @@ final class RecurringKeys {
      * @param messageSize how many records the next message to the commit loop may have
      */
     Attempt separate(Attempt attempt, WriteSession session, List<PendingRecord<JdbcEvent>> records, int messageSize) {
-        int size =
-                attempt.isShared() ? countUntilKeyRecurs(session, records.subList(0, attempt.size())) : attempt.size();
+        int size = attempt.isShared() && !hasStatementTime()
+                ? countUntilKeyRecurs(session, records.subList(0, attempt.size()))
+                : attempt.size();
         if (size == attempt.size()) {
             return attempt;
         }
@@ -48,6 +51,15 @@ final class RecurringKeys {
             return new Attempt(Math.min(attempt.size(), messageSize), CommitKind.LOOP, attempt.takesTurn());
         }
         return size == 1 ? Attempt.ALONE : new Attempt(size, CommitKind.SHARED, attempt.takesTurn());
+    }
+
+    /** Returns how many of the leading records may be written together within a transaction. */
+    int countInOneWrite(WriteSession session, List<PendingRecord<JdbcEvent>> records) {
+        return hasStatementTime() && records.size() > 1 ? countUntilKeyRecurs(session, records) : records.size();
+    }
+
+    private boolean hasStatementTime() {
+        return config.connection().kind() == DatabaseKind.MYSQL;
     }
 
     private int countUntilKeyRecurs(WriteSession session, List<PendingRecord<JdbcEvent>> records) {

@@ -54,6 +54,7 @@ final class TransactionWriter {
     private final CommitFence fence;
     private final SlowTransactionMonitor monitor;
     private final SingleRecordFailureCheck singleRecordFailures;
+    private final RecurringKeys recurringKeys;
 
     TransactionWriter(
             NewEventFilter newEvents,
@@ -65,6 +66,7 @@ final class TransactionWriter {
         this.offsetSteps = offsetSteps;
         this.singleRecordFailures =
                 new SingleRecordFailureCheck(config.connection().kind());
+        this.recurringKeys = new RecurringKeys(config);
         this.config = config;
         this.fence = fence;
         this.monitor = monitor;
@@ -227,7 +229,14 @@ final class TransactionWriter {
     private Committed apply(WriteSession session, Claimed claimed, Attempt attempt, Optional<Fallback> fallback)
             throws DatabaseException {
         List<PendingRecord<JdbcEvent>> fresh = claimed.fresh();
-        List<Outcome> outcomes = session.changes().write(prepared(session, changes(fresh, fallback)), attempt);
+        List<Change> changes = prepared(session, changes(fresh, fallback));
+        List<Outcome> outcomes = new ArrayList<>(changes.size());
+        int start = 0;
+        do {
+            int end = start + recurringKeys.countInOneWrite(session, fresh.subList(start, fresh.size()));
+            outcomes.addAll(session.changes().write(changes.subList(start, end), attempt));
+            start = end;
+        } while (start < changes.size());
         String remark = fallback.map(Fallback::describe).orElse("");
         List<WriteResult<JdbcEvent>> results = new ArrayList<>(claimed.skipped());
         for (int i = 0; i < fresh.size(); i++) {

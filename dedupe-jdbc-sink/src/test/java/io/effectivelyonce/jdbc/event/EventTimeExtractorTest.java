@@ -49,7 +49,7 @@ class EventTimeExtractorTest {
             whole = new Struct(wholeSchema).put("at", value);
         }
         SinkRecord record = new SinkRecord("t", 0, null, null, wholeSchema, whole, 0, 5L, TimestampType.CREATE_TIME);
-        return EventTimeExtractor.parse("value.at", CLOCK).of(record, Optional.empty());
+        return EventTimeExtractor.parse("value.at", /* isDaily= */ true, CLOCK).of(record, Optional.empty());
     }
 
     @Test
@@ -121,7 +121,7 @@ class EventTimeExtractorTest {
 
     @Test
     void idsOfVersionSevenContainATime() {
-        EventTimeExtractor inside = EventTimeExtractor.parse("uuidv7", CLOCK);
+        EventTimeExtractor inside = EventTimeExtractor.parse("uuidv7", /* isDaily= */ true, CLOCK);
         SinkRecord record = new SinkRecord("t", 0, null, null, null, null, 0);
         assertThat(inside.of(record, Optional.of(UUID.fromString("018bcfe5-6800-7abc-8def-0123456789ab"))))
                 .isEqualTo(Instant.ofEpochMilli(1_700_000_000_000L));
@@ -151,7 +151,7 @@ class EventTimeExtractorTest {
 
     private static Instant ofTimestamp(Long timestamp) {
         SinkRecord record = new SinkRecord("t", 0, null, null, null, "", 0, timestamp, TimestampType.CREATE_TIME);
-        return EventTimeExtractor.parse("timestamp", CLOCK).of(record, Optional.empty());
+        return EventTimeExtractor.parse("timestamp", /* isDaily= */ true, CLOCK).of(record, Optional.empty());
     }
 
     @Test

@@ -106,7 +106,7 @@ class CompatibilityIT {
     @Order(2)
     @ParameterizedTest
     @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workers")
-    void requiresEndlessRetriesOfSinkWhoseConverterMayCallServer(WorkerVersion line) throws Exception {
+    void requiresQueueOfSinkWhoseConverterMayCallServer(WorkerVersion line) throws Exception {
         Map<String, String> sink = flow.config("sink-products");
         sink.keySet().removeIf(option -> option.startsWith("errors."));
         sink.putAll(Map.of("name", "retried", "connection.validate", "false"));
@@ -114,11 +114,18 @@ class CompatibilityIT {
         assertThat(rest(line).validate(type, sink)).isEmpty();
 
         sink.put("value.converter", "io.confluent.connect.avro.AvroConverter");
-        assertThat(rest(line).validate(type, sink).containsKey("errors.retry.timeout"))
-                .isEqualTo(line.version().startsWith("3."));
+        boolean isConnect3 = line.version().startsWith("3.");
+        assertThat(rest(line).validate(type, sink).containsKey("errors.tolerance"))
+                .isEqualTo(isConnect3);
 
         sink.put("errors.retry.timeout", "-1");
-        assertThat(rest(line).validate(type, sink)).doesNotContainKey("errors.retry.timeout");
+        assertThat(rest(line).validate(type, sink))
+                .containsKey(isConnect3 ? "errors.tolerance" : "errors.retry.timeout");
+
+        sink.put("errors.tolerance", "all");
+        sink.put("errors.deadletterqueue.topic.name", "retried.dlq");
+        sink.put("errors.deadletterqueue.context.headers.enable", "true");
+        assertThat(rest(line).validate(type, sink)).doesNotContainKeys("errors.tolerance", "errors.retry.timeout");
     }
 
     @Order(3)

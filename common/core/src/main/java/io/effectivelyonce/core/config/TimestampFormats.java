@@ -26,16 +26,16 @@ public final class TimestampFormats {
                 .chars()
                 .filter(letter -> letter == 'S')
                 .count();
-        if (writesText && digits != 0 && digits != 3) {
-            rules.refuse(
-                    option,
-                    "would write a wrong fraction of a second, because S stands for milliseconds. Write SSS,"
-                            + " or SSS'000' for six digits");
-        } else if (digits > 3) {
-            rules.refuse(
-                    option,
-                    "would read 09:30:00.654321 as 09:40:54.321, because S stands for milliseconds. Remove"
-                            + " the transform: the sinks accept ISO 8601 strings with all their digits");
+        if (digits == 0 || digits == 3) {
+            return;
         }
+        rules.refuse(
+                option,
+                writesText
+                        ? "would write a wrong fraction of a second, because S stands for milliseconds. Write SSS,"
+                                + " or SSS'000' for six digits"
+                        : "would read 09:30:00.654321 as 09:40:54.321, and .5 as .005, because S stands for"
+                                + " milliseconds. Remove the transform: the sinks accept ISO 8601 strings with all their"
+                                + " digits. SSS is correct only if every value has exactly three digits");
     }
 }

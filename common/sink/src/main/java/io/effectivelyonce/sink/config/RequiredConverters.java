@@ -16,8 +16,7 @@ public final class RequiredConverters {
     public static final String KEY = "key.converter";
     public static final String VALUE = "value.converter";
     public static final String HEADER = "header.converter";
-
-    private static final String STRINGS = "org.apache.kafka.connect.storage.StringConverter";
+    public static final String STRINGS = "org.apache.kafka.connect.storage.StringConverter";
 
     private RequiredConverters() {}
 
@@ -47,7 +46,8 @@ public final class RequiredConverters {
                 "the worker's converter may not fit the topic, or may change numbers and nulls." + existing
                         + " with JSON values, set:\n" + VALUE + "=io.effectivelyonce.sink.json.ExactJsonConverter";
             default ->
-                "the sink reads a header, and Connect's default converter turns 007 into 7." + existing + ", set:\n"
+                "the sink reads a header, and Connect's default converter turns 007 into 7." + existing
+                        + ", or for SQL statements that bind a header, set:\n"
                         + HEADER + "=" + STRINGS;
         };
     }

@@ -57,7 +57,7 @@ public final class VersionExtractor {
 
     public long of(SinkRecord record) {
         SelectedValue found = UnionStructs.unwrap(from.select(record));
-        if (from.root() == SelectorRoot.TIMESTAMP && shadowed.hidesField("timestamp", found, record)) {
+        if (from.root() == SelectorRoot.TIMESTAMP && shadowed.hidesField(from.toString(), found, record)) {
             throw new RecordException(
                     Reaction.FAIL,
                     "version.from=timestamp selects the Kafka record's timestamp, but the"
@@ -74,7 +74,7 @@ public final class VersionExtractor {
         if (found.value() instanceof Long number && number < Long.MAX_VALUE) {
             return nonNegative(number);
         }
-        refuseTimeInWorkersZone(found.value());
+        refuseTimeInWorkersZone(found);
         BigInteger version = isTime(found) ? micros(found) : whole(found.value());
         if (version.signum() < 0) {
             throw invalid("is negative");
@@ -121,14 +121,15 @@ public final class VersionExtractor {
     }
 
     /** With daylight saving time, or on a worker in another zone, a later change would get a lower version. */
-    private void refuseTimeInWorkersZone(Object value) {
-        if (HeaderTimeWarning.isShifted(from, value)) {
+    private void refuseTimeInWorkersZone(SelectedValue version) {
+        if (HeaderTimes.isShifted(from, version)) {
             throw new RecordException(
                     Reaction.FAIL,
                     "the header converter has read the version at " + from + " in the time zone "
                             + ZoneId.systemDefault()
                             + " instead of UTC, so a later change can seem older. Use StringConverter, whose"
-                            + " versions are in microseconds and so replace all stored ones:\n"
+                            + " versions are in microseconds and so replace all stored ones. Even an older event then replaces a"
+                            + " row or document once, so don't redrive earlier dead letters or replay only a part of the topic:\n"
                             + "header.converter=org.apache.kafka.connect.storage.StringConverter");
         }
     }

@@ -27,9 +27,10 @@ public final class MalformedValues {
     private static final String THREAD_SUFFIX = " (receives malformed values)";
 
     /** Matches the transforms and predicates that neither read nor change a value. */
-    private static final Pattern IGNORES_VALUE = Pattern.compile("org\\.apache\\.kafka\\.connect\\.transforms\\."
-            + "(\\w+\\$Key|RegexRouter|TimestampRouter|InsertHeader|DropHeaders|Filter"
-            + "|predicates\\.(HasHeaderKey|RecordIsTombstone|TopicNameMatches))");
+    private static final Pattern IGNORES_VALUE =
+            Pattern.compile("(org\\.apache\\.kafka\\.connect\\.transforms\\.(predicates\\.)?)?"
+                    + "(\\w+\\$Key|RegexRouter|TimestampRouter|InsertHeader|DropHeaders|Filter"
+                    + "|HasHeaderKey|RecordIsTombstone|TopicNameMatches)");
 
     private MalformedValues() {}
 

@@ -191,7 +191,8 @@ public final class Selector {
         }
     }
 
-    static List<String> fieldNames(Object parent) {
+    /** Returns the names of the fields of a struct or a map, or an empty list for any other value. */
+    public static List<String> fieldNames(Object parent) {
         if (parent instanceof Struct struct) {
             return struct.schema().fields().stream().map(Field::name).toList();
         }

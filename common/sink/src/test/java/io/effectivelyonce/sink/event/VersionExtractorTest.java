@@ -115,6 +115,24 @@ class VersionExtractorTest {
                 .isEqualTo(99);
     }
 
+    @Test
+    void acceptsExplicitRecordTimestampBesideField() {
+        SinkRecord record = new SinkRecord(
+                "t",
+                0,
+                null,
+                "k",
+                null,
+                Map.of("timestamp", 5L),
+                0,
+                99L,
+                org.apache.kafka.common.record.TimestampType.CREATE_TIME);
+        Selector explicit = Selector.parse("kafkaRecord.timestamp");
+
+        assertThat(new VersionExtractor(explicit, Reaction.REJECT, /* acceptsShadowedFields= */ false).of(record))
+                .isEqualTo(99);
+    }
+
     private static long read(Object found, Reaction reaction) {
         SinkRecord record = new SinkRecord("t", 0, null, "k", null, Map.of("version", found), 0);
         return new VersionExtractor(Selector.parse("value.version"), reaction, /* acceptsShadowedFields= */ false)

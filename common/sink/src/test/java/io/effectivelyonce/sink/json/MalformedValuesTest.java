@@ -67,6 +67,8 @@ class MalformedValuesTest {
             transforms.a.type,  org.apache.kafka.connect.transforms.ExtractField$Key, true
             transforms.a.type,  org.apache.kafka.connect.transforms.HoistField$Value, false
             transforms.a.type,  org.apache.kafka.connect.transforms.ValueToKey,       false
+            transforms.a.type,  RegexRouter,                                          true
+            predicates.b.type,  RecordIsTombstone,                                    true
             predicates.b.type,  com.example.HasField,                                 false
             errors.tolerance,   none,                                                 false
             preserve.key.order, false,                                                false

@@ -337,7 +337,7 @@ public abstract class AbstractSinkIT {
     @CsvSource({
         "Timestamp, HH:mm:ss.SSSSSSX, Remove the transform",
         "Timestamp, HH:mm:ss.SSS 'SST',",
-        "Timestamp, HH:mm:ss.S,",
+        "Timestamp, HH:mm:ss.S, exactly three digits",
         "string, HH:mm:ss.S, Write SSS",
         "string, HH:mm:ss.SSSSSS, Write SSS",
         "string, HH:mm:ss.SSS'000',"

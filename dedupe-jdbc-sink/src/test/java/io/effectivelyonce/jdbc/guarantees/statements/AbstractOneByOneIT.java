@@ -79,6 +79,11 @@ public abstract class AbstractOneByOneIT extends TableModePart {
         assertThat(db.count("history")).isEqualTo(HISTORY_EVENTS);
         assertThat(db.count("history a, history b WHERE a.k = b.k AND a.n < b.n AND a.at >= b.at"))
                 .isZero();
+        if (server.pick(false, true)) {
+            // MySQL needs only a new statement for a new timestamp, so the events still share their transactions.
+            assertThat(db.count("(SELECT DISTINCT processed_at FROM processed_events) AS transactions"))
+                    .isLessThan(HISTORY_EVENTS / 10);
+        }
     }
 
     @ParameterizedTest

@@ -132,12 +132,14 @@ class ValuesIT {
         JdbcSinkProperties unwrapping = setup("INSERT INTO held VALUES (3, :v)")
                 .set("transforms", "row")
                 .set("transforms.row.type", "io.debezium.transforms.ExtractNewRecordState");
-        for (JdbcSinkProperties sink : List.of(accepted, unwrapping)) {
-            try (SinkTaskHarness task = sink.start()) {
-                task.write(event(0, id(0), "X", Map.of("v", "NaN")));
-            }
+        try (SinkTaskHarness task = accepted.start()) {
+            task.write(event(0, id(0), "X", Map.of("v", "NaN")));
         }
-        assertThat(postgres.rows("SELECT v FROM held")).containsExactly("NaN", "NaN", "NaN");
+        try (SinkTaskHarness task = unwrapping.start()) {
+            task.write(event(0, id(0), "X", Map.of("v", "NaN")));
+            assertThat(task.deadLetters()).hasSize(1);
+        }
+        assertThat(postgres.rows("SELECT id, v FROM held ORDER BY id")).containsExactly("1 NaN", "2 NaN");
     }
 
     @Test
@@ -239,10 +241,16 @@ class ValuesIT {
             }
         }
 
+        JdbcSinkProperties ofEnvelope = setup("INSERT INTO held VALUES (:after.id, :after.at, :after.ats)")
+                .set("offsets.mode", "none");
+        try (SinkTaskHarness task = (zone == null ? ofEnvelope : ofEnvelope.set("db.timezone", zone)).start()) {
+            task.write(SinkRecords.topic("shifts").key(Map.of("id", noon)).value(Map.of("after", value)));
+        }
+
         String times = "12:00:00.000001 " + expected + " " + expected;
         assertThat(postgres.rows("""
                 SELECT (id AT TIME ZONE 'UTC')::time::text, (at AT TIME ZONE 'UTC')::time::text, (ats[1] AT TIME ZONE 'UTC')::time::text
-                FROM (TABLE held UNION ALL TABLE shifts) AS stored""")).containsExactly(times, times);
+                FROM (TABLE held UNION ALL TABLE shifts) AS stored""")).containsExactly(times, times, times);
     }
 
     @Test
