@@ -84,7 +84,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     private final Optional<HeldRecords> holds;
 
     private JdbcInspector(Map<String, String> props, JdbcSinkConfig config) {
-        super(props, new JdbcRecordConverter(config)::convertEvent, Optional.of(config.eventId()));
+        super(props, new JdbcRecordConverter(config).ofEventsOnly(), Optional.of(config.eventId()));
         this.config = config;
         this.mode = WriteMode.of(config, Dialects.of(config), metadata());
         this.database = new OnDemandConnection(config.connection());

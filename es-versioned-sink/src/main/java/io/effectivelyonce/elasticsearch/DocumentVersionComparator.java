@@ -215,7 +215,7 @@ final class DocumentVersionComparator {
     private List<Map<?, ?>> documents(List<Write> writes, boolean withSource) {
         String request = JsonObjects.text(Map.of(
                 "docs",
-                writes.stream().map(write -> address(write.operation().key())).toList()));
+                writes.stream().map(write -> write.operation().key().address()).toList()));
         Object answer = cluster.ask("POST", "/_mget?_source=" + withSource, request)
                 .orElse(Map.of())
                 .get("docs");
@@ -270,12 +270,6 @@ final class DocumentVersionComparator {
 
     private static BigDecimal decimal(Number number) {
         return number instanceof BigDecimal decimal ? decimal : new BigDecimal(number.toString());
-    }
-
-    private static Map<String, String> address(DocumentKey key) {
-        Map<String, String> address = new HashMap<>(Map.of("_index", key.index(), "_id", key.id()));
-        key.routing().ifPresent(routing -> address.put("routing", routing));
-        return address;
     }
 
     private Evidence evidence(Write write, Map<?, ?> document) {

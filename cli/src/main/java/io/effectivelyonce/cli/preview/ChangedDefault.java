@@ -19,6 +19,7 @@ record ChangedDefault(Predicate<Settings> affects, String description, Function<
     static final List<ChangedDefault> SINCE_LAST_RELEASE = List.of(
             IgnoredConflicts.CHANGE,
             FilteredDeletes.CHANGE,
+            MisdirectedDeletes.CHANGE,
             RequiredChoices.ON_UNKNOWN,
             RequiredChoices.TIMEZONE,
             new ChangedDefault(

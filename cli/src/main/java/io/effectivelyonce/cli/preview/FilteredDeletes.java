@@ -8,7 +8,8 @@ import java.util.Map;
 final class FilteredDeletes {
     static final ChangedDefault CHANGE = new ChangedDefault(
             FilteredDeletes::affects,
-            "when.in no longer filters out the types in delete.when.in, so these events delete their rows or documents."
+            "if when.from selects a type that delete.when.in lists, when.in no longer filters the event out, so it"
+                    + " deletes its row or document."
                     + " To keep the data, remove the types from delete.when.in",
             connector -> Map.of());
 
@@ -16,8 +17,6 @@ final class FilteredDeletes {
 
     private static boolean affects(Settings connector) {
         return connector.has("when.in")
-                && (!connector.has("delete.when.from")
-                        || connector.comparable("delete.when.from").equals(connector.writtenOrDefault("when.from")))
                 && !RawOptions.split(connector.comparable("when.in"))
                         .containsAll(RawOptions.split(connector.comparable("delete.when.in")));
     }

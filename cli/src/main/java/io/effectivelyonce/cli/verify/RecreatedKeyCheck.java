@@ -76,7 +76,9 @@ final class RecreatedKeyCheck {
     }
 
     static Optional<RecreatedKeyCheck> of(Verification run, Sink sink, SinkEvidence evidence) {
-        return sink.traits().deletes() && sink.traits().hasVersionsOfProducer()
+        return sink.traits().deletes()
+                        && sink.traits().hasVersions()
+                        && !sink.traits().hasOffsetsAsVersions()
                 ? Optional.of(new RecreatedKeyCheck(run, sink, evidence))
                 : Optional.empty();
     }

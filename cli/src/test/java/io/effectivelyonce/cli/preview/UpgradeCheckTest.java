@@ -112,6 +112,27 @@ class UpgradeCheckTest {
     }
 
     @Test
+    void reportsSinkWhoseDeletesAreTreatedDifferently() {
+        Map<String, String> sink = new HashMap<>(Map.of(
+                "name", "orders",
+                "connector.class", "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector",
+                "delete.enabled", "true",
+                "delete.when.in", "Erased"));
+        ChangedDefault[] changes = {FilteredDeletes.CHANGE, MisdirectedDeletes.CHANGE};
+        assertThat(check(sink, changes).changed()).isEmpty();
+
+        sink.put("transforms.day.type", "org.apache.kafka.connect.transforms.TimestampRouter");
+        assertThat(check(sink, changes).changed()).containsExactly(MisdirectedDeletes.CHANGE.description());
+
+        sink.remove("transforms.day.type");
+        sink.put("transforms.unwrap.delete.tombstone.handling.mode", "rewrite");
+        assertThat(check(sink, changes).changed()).containsExactly(MisdirectedDeletes.CHANGE.description());
+
+        sink.putAll(Map.of("accept.risks", "misdirected-deletes", "when.in", "Placed"));
+        assertThat(check(sink, changes).changed()).containsExactly(FilteredDeletes.CHANGE.description());
+    }
+
+    @Test
     void addsChoicesOnlyToHttpSinkThatLacksThem() {
         Map<String, String> sink = new HashMap<>(Map.of(
                 "name", "hooks",

@@ -17,6 +17,11 @@ public interface RecordConverter<E> {
      */
     Conversion<E> convert(SinkRecord record);
 
+    /** Returns whether each record writes or deletes a row or document, whatever its type. */
+    default boolean storesEveryRecord() {
+        return false;
+    }
+
     /** The result of a conversion is either an event or the decision to skip the record. */
     public sealed interface Conversion<E> {}
 

@@ -187,7 +187,8 @@ public final class WritePlanner {
             throw new RecordException(
                     "the row was deleted with the version that this new event has, so it is unclear which came"
                             + " first. If the event creates the row again, publish it with a new ID and a higher version."
-                            + " If it preceded the delete, dismiss or skip it");
+                            + " If it preceded the delete, as for a second sink that writes this table, dismiss or skip"
+                            + " it. If you are rebuilding the table, delete its rows in the table of deleted rows before the replay");
         }
         return late;
     }

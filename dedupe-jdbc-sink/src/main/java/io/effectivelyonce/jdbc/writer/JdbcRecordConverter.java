@@ -25,8 +25,10 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
     private final Optional<EventTimeExtractor> time;
     private final boolean needsTime;
     private final Reaction onMissingId;
+    private final boolean isTableMode;
 
     public JdbcRecordConverter(JdbcSinkConfig config) {
+        this.isTableMode = config.table().isPresent();
         this.changes = ChangeConverter.of(config);
         this.deleteTargets = new DeleteTargets(config);
         this.ids = config.eventId();
@@ -62,12 +64,30 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
         return new Converted<>(event, event.memory());
     }
 
-    /** Converts like {@link #convert}, but filters a tombstone that deletes nothing instead of having it checked. */
-    public Conversion<JdbcEvent> convertEvent(SinkRecord record) {
-        Conversion<JdbcEvent> conversion = convert(record);
-        return conversion instanceof Converted<JdbcEvent> read && read.event().isOnlyChecked()
-                ? new Filtered<>()
-                : conversion;
+    @Override
+    public boolean storesEveryRecord() {
+        return isTableMode;
+    }
+
+    /**
+     * Returns a converter like this one that filters a tombstone that deletes nothing, instead of having it checked.
+     */
+    public RecordConverter<JdbcEvent> ofEventsOnly() {
+        return new RecordConverter<>() {
+            @Override
+            public Conversion<JdbcEvent> convert(SinkRecord record) {
+                Conversion<JdbcEvent> conversion = JdbcRecordConverter.this.convert(record);
+                return conversion instanceof Converted<JdbcEvent> read
+                                && read.event().isOnlyChecked()
+                        ? new Filtered<>()
+                        : conversion;
+            }
+
+            @Override
+            public boolean storesEveryRecord() {
+                return isTableMode;
+            }
+        };
     }
 
     /** Without claims, the id identifies nothing unless a statement binds it, so it needn't be valid. */

@@ -43,6 +43,7 @@ final class BulkClient {
     private final IndexRegistry indices;
     private final DocumentAdapter documents;
     private final DeleteGuard deletes;
+    private final SoftDeleteGuard softDeletes;
     private final NumberGuard numbers;
     private final String path;
     private final Optional<String> pipeline;
@@ -62,6 +63,7 @@ final class BulkClient {
             IndexRegistry indices,
             DocumentAdapter documents,
             DeleteGuard deletes,
+            SoftDeleteGuard softDeletes,
             NumberGuard numbers,
             Optional<String> pipeline,
             Duration readTimeout,
@@ -73,6 +75,7 @@ final class BulkClient {
         this.indices = indices;
         this.documents = documents;
         this.deletes = deletes;
+        this.softDeletes = softDeletes;
         this.numbers = numbers;
         this.pipeline = pipeline;
         this.path = BulkRequest.path(readTimeout, indices.writesOnce());
@@ -176,6 +179,10 @@ final class BulkClient {
             deletes.beforeSending(operations);
         } catch (UnavailableException e) {
             return withoutEntries(e, operations.size(), work);
+        }
+        Optional<String> outage = softDeletes.beforeSending(operations);
+        if (outage.isPresent()) {
+            return new BulkReply.NotSent(outage.get());
         }
         List<byte[]> lines = BulkRequest.body(operations.stream()
                 .map(queued -> adapter.adapt(queued.toSend(), queued.record().record()))

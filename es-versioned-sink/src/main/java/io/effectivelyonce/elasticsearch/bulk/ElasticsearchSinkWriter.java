@@ -65,6 +65,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                         new DeleteEntryClient(transport, config.connection().credentialsKey()),
                         config.versionType(),
                         config.deletesWinTies()),
+                new SoftDeleteGuard(transport, config.softDeleteField().filter(field -> config.deletesWinTies())),
                 new NumberGuard(indices, config.acceptsRoundedNumbers()),
                 config.pipeline(),
                 config.readTimeout(),

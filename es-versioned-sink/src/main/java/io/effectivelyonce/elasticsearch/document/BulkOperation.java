@@ -84,14 +84,23 @@ public final class BulkOperation {
 
     /** Repeats a delete. It leaves a document of this version, which may have been written after the delete. */
     public static BulkOperation repeatedDelete(DocumentKey key, long version) {
+        return delete(key, version, actionLine("delete", key, version).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Repeats a soft delete, which has replaced the document with {@code marker}. */
+    public static BulkOperation repeatedSoftDelete(DocumentKey key, long version, Map<String, Object> marker) {
+        String lines = actionLine("index", key, version) + JsonObjects.text(marker) + "\n";
+        return softDelete(key, version, lines.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String actionLine(String name, DocumentKey key, long version) {
         Map<String, Object> action = new LinkedHashMap<>();
         action.put("_index", key.index());
         action.put("_id", key.id());
         action.put("version", BigInteger.valueOf(version));
         action.put("version_type", "external");
         key.routing().ifPresent(routing -> action.put("routing", routing));
-        return delete(
-                key, version, (JsonObjects.text(Map.of("delete", action)) + "\n").getBytes(StandardCharsets.UTF_8));
+        return JsonObjects.text(Map.of(name, action)) + "\n";
     }
 
     /** Identifies the document; equal for operations on the same document. */

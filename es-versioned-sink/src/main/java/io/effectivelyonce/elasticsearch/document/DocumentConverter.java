@@ -129,6 +129,11 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
                 operation.struct().isPresent());
     }
 
+    @Override
+    public boolean storesEveryRecord() {
+        return true;
+    }
+
     private BulkOperation delete(DocumentKey key, long recordVersion) {
         BulkOperation delete = writer.delete(key, recordVersion);
         return deletesWinTies ? delete.winningTie() : delete;

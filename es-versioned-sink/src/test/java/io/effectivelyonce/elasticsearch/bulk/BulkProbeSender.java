@@ -85,6 +85,7 @@ public final class BulkProbeSender implements AutoCloseable {
                         new DeleteEntryClient(transport, "connection.username"),
                         VersionType.EXTERNAL,
                         true),
+                new SoftDeleteGuard(transport, Optional.empty()),
                 new NumberGuard(TestConfigs.INDICES, false),
                 pipeline,
                 PATIENCE,

@@ -29,7 +29,7 @@ public final class EventFilter<E> implements RecordConverter<E> {
     private final TypeCondition condition;
     private final TypeCondition deletes;
 
-    /** Present if a statement or {@code delete.when.in} is meant for Debezium's deletes. */
+    /** Present if the sink stores every record, or a statement is meant for Debezium's deletes. */
     private final Optional<DeleteTargetCheck> deleteTargets;
 
     private final TypeMatcher matcher;
@@ -39,10 +39,11 @@ public final class EventFilter<E> implements RecordConverter<E> {
     private EventFilter(OptionValues values, RecordConverter<E> converter) {
         this.condition = TypeCondition.of(values, FROM, IN);
         this.deletes = TypeCondition.of(values, DELETE_FROM, DELETE_IN);
-        boolean handlesDebeziumDeletes = values.configured().keySet().stream()
-                .filter(key -> key.endsWith("." + IN))
-                .flatMap(key -> TypeLists.of(values, key).stream())
-                .anyMatch(OF_DEBEZIUM_DELETE::contains);
+        boolean handlesDebeziumDeletes = converter.storesEveryRecord()
+                || values.configured().keySet().stream()
+                        .filter(key -> key.endsWith("." + IN))
+                        .flatMap(key -> TypeLists.of(values, key).stream())
+                        .anyMatch(OF_DEBEZIUM_DELETE::contains);
         this.deleteTargets =
                 handlesDebeziumDeletes ? Optional.of(new DeleteTargetCheck(values.configured())) : Optional.empty();
         this.matcher = new TypeMatcher(IN, condition);
@@ -104,9 +105,7 @@ public final class EventFilter<E> implements RecordConverter<E> {
     /** A filter on something other than the type, such as a region, applies to deletes too. */
     private boolean isDeleteEvent(SinkRecord record) {
         return !deletes.in().isEmpty()
-                && deletes.chooses(record)
-                && deletes.selectorFor(record)
-                        .canonical()
-                        .equals(condition.from().canonical());
+                && condition.typeOf(record).filter(deletes.in()::contains).isPresent()
+                && deletes.chooses(record);
     }
 }

@@ -153,14 +153,17 @@ public final class DeleteTargetCheck {
                         || extractedKeyField.equals(Optional.of(original)));
     }
 
-    private static void fail(String option, Selector selector) {
+    private void fail(String option, Selector selector) {
+        String finding = keyIsFromValue
+                ? "ValueToKey has replaced the record key, which would show whether that column is in the primary key"
+                : "the source's record key lacks that column";
         throw new RecordException(
                 RecordException.Reaction.FAIL,
-                option + " reads " + selector
-                        + " from a Debezium delete, but the source's record key lacks that column."
-                        + " Debezium fills such columns with zeros or empty strings, so the delete could miss its row"
-                        + " or hit another one.  Read the value from the record key or a header instead. Only if the source table had"
-                        + " REPLICA IDENTITY FULL at the time of the delete, or is in MySQL or MariaDB, " + ACCEPT);
+                option + " reads " + selector + " from a Debezium delete, but " + finding
+                        + ". Debezium may fill columns outside the primary key with zeros or empty strings, so the"
+                        + " delete could miss its row or hit another one. Use the source's record key or a header"
+                        + " instead. If the sink reads only the primary key, or the source logged the whole deleted row,"
+                        + " as with REPLICA IDENTITY FULL or MySQL, " + ACCEPT);
     }
 
     /** Must be called for a delete if the name of its table or index contains the topic. */

@@ -67,6 +67,54 @@ class EventFilterTest {
     }
 
     @Test
+    void passesDeleteEventThatAlsoHasTypeHeader() {
+        filter = filter(Map.of("when.in", "Reserved", "when.from", "value.type", "delete.when.in", "Erased"));
+        SinkRecord erased = recordOf(Map.of("type", "Erased"));
+        erased.headers().addString("eventType", "Erased");
+
+        assertThat(filter.convert(erased)).isInstanceOf(Converted.class);
+    }
+
+    @Test
+    void readsNoDeleteTypeFromUnwantedRecord() {
+        filter = filter(Map.of(
+                "when.in",
+                "Paid",
+                "when.from",
+                "value.type",
+                "delete.when.in",
+                "gone",
+                "delete.when.from",
+                "value.status"));
+
+        assertThat(passes(Map.of("type", "Rated", "status", Map.of("stars", 5))))
+                .isFalse();
+    }
+
+    @Test
+    void failsAtMadeUpTypeOnlyIfSinkStoresDeletes() {
+        Map<String, String> props = Map.of("when.in", "eu", "when.from", "value.region");
+        Object delete = Map.of("region", "", "__deleted", "true");
+        filter = filter(props);
+        assertThat(passes(delete)).isFalse();
+
+        filter = EventFilter.around(props, new RecordConverter<String>() {
+            @Override
+            public Conversion<String> convert(SinkRecord record) {
+                return new Converted<>("", 0);
+            }
+
+            @Override
+            public boolean storesEveryRecord() {
+                return true;
+            }
+        });
+
+        assertThat(passes(Map.of("region", "eu", "__deleted", "false"))).isTrue();
+        assertThatThrownBy(() -> passes(delete)).hasMessageContaining("when.from reads value.region");
+    }
+
+    @Test
     void filtersUntypedRecordsOnRequest() {
         filter = filter(Map.of("when.in", "Paid", "accept.risks", "untyped-records"));
 
@@ -114,7 +162,11 @@ class EventFilterTest {
     }
 
     private boolean passes(Object value) {
-        return filter.convert(new SinkRecord("orders", 0, null, "key", null, value, 0)) instanceof Converted;
+        return filter.convert(recordOf(value)) instanceof Converted;
+    }
+
+    private static SinkRecord recordOf(Object value) {
+        return new SinkRecord("orders", 0, null, "key", null, value, 0);
     }
 
     @Test

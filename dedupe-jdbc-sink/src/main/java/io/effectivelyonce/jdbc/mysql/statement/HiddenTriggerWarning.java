@@ -34,7 +34,7 @@ public final class HiddenTriggerWarning {
             LOG.warn(
                     "The sink can't tell whether there are triggers on {}, because its user lacks the privilege TRIGGER."
                             + " So it doesn't sum updates, which makes it slower. It still combines the inserts of several"
-                            + " events, which a trigger could notice, and in a copy a trigger would fire a second time."
+                            + " events, which a trigger could notice, and in a CDC replica a trigger could change its own row."
                             + " Unless Debezium or another reader of the binary log needs one change for each event,"
                             + " run this and restart the task: {}",
                     PrintedSql.of(hidden.toString()),

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -102,17 +103,22 @@ final class MySqlRowStore implements RowStore {
             writeAlike(run.stream().map(WritePlanner.Step::write).toList(), mayCascade);
         }
         if (mayFireTriggersAgain && runner.countOtherWrites() > otherWrites) {
-            throw triggerInReplica();
+            throw triggerInReplica(arranged);
         }
     }
 
-    private RecordException triggerInReplica() {
+    private static RecordException triggerInReplica(List<WritePlanner.Step> written) {
+        String tables = written.stream()
+                .map(step -> step.write().definition().sql())
+                .distinct()
+                .collect(Collectors.joining(" or "));
         return new RecordException(
                 RecordException.Reaction.FAIL,
-                "a trigger on " + target + " writes further rows, although "
-                        + TableModeOptions.REPLICATION_ROLE
+                "a trigger on table " + tables + " writes further rows, although " + TableModeOptions.REPLICATION_ROLE
                         + "=replica says that triggers have already fired at the source. This server can't"
-                        + " switch triggers off, so the change was rolled back. List them with SHOW TRIGGERS as an administrator, and drop them."
+                        + " switch triggers off, so the change was rolled back. List them with SHOW TRIGGERS as an"
+                        + " administrator. If they belong to an online schema change, such as pt-online-schema-change,"
+                        + " keep them, and restart the task when it has finished. Otherwise drop them."
                         + " If triggers and foreign keys are meant to act on the replica, set "
                         + TableModeOptions.REPLICATION_ROLE + "=origin");
     }

@@ -159,6 +159,26 @@ class DeletedDocumentsIT {
     }
 
     @Test
+    void keepsSoftDeleteWhenDuplicateOverwritesEqualVersion() {
+        // In this index, every conflict is resolved by overwriting the document.
+        server.ask("PUT", "/" + index, """
+                        {"settings":{"index.routing_partition_size":2,"index.number_of_shards":3},
+                         "mappings":{"_routing":{"required":true}}}""").required("acknowledged");
+        Map<String, String> options = Map.of("delete.mode", "soft", "routing.from", "key");
+        write(options, topic.product("p1", 5), topic.product("p2", 5));
+        write(options, topic.tombstone("p1", 5L));
+
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), options)) {
+            task.write(topic.product("p1", 5), topic.product("p2", 5));
+
+            assertThat(task.count(Outcome.STALE)).isOne();
+            assertThat(task.count(Outcome.DUPLICATE)).isOne();
+        }
+        assertThat(server.ask("GET", "/" + index + "/_source/p1?routing=p1", "").toString())
+                .isEqualTo("{\"deleted\":true}");
+    }
+
+    @Test
     void countsSecondDeleteAsDuplicateAndRejectsReusedVersion() {
         try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
             task.write(topic.product("p1", 1));

@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -24,6 +26,7 @@ public final class IndexedEvents implements Predicate<ConsumerRecord<String, Str
             .thenComparing(IndexedEvents::isDeletion);
 
     private final Map<String, Long> versions = new HashMap<>();
+    private final Set<String> existing = new HashSet<>();
 
     private IndexedEvents() {}
 
@@ -48,6 +51,7 @@ public final class IndexedEvents implements Predicate<ConsumerRecord<String, Str
                 .path("hits")
                 .path("hits")) {
             indexed.versions.put(hit.path("_id").asText(), hit.path("_version").asLong());
+            indexed.existing.add(hit.path("_id").asText());
         }
         return indexed;
     }
@@ -56,7 +60,12 @@ public final class IndexedEvents implements Predicate<ConsumerRecord<String, Str
     public boolean test(ConsumerRecord<String, String> record) {
         Long there = versions.get(record.key());
         OptionalLong version = version(record);
-        return there != null && version.isPresent() && version.getAsLong() <= there;
+        if (there == null || version.isEmpty()) {
+            return false;
+        }
+        // A document that has a deletion's version is from the last change, so that deletion is still missing.
+        boolean needsNewer = isDeletion(record) && existing.contains(record.key());
+        return needsNewer ? version.getAsLong() < there : version.getAsLong() <= there;
     }
 
     private static OptionalLong version(ConsumerRecord<?, ?> record) {

@@ -1,0 +1,47 @@
+package io.effectivelyonce.cli.preview;
+
+import io.effectivelyonce.cli.connect.ConnectorKind;
+import io.effectivelyonce.cli.connect.Settings;
+import io.effectivelyonce.core.config.Risk;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Reports a sink whose task may fail at its next delete. It adds no option, because the last release rejects the name
+ * of the risk.
+ */
+final class MisdirectedDeletes {
+    static final ChangedDefault CHANGE = new ChangedDefault(
+            MisdirectedDeletes::affects,
+            "a task fails at a Debezium delete from which it would read a column outside the record key, and at a"
+                    + " delete whose timestamp chooses its table or index. If the source logs whole deleted rows, add"
+                    + " misdirected-deletes to accept.risks as soon as the last worker is upgraded",
+            connector -> Map.of());
+
+    /** Matches an option, as name=value, that shows that a sink receives the columns of Debezium's deletes. */
+    private static final Pattern DELETED_COLUMNS =
+            Pattern.compile("handling\\.mode=\\s*rewrite|__deleted|value\\.before");
+
+    private static final Pattern TIMESTAMP_IN_TARGET =
+            Pattern.compile("TimestampRouter|^index\\.name\\.format=.*\\$\\{timestamp");
+
+    private MisdirectedDeletes() {}
+
+    private static boolean affects(Settings connector) {
+        ConnectorKind kind = connector.connector().kind();
+        if (kind != ConnectorKind.JDBC_SINK && kind != ConnectorKind.ELASTICSEARCH_SINK) {
+            return false;
+        }
+        Map<String, String> options = connector.comparable();
+        return !Risk.MISDIRECTED_DELETES.isAcceptedIn(options)
+                && (has(options, DELETED_COLUMNS)
+                        || (has(options, TIMESTAMP_IN_TARGET)
+                                && connector.traits().deletes()));
+    }
+
+    private static boolean has(Map<String, String> options, Pattern pattern) {
+        return options.entrySet().stream()
+                .anyMatch(option -> pattern.matcher(option.getKey() + "=" + option.getValue())
+                        .find());
+    }
+}
