@@ -311,8 +311,8 @@ class VerifyIT extends AbstractVerifyIT {
     @Test
     void ignoresTimestampOfOneVersionOnlyUnderOneId() throws Exception {
         versionedSink("table");
-        sql("alter table NAME add at text");
-        set("event.id.from=value.event", "event.id.type=text", "fields.whitelist=", "fields.blacklist=event,v");
+        sql("alter table NAME add at text, add event text, add v int");
+        set("event.id.from=value.event", "event.id.type=text", "fields.whitelist=");
         String event = "{\"event\":\"%s\",\"v\":1,\"at\":\"2027-01-09T%s:00Z\"}";
         send("a", event.formatted("first", "09:00"));
         send("a", event.formatted("first", "09:01"));
