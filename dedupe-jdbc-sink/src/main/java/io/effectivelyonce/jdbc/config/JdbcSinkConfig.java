@@ -16,6 +16,7 @@ import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.event.EventIdType;
 import io.effectivelyonce.sink.filter.TypeCondition;
+import io.effectivelyonce.sink.filter.TypeLists;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.DeleteTargetCheck;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -264,24 +266,26 @@ public record JdbcSinkConfig(
     }
 
     private static List<StatementConfig> statements(OptionValues options, List<String> names, int firstPosition) {
+        Map<String, Set<String>> optionsByType = TypeLists.optionsByType(options);
         List<StatementConfig> statements = new ArrayList<>();
         for (String name : names) {
             if (options.isSet(StatementOptions.sqlOf(name))) {
-                statements.add(statement(options, firstPosition + statements.size(), name));
+                statements.add(statement(options, firstPosition + statements.size(), name, optionsByType));
             }
         }
         return List.copyOf(statements);
     }
 
-    private static StatementConfig statement(OptionValues options, int position, String name) {
-
+    private static StatementConfig statement(
+            OptionValues options, int position, String name, Map<String, Set<String>> optionsByType) {
         ParsedSql sql = ParsedSql.parse(
                 options.text(StatementOptions.sqlOf(name)), StatementOptions.syntax(options.configured()));
         return new StatementConfig(
                 position,
                 name,
                 sql,
-                TypeCondition.of(options, StatementOptions.whenFromOf(name), StatementOptions.whenInOf(name)),
+                TypeCondition.of(
+                        options, StatementOptions.whenFromOf(name), StatementOptions.whenInOf(name), optionsByType),
                 options.optional(StatementOptions.forEachOf(name)).map(Selector::parse),
                 sql.named(options.getList(StatementOptions.mayBeMissingOf(name))),
                 StatementConfig.ExpectedRows.of(options.text(StatementOptions.rowsOf(name))),

@@ -6,6 +6,7 @@ import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -17,7 +18,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param fallback where a record carries its type if it has none at {@code from}
  * @param in the types for which the condition holds; empty for all records
  * @param acceptsUntyped whether a record without a type is merely not chosen, instead of being invalid
- * @param listedAnywhere the types that any option of the connector lists
+ * @param optionsByType for each type, the options of the connector that list it
  * @param acceptsSimilar whether an unlisted type may resemble one of {@code in}
  */
 public record TypeCondition(
@@ -25,14 +26,14 @@ public record TypeCondition(
         Optional<Selector> fallback,
         Set<String> in,
         boolean acceptsUntyped,
-        Set<String> listedAnywhere,
+        Map<String, Set<String>> optionsByType,
         boolean acceptsSimilar) {
     /** Ends the documentation of a selector that {@link #of} reads. */
     public static final String INHERITED_SELECTOR =
             " By default it is the header eventType or, without that header, what the connector's when.from selects.";
 
     public TypeCondition(Selector from, Set<String> in) {
-        this(from, Optional.empty(), in, /* acceptsUntyped= */ false, in, /* acceptsSimilar= */ false);
+        this(from, Optional.empty(), in, /* acceptsUntyped= */ false, Map.of(), /* acceptsSimilar= */ false);
     }
 
     /**
@@ -41,14 +42,24 @@ public record TypeCondition(
      * choose its records by something else, such as a region, and its statements by the header.
      */
     public static TypeCondition of(OptionValues values, String fromKey, String inKey) {
+        return of(values, fromKey, inKey, TypeLists.optionsByType(values));
+    }
+
+    /** Reads one of many conditions, which share the result of {@link TypeLists#optionsByType}. */
+    public static TypeCondition of(
+            OptionValues values, String fromKey, String inKey, Map<String, Set<String>> optionsByType) {
         boolean inherits = !values.isSet(fromKey) && values.isSet(EventFilter.FROM);
         return new TypeCondition(
                 Selector.parse(values.optional(fromKey).orElse(EventFilter.DEFAULT_FROM)),
                 inherits ? Optional.of(Selector.parse(values.text(EventFilter.FROM))) : Optional.empty(),
                 Set.copyOf(TypeLists.of(values, inKey)),
                 Risk.UNTYPED_RECORDS.isAcceptedIn(values.configured()),
-                TypeLists.all(values),
+                optionsByType,
                 Risk.SIMILAR_TYPES.isAcceptedIn(values.configured()));
+    }
+
+    Set<String> optionsListing(String type) {
+        return optionsByType.getOrDefault(type, Set.of());
     }
 
     Selector selectorFor(SinkRecord record) {

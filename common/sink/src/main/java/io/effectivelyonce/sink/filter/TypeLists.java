@@ -8,11 +8,13 @@ import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.RawOptions;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,12 +40,15 @@ public final class TypeLists {
         return types;
     }
 
-    /** Returns the types that any of the options lists. */
-    static Set<String> all(OptionValues values) {
-        return values.configured().keySet().stream()
+    /** Returns, for each listed type, the options that list it. */
+    public static Map<String, Set<String>> optionsByType(OptionValues values) {
+        Map<String, Set<String>> options = new HashMap<>();
+        values.configured().keySet().stream()
                 .filter(key -> key.endsWith(IN))
-                .flatMap(key -> of(values, key).stream())
-                .collect(Collectors.toSet());
+                .forEach(key -> of(values, key)
+                        .forEach(type -> options.computeIfAbsent(type, first -> new HashSet<>())
+                                .add(key)));
+        return options;
     }
 
     public static List<String> warnings(OptionValues values) {
@@ -66,31 +71,27 @@ public final class TypeLists {
 
     /** Rejects a statement that would never run for one of its types. {@link EventFilter} passes deletes anyway. */
     public static void check(OptionValues values, OptionRules rules) {
-        innerLists(values)
-                .filter(list -> !list.equals(EventFilter.DELETE_IN)
-                        && !filteredTypes(values, list).isEmpty())
-                .forEach(list -> rules.refuse(
+        if (!values.isSet(IN)) {
+            return;
+        }
+        Set<String> passed = Set.copyOf(of(values, IN));
+        String from = values.optional(FROM).orElse(EventFilter.DEFAULT_FROM);
+        // Only the records show whether a list without a selector falls back on when.from. That is assumed if when.in
+        // shares a type with an inner list.
+        boolean fallsBack = innerLists(values).anyMatch(list -> !Collections.disjoint(passed, of(values, list)));
+        for (String list : innerLists(values).toList()) {
+            boolean readsSameType =
+                    values.text(fromOf(list)).equals(from) || (fallsBack && !values.isSet(fromOf(list)));
+            List<String> filtered = of(values, list).stream()
+                    .filter(type -> !passed.contains(type))
+                    .toList();
+            if (readsSameType && !filtered.isEmpty() && !list.equals(EventFilter.DELETE_IN)) {
+                rules.refuse(
                         list,
-                        "has no effect for " + String.join(", ", filteredTypes(values, list)) + ", because " + IN
-                                + " filters such records first; add these types to " + IN + ", or remove them here"));
-    }
-
-    private static List<String> filteredTypes(OptionValues values, String list) {
-        return values.isSet(IN) && readsSameType(values, list)
-                ? of(values, list).stream()
-                        .filter(type -> !of(values, IN).contains(type))
-                        .toList()
-                : List.of();
-    }
-
-    /**
-     * Only the records show whether a list without a selector falls back on {@code when.from}. That is assumed if
-     * {@code when.in} shares a type with an inner list.
-     */
-    private static boolean readsSameType(OptionValues values, String list) {
-        return values.text(fromOf(list)).equals(values.optional(FROM).orElse(EventFilter.DEFAULT_FROM))
-                || (!values.isSet(fromOf(list))
-                        && innerLists(values).anyMatch(any -> !Collections.disjoint(of(values, any), of(values, IN))));
+                        "has no effect for " + String.join(", ", filtered) + ", because " + IN
+                                + " filters such records first; add these types to " + IN + ", or remove them here");
+            }
+        }
     }
 
     private static Stream<String> innerLists(OptionValues values) {

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -62,7 +63,7 @@ public final class TypeMatcher {
         if (condition.in().contains(type.get())) {
             return true;
         }
-        if (!condition.acceptsSimilar() && !condition.listedAnywhere().contains(type.get())) {
+        if (!condition.acceptsSimilar()) {
             failIfSimilar(type.get(), record);
         }
         return false;
@@ -83,14 +84,18 @@ public final class TypeMatcher {
         if (dissimilar.contains(type)) {
             return;
         }
+        // An option that lists the record's type without a similar one shows that the two are different types.
         Optional<String> similar = condition.in().stream()
+                .filter(listed -> condition.optionsListing(listed).containsAll(condition.optionsListing(type)))
                 .filter(listed -> SimilarTypes.areSimilar(listed, type))
                 .min(Comparator.naturalOrder());
         if (similar.isPresent()) {
+            Set<String> lacking = new TreeSet<>(condition.optionsListing(similar.get()));
+            lacking.removeAll(condition.optionsListing(type));
             throw new RecordException(
                     Reaction.FAIL,
                     option + " lists '" + similar.get() + "', but the record has " + condition.describe(record)
-                            + ", so it would be skipped. Add the record's type to " + option
+                            + ", so it would be skipped. Add the record's type to " + String.join(" and to ", lacking)
                             + (type.contains(",") ? ", with backticks around it" : "")
                             + ". If it is another type that you want to skip, " + Risk.SIMILAR_TYPES.howToAccept());
         }

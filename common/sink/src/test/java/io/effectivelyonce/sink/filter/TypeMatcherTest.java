@@ -81,4 +81,20 @@ class TypeMatcherTest {
     private static SinkRecord record(String type) {
         return new SinkRecord("orders", 0, null, "key", null, Map.of("type", type), 0);
     }
+
+    @Test
+    void namesEveryOptionThatLacksTheSpelling() {
+        TypeMatcher matcher = matcher(Map.of("when.in", "Reserved,Erased", "delete.when.in", "Erased"));
+
+        assertThatThrownBy(() -> matcher.matches(record("com.shop.Erased")))
+                .hasMessageContaining("Add the record's type to delete.when.in and to when.in.");
+    }
+
+    @Test
+    void failsIfOnlyAnotherOptionHasBothSpellings() {
+        TypeMatcher matcher = matcher(Map.of("when.in", "Erased", "delete.when.in", "Erased,com.shop.Erased"));
+
+        assertThatThrownBy(() -> matcher.matches(record("com.shop.Erased")))
+                .hasMessageContaining("Add the record's type to when.in.");
+    }
 }
