@@ -7,6 +7,8 @@ import io.effectivelyonce.core.connector.ServerCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Runs a sink's own validation on a file, to find everything for which Connect would refuse that file. */
 public final class RefusedOptions {
@@ -20,13 +22,31 @@ public final class RefusedOptions {
 
     /** Returns a sentence for each refused option. A server that this machine can't use now only causes a warning. */
     public static List<String> of(Sink file) {
+        return of(file, Set.of());
+    }
+
+    /**
+     * Connect hides the error of an option with a config provider reference, and the manual tells users to find that
+     * error with a preview of the file. So here a connection error of such an option is more than a warning.
+     */
+    public static List<String> includingHidden(Sink file) {
+        Map<String, String> config = file.connector().config();
+        return of(
+                file,
+                config.keySet().stream()
+                        .filter(option ->
+                                !UnresolvedReferences.in(config, option::equals).isEmpty())
+                        .collect(Collectors.toSet()));
+    }
+
+    private static List<String> of(Sink file, Set<String> hiddenByConnect) {
         Map<String, Sink.Problem> problems = file.problems(/* withServers= */ false);
         if (file.cluster().usesOperatorsLogin()) {
             // The operator's login has other privileges than the sink's, so it would find problems that the sink lacks.
             file.skipped("the server", "with --command-config, the login may not be the sink's");
         } else if (writesToServer(file) && validatesOnServer(file)) {
             file.problems(/* withServers= */ true).forEach((option, problem) -> {
-                if (isInconclusive(file, option, problem) && !problems.containsKey(option)) {
+                if (isInconclusive(option, problem, hiddenByConnect) && !problems.containsKey(option)) {
                     file.cluster().report().warn("the server can't be checked from this machine: " + problem.message());
                 } else {
                     problems.put(option, problem);
@@ -49,15 +69,9 @@ public final class RefusedOptions {
                 .toList();
     }
 
-    /**
-     * Connect hides the error of an option with a config provider reference, and the manual tells users to find that
-     * error with a preview. So an error of such an option is never only a warning.
-     */
-    private static boolean isInconclusive(Sink file, String option, Sink.Problem problem) {
-        boolean isHiddenByConnect = !UnresolvedReferences.in(file.connector().config(), option::equals)
-                .isEmpty();
+    private static boolean isInconclusive(String option, Sink.Problem problem, Set<String> hiddenByConnect) {
         boolean isAccess = option.matches(ACCESS) && !option.equals(ServerCheck.ENABLED);
-        return isAccess ? !isHiddenByConnect : problem.mayBeTemporary();
+        return isAccess ? !hiddenByConnect.contains(option) : problem.mayBeTemporary();
     }
 
     /**

@@ -125,8 +125,8 @@ final class PreviewCommand extends AbstractCommand {
 
     /** Returns whether all is valid. Each result is printed at once, because the next question can fail. */
     private boolean preview(Sink sink, Report report) {
-        List<String> refused = sink.connector().isFromFile() ? RefusedOptions.of(sink) : List.of();
-        report.sentences("refused", refused);
+        List<String> refused = sink.connector().isFromFile() ? RefusedOptions.includingHidden(sink) : List.of();
+        report.validationErrors("refused", refused);
         if (!refused.isEmpty() && CommandException.fails(sink::inspector)) {
             throw new CommandException("no record can be previewed with these options; make the edits that the lines"
                     + " 'refused' name, and preview again");

@@ -77,6 +77,16 @@ public final class Report implements AutoCloseable {
         }
     }
 
+    /** Prints validation errors like {@link #sentences}, but with the text to paste on indented lines. */
+    public void validationErrors(String name, List<String> errors) {
+        if (!errors.isEmpty()) {
+            members.put(name, String.join(". ", errors));
+            separate();
+            errors.forEach(
+                    error -> (name + ": " + error.replace("\n", "\n  ")).lines().forEach(this::print));
+        }
+    }
+
     /** Prints a line with this name for each sentence. The JSON output has them as an array, even if there are none. */
     public void lines(String name, List<String> sentences) {
         sentences(name, sentences);
