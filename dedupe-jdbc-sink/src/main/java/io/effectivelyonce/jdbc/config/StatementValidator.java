@@ -15,6 +15,8 @@ import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Checks the rules between the options of each statement. These checks need no database. */
 final class StatementValidator {
@@ -26,11 +28,20 @@ final class StatementValidator {
             checkUnknownKeys(values, rules);
         }
         List<String> names = StatementOptions.names(values.configured());
+        Set<String> parameters = names.stream()
+                .map(StatementOptions::sqlOf)
+                .filter(rules::areValid)
+                .flatMap(key ->
+                        ParsedSql.parse(values.text(key), StatementOptions.syntax(values.configured()))
+                                .parameters()
+                                .stream())
+                .map(parameter -> ":" + parameter)
+                .collect(Collectors.toSet());
         for (String name : names) {
             checkSelectors(name, values, rules);
             checkFallback(name, values, rules);
             if (rules.areValid(StatementOptions.sqlOf(name))) {
-                checkSql(name, values, rules);
+                checkSql(name, parameters, values, rules);
             }
         }
         if (names.stream().map(StatementOptions::sqlOf).allMatch(rules::areValid)) {
@@ -97,7 +108,7 @@ final class StatementValidator {
         }
     }
 
-    private static void checkSql(String name, OptionValues values, OptionRules rules) {
+    private static void checkSql(String name, Set<String> parameters, OptionValues values, OptionRules rules) {
         String key = StatementOptions.sqlOf(name);
         ParsedSql sql = ParsedSql.parse(values.text(key), StatementOptions.syntax(values.configured()));
         String mayBeMissing = StatementOptions.mayBeMissingOf(name);
@@ -123,7 +134,7 @@ final class StatementValidator {
                             "can't be checked: " + howToCount(query) + ". If no row is a correct result, set " + rows
                                     + "=any"));
         }
-        checkQuotedParameters(key, sql, rules);
+        checkQuotedParameters(key, QuotedParameters.in(sql, parameters), rules);
     }
 
     private static String howToCount(String query) {
@@ -133,8 +144,7 @@ final class StatementValidator {
                 + " clause and let the outer statement read from it, as in INSERT ... SELECT ... FROM " + query;
     }
 
-    private static void checkQuotedParameters(String key, ParsedSql sql, OptionRules rules) {
-        List<String> quoted = QuotedParameters.in(sql);
+    private static void checkQuotedParameters(String key, List<String> quoted, OptionRules rules) {
         if (!quoted.isEmpty()) {
             rules.refuse(
                     key,

@@ -4,6 +4,8 @@ import io.effectivelyonce.sql.Expression;
 import io.effectivelyonce.sql.Token;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Finds parameter names inside string literals, where the database reads them as plain text. */
@@ -13,26 +15,45 @@ public final class QuotedParameters {
     /** Matches a parameter that is a whole word of a string or a LIKE pattern, or a whole string within JSON. */
     private static final Pattern WORD = Pattern.compile("(?<=['% ])" + NAME + "(?=['% ,])|(?<=\")" + NAME + "(?=\")");
 
+    /** Matches a name between any punctuation, which may also be plain text, as in the route {@code /orders/:id}. */
+    private static final Pattern EMBEDDED = Pattern.compile("(?<![\\p{L}\\p{N}:?\\[])(?>" + NAME + ")(?!:)");
+
+    private static final Pattern PART_OF_RECORD = Pattern.compile(":(event|header|key|value)\\..*");
+
     private QuotedParameters() {}
 
-    /** Returns each such name once, with its colon. */
-    public static List<String> in(ParsedSql sql) {
+    /**
+     * Returns each such name once, with its colon.
+     *
+     * @param known the parameters that the connector's statements use, each with its colon
+     */
+    public static List<String> in(ParsedSql sql, Set<String> known) {
+        List<String> literals = new ArrayList<>();
+        collect(sql.expression(), /* inConcat= */ false, literals);
         List<String> names = new ArrayList<>();
-        collect(sql.expression(), /* inConcat= */ false, names);
+        for (String literal : literals) {
+            WORD.matcher(literal).results().map(MatchResult::group).forEach(names::add);
+            EMBEDDED.matcher(literal)
+                    .results()
+                    .map(MatchResult::group)
+                    .filter(name ->
+                            known.contains(name) || PART_OF_RECORD.matcher(name).matches())
+                    .forEach(names::add);
+        }
         return names.stream().distinct().toList();
     }
 
-    private static void collect(Expression part, boolean inConcat, List<String> names) {
+    private static void collect(Expression part, boolean inConcat, List<String> literals) {
         int at = 0;
         while (at < part.size()) {
             if (part.has(at, "(")) {
-                collect(part.part(at + 1, part.after(at) - 1), part.has(at - 1, "CONCAT"), names);
+                collect(part.part(at + 1, part.after(at) - 1), part.has(at - 1, "CONCAT"), literals);
                 at = part.after(at);
                 continue;
             }
             Token token = part.tokens().get(at);
             if (isString(token) && !isSuffix(part, at, inConcat)) {
-                WORD.matcher(token.source()).results().forEach(name -> names.add(name.group()));
+                literals.add(token.source());
             }
             at++;
         }

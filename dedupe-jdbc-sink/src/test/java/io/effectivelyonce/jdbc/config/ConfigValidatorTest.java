@@ -525,6 +525,9 @@ class ConfigValidatorTest {
             :id                  # select upper('Order :id is paid')
             :id                  # select '{"id": ":id"}'::jsonb
             :id                  # select concat(':id', 'x')
+            :id                  # insert into t values (:id, '/orders/:id', 'Order :id.', ':id-paid')
+            :event.id            # select 'order-:event.id!'
+                                 # insert into t values (:id, '/orders/:orderId', 'user:id', ':id:')
                                  # select 'a:b', '1'::int, to_char(:at, 'HH:MI'), ':', ':heart:', '[[:alpha:]]', '(?:a)'
                                  # select '{"a":true, "b" :null }'
                                  # select :id::text || ':reply', concat(:id::text, ':lock')
