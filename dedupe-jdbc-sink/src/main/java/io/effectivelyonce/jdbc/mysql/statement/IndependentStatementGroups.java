@@ -22,7 +22,7 @@ final class IndependentStatementGroups {
         groups = IntStream.range(0, statements.size()).toArray();
         for (int one = 0; one < groups.length; one++) {
             for (int other = 0; other < groups.length; other++) {
-                if (mayAffect(statements.get(one), statements.get(other))) {
+                if (groups[one] != groups[other] && mayAffect(statements.get(one), statements.get(other))) {
                     join(groups[one], groups[other]);
                 }
             }

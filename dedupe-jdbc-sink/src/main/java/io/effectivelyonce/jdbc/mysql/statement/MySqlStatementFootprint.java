@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction.Need;
@@ -12,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,12 +29,19 @@ import java.util.stream.Stream;
 record MySqlStatementFootprint(
         StatementConfig config, Expression all, Optional<TableStatement> plain, List<TableCatalogEntry> tables) {
 
-    static MySqlStatementFootprint of(Connection connection, StatementConfig config, MySqlGrants grants)
+    static MySqlStatementFootprint of(
+            Connection connection,
+            StatementConfig config,
+            MySqlGrants grants,
+            Map<TableName, Optional<TableCatalogEntry>> knownTables)
             throws SQLException {
         Expression all = config.sql().expression();
         List<TableCatalogEntry> tables = new ArrayList<>();
         for (TableReference table : all.has(0, "CALL") ? List.<TableReference>of() : TableReference.in(all)) {
-            TableCatalogEntry.read(connection, table.name(), grants).ifPresent(tables::add);
+            if (!knownTables.containsKey(table.name())) {
+                knownTables.put(table.name(), TableCatalogEntry.read(connection, table.name(), grants));
+            }
+            knownTables.get(table.name()).ifPresent(tables::add);
         }
         Optional<TableStatement> plain = tables.size() == 1 ? TableStatement.find(config.sql()) : Optional.empty();
         return new MySqlStatementFootprint(config, all, plain, tables);

@@ -79,10 +79,11 @@ public final class MySqlStatements implements Statements {
             this.sender = new MultiStatementSender(connection, packets, running);
             this.procedures = new ProcedureCheck(connection);
             MySqlGrants grants = new MySqlGrants(connection);
+            Map<TableName, Optional<TableCatalogEntry>> knownTables = new HashMap<>();
             List<MySqlStatementFootprint> footprints = new ArrayList<>();
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
-                footprints.add(prepare(statement, grants));
+                footprints.add(prepare(statement, grants, knownTables));
             }
             this.ordinary = List.copyOf(byPosition);
             footprints.stream()
@@ -90,7 +91,7 @@ public final class MySqlStatements implements Statements {
                     .forEach(table -> definitionDigests.putIfAbsent(table.name(), table.definitionDigest()));
             for (StatementConfig fallback : config.fallbacks()) {
                 doing = "statement '" + fallback + "'";
-                prepare(fallback, grants);
+                prepare(fallback, grants, knownTables);
             }
             List<BatchRestriction> found = Stream.concat(
                             footprints.stream().flatMap(MySqlStatementFootprint::batchRestrictions),
@@ -116,13 +117,14 @@ public final class MySqlStatements implements Statements {
     }
 
     /** Validates a statement, and adds it to {@link #byPosition}. */
-    private MySqlStatementFootprint prepare(StatementConfig statement, MySqlGrants grants)
+    private MySqlStatementFootprint prepare(
+            StatementConfig statement, MySqlGrants grants, Map<TableName, Optional<TableCatalogEntry>> knownTables)
             throws SQLException, DatabaseException {
         Optional<String> problem = MySqlStatementValidator.problem(connection, statement);
         if (problem.isPresent()) {
             throw DatabaseException.configuration(problem.get());
         }
-        MySqlStatementFootprint footprint = MySqlStatementFootprint.of(connection, statement, grants);
+        MySqlStatementFootprint footprint = MySqlStatementFootprint.of(connection, statement, grants, knownTables);
         byPosition.add(new MySqlStatement(connection, footprint));
         return footprint;
     }

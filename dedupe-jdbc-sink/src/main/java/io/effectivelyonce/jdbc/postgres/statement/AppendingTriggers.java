@@ -128,7 +128,8 @@ public record AppendingTriggers(Set<CatalogDigest> digests) {
             refuseIfRevealsOrder(connection, reached, sources, historyTable);
             examinedTypes.addAll(reachedByInsert.types());
         }
-        CalledFunctions.refuseUnlisted(connection, body.expressions(), examinedTypes, calls, ALLOWED_FUNCTIONS);
+        CalledFunctions.refuseUnlisted(
+                new CatalogCache(connection), body.expressions(), examinedTypes, calls, ALLOWED_FUNCTIONS);
         return digest;
     }
 

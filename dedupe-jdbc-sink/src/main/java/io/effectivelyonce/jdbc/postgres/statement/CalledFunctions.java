@@ -105,7 +105,7 @@ public final class CalledFunctions {
      * @return the sources of values that reveal the order of executions: sequences and the clock
      */
     static Set<String> requireHarmless(
-            Connection connection, TableStatement statement, TargetTable table, List<String> defaults)
+            CatalogCache catalog, TableStatement statement, TargetTable table, List<String> defaults)
             throws SQLException, NotCombinableException {
         Set<String> sources = new TreeSet<>();
         Set<String> functions = mayCall(statement, table.columns().keySet());
@@ -114,7 +114,7 @@ public final class CalledFunctions {
             addCalls(NEXTVAL.matcher(sql).replaceAll(""), functions);
         }
         table.checks().forEach(check -> addCalls(check.definition(), functions));
-        refuseUnlisted(connection, statement.expressions(), table.reached().types(), functions, SAME_IN_TRANSACTION);
+        refuseUnlisted(catalog, statement.expressions(), table.reached().types(), functions, SAME_IN_TRANSACTION);
         if (!Collections.disjoint(functions, RISING) || table.reached().triggerReadsClock()) {
             sources.add(CLOCK);
         }
@@ -158,10 +158,10 @@ public final class CalledFunctions {
      * @param alsoAllowed further built-in functions that the statement may call
      */
     static void refuseUnknown(
-            Connection connection, TableStatement statement, TargetTable table, List<String> alsoAllowed)
+            CatalogCache catalog, TableStatement statement, TargetTable table, List<String> alsoAllowed)
             throws SQLException, NotCombinableException {
         Set<String> functions = mayCall(statement, table.columns().keySet());
-        refuseUnlisted(connection, statement.expressions(), table.reached().types(), functions, alsoAllowed);
+        refuseUnlisted(catalog, statement.expressions(), table.reached().types(), functions, alsoAllowed);
     }
 
     /**
@@ -171,7 +171,7 @@ public final class CalledFunctions {
      * @param alsoAllowed further built-in functions that may be called
      */
     static void refuseUnlisted(
-            Connection connection,
+            CatalogCache catalog,
             List<Expression> expressions,
             List<String> checkedTypes,
             Set<String> functions,
@@ -180,18 +180,11 @@ public final class CalledFunctions {
         NotCombinableException.refuseIf(
                 expressions.stream().anyMatch(Expression::hasRelativeTime),
                 "a string in it has a word such as 'now' or 'today', which may stand for now()");
-        List<String> names =
-                expressions.stream().flatMap(each -> each.names().stream()).toList();
+        Set<String> names =
+                expressions.stream().flatMap(each -> each.names().stream()).collect(Collectors.toSet());
         boolean mayUseOperator = expressions.stream()
                 .anyMatch(each -> !each.isEmpty() && each.bareParameter().isEmpty());
-        Optional<String> obstacle = Sql.text(
-                connection,
-                OBSTACLE,
-                Catalog.array(connection, functions),
-                Catalog.array(connection, alsoAllowed),
-                Catalog.array(connection, names),
-                Catalog.array(connection, checkedTypes),
-                mayUseOperator);
+        Optional<String> obstacle = catalog.text(OBSTACLE, functions, alsoAllowed, names, checkedTypes, mayUseOperator);
         if (obstacle.isPresent()) {
             throw new NotCombinableException(obstacle.get());
         }

@@ -4,7 +4,6 @@ import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
 
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
-import io.effectivelyonce.postgres.Catalog;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -60,18 +59,18 @@ public final class CopyInsert {
      */
     public static Optional<CopyInsert> of(Connection connection, String table, List<String> columns)
             throws SQLException {
-        return of(connection, table, columns, Optional.empty());
+        return of(new CatalogCache(connection), table, columns, Optional.empty());
     }
 
     static Optional<CopyInsert> of(
-            Connection connection, String table, List<String> columns, Optional<InsertKeyOrder> order)
+            CatalogCache catalog, String table, List<String> columns, Optional<InsertKeyOrder> order)
             throws SQLException {
-        if (!Catalog.isTrue(connection, SAME_AS_INSERT, table, Catalog.array(connection, columns))) {
+        if (!catalog.isTrue(SAME_AS_INSERT, table, columns)) {
             return Optional.empty();
         }
         String names = SqlFragments.listed(columns.size(), i -> POSTGRES.quoted(columns.get(i)));
         return Optional.of(new CopyInsert(
-                connection.unwrap(PGConnection.class).getCopyAPI(),
+                catalog.connection().unwrap(PGConnection.class).getCopyAPI(),
                 "COPY " + table + " (" + names + ") FROM STDIN",
                 order));
     }

@@ -81,16 +81,17 @@ public final class PostgresStatements implements Statements {
         try {
             // The digests are read first, so that any migration during the following steps makes them outdated.
             this.migrations = new StatementMigrationChecks(connection, config.allStatements());
+            CatalogCache catalog = new CatalogCache(connection);
             for (StatementConfig statement : config.allStatements()) {
                 doing = "statement '" + statement + "'";
                 boolean sharesTransaction = config.transactionPerEvent() == TransactionPerEvent.NEVER;
-                executors.add(new StatementExecutor(connection, statement, sharesTransaction));
+                executors.add(new StatementExecutor(catalog, statement, sharesTransaction));
             }
             this.ordinary = List.copyOf(executors.subList(0, config.statements().size()));
             doing = "looking at the tables of the statements";
             SharedTransactionProof proof = new SharedTransactionProof();
             Optional<BatchRestriction> sharingObstacle = proof.obstacle(
-                    connection,
+                    catalog,
                     config,
                     ordinary.stream().map(StatementExecutor::plan).toList());
             if (sharingObstacle.isEmpty() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
@@ -98,7 +99,7 @@ public final class PostgresStatements implements Statements {
             }
             this.isSharingProvedSafe = sharingObstacle.isEmpty();
             doing = "preparing the loop of statements";
-            this.doBlocks = prepareDoBlocks(/* runsOtherCode= */ sharingObstacle.isPresent());
+            this.doBlocks = prepareDoBlocks(catalog, /* runsOtherCode= */ sharingObstacle.isPresent());
             this.batchRestriction = chooseRestriction(config, sharingObstacle, doBlocks.obstacle());
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, doing, e);
@@ -117,13 +118,13 @@ public final class PostgresStatements implements Statements {
     }
 
     /** @param runsOtherCode whether the statements may run code that is not in their text, such as triggers */
-    private DoBlocks prepareDoBlocks(boolean runsOtherCode) throws SQLException {
+    private DoBlocks prepareDoBlocks(CatalogCache catalog, boolean runsOtherCode) throws SQLException {
         try {
             if (runsOtherCode) {
                 DoBlockCheck.refuseIfCodeCouldNotice(connection);
             }
             Optional<StatementBlock> block =
-                    ordinary.isEmpty() ? Optional.empty() : Optional.of(StatementBlock.of(connection, ordinary));
+                    ordinary.isEmpty() ? Optional.empty() : Optional.of(StatementBlock.of(catalog, ordinary));
             return new DoBlocks(block, /* obstacle= */ Optional.empty());
         } catch (NotCombinableException e) {
             return new DoBlocks(/* block= */ Optional.empty(), Optional.of(e.getMessage()));

@@ -3,7 +3,6 @@ package io.effectivelyonce.jdbc.postgres.statement;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.sql.AppendedTables;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
-import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.sql.Expression;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -33,9 +32,10 @@ record QueryTables(List<ReachedTables> reached, Set<String> names, Set<String> a
     private record Lock(long table, boolean writes) {}
 
     /** Finds no table if the role may not see locks. It must be called outside of transactions. */
-    static QueryTables of(Connection connection, ParsedSql sql) throws SQLException {
+    static QueryTables of(CatalogCache catalog, ParsedSql sql) throws SQLException {
+        Connection connection = catalog.connection();
         List<Lock> locks = new ArrayList<>();
-        if (Catalog.isTrue(connection, "SELECT has_function_privilege('pg_lock_status()', 'EXECUTE')")) {
+        if (catalog.isTrue("SELECT has_function_privilege('pg_lock_status()', 'EXECUTE')")) {
             Sql.RowUser add = row -> locks.add(new Lock(row.getLong(1), row.getBoolean(2)));
             StatementExecutor.returnsRows(connection, sql.bareDriverText(), () -> Sql.forEach(connection, LOCKS, add));
         }
@@ -44,7 +44,7 @@ record QueryTables(List<ReachedTables> reached, Set<String> names, Set<String> a
             Sql.RowUser add = row -> {
                 TableWrite write =
                         TableWrite.atMost(row.getString(1), lock.writes() ? sql.expression() : Expression.NONE);
-                found.reached().add(new ReachedTables(connection, write, /* sharesTransaction= */ false));
+                found.reached().add(catalog.reached(write));
                 found.names().add(row.getString(2));
                 if (lock.writes() && AppendedTables.in(sql.expression()).contains(row.getString(2))) {
                     found.appended().add(write.table());

@@ -11,7 +11,6 @@ import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.sql.Expression;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,14 +51,14 @@ public final class SharedTransactionProof {
     SharedTransactionProof() {}
 
     /** Returns why the events of these statements may not share a transaction, or empty if they may. */
-    Optional<BatchRestriction> obstacle(Connection connection, JdbcSinkConfig config, List<StatementPlan> plans)
+    Optional<BatchRestriction> obstacle(CatalogCache catalog, JdbcSinkConfig config, List<StatementPlan> plans)
             throws SQLException {
         for (StatementPlan plan : plans) {
             String notPlain = "statement '" + plan.config() + "' is not plain: ";
             try {
                 Optional<BatchRestriction> inTables = plan.target().isPresent()
-                        ? add(connection, plan.config(), plan.target().get())
-                        : addQuery(connection, config, plan.config());
+                        ? add(catalog, plan.config(), plan.target().get())
+                        : addQuery(catalog, config, plan.config());
                 if (inTables.isPresent()) {
                     return inTables.map(
                             found -> new BatchRestriction(found.need(), found.cause(), notPlain + found.reason()));
@@ -98,14 +97,14 @@ public final class SharedTransactionProof {
     }
 
     /** Adds a simple statement on one table, unless it returns the obstacle that this table has. */
-    private Optional<BatchRestriction> add(Connection connection, StatementConfig config, TargetTable table)
+    private Optional<BatchRestriction> add(CatalogCache catalog, StatementConfig config, TargetTable table)
             throws SQLException, NotCombinableException {
         TableStatement statement = TableStatement.of(config.sql());
         ReachedTables reached = table.reached();
         if (reached.obstacle().isPresent()) {
             return reached.obstacle();
         }
-        CalledFunctions.refuseUnknown(connection, statement, table, List.of(ALSO_ALLOWED.split(",")));
+        CalledFunctions.refuseUnknown(catalog, statement, table, List.of(ALSO_ALLOWED.split(",")));
         refuseIf(usesTime(statement.condition()), "its condition uses the time of the transaction");
         addColumnsWithTime(statement.assignments(), table);
         Map<String, Expression> inserted = statement.inserted(table.columns().keySet());
@@ -124,11 +123,11 @@ public final class SharedTransactionProof {
     }
 
     /** Does the same for a statement of any other form, in which each word may be a column that is read or changed. */
-    private Optional<BatchRestriction> addQuery(Connection connection, JdbcSinkConfig config, StatementConfig statement)
+    private Optional<BatchRestriction> addQuery(CatalogCache catalog, JdbcSinkConfig config, StatementConfig statement)
             throws SQLException, NotCombinableException {
         ParsedSql sql = statement.sql();
         Expression all = sql.expression();
-        QueryTables tables = QueryTables.of(connection, sql);
+        QueryTables tables = QueryTables.of(catalog, sql);
         Set<String> columns = new HashSet<>();
         List<String> types = new ArrayList<>();
         for (ReachedTables reached : tables.reached()) {
@@ -149,7 +148,7 @@ public final class SharedTransactionProof {
         List<String> allowed = new ArrayList<>(columns);
         allowed.removeAll(all.calls());
         allowed.addAll(List.of(ALSO_ALLOWED.split(",")));
-        CalledFunctions.refuseUnlisted(connection, List.of(all), types, functions, allowed);
+        CalledFunctions.refuseUnlisted(catalog, List.of(all), types, functions, allowed);
         refuseIf(tables.reached().isEmpty(), "the server shows no table that it uses");
         refuseIf(usesTime(all), "it uses the time of the transaction, and is no simple INSERT or UPDATE of one table");
         refuseIf(all.names().containsAll(List.of("skip", "locked")), "it would skip the rows of another task's batch");

@@ -5,7 +5,6 @@ import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
-import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -89,15 +88,16 @@ final class StatementBlock {
      * Creates the block and tries it on the server. It must be called outside of transactions, because the server may
      * refuse the block.
      */
-    static StatementBlock of(Connection connection, List<StatementExecutor> statements)
+    static StatementBlock of(CatalogCache catalog, List<StatementExecutor> statements)
             throws SQLException, NotCombinableException {
+        Connection connection = catalog.connection();
         // These functions read the client's statement, and would see the block in its place.
         List<String> readers = DoBlockCheck.readersOfClientStatement(connection);
         StringBuilder cases = new StringBuilder();
         for (StatementExecutor statement : statements) {
             for (String type : new LinkedHashSet<>(statement.types())) {
                 refuseIf(
-                        Catalog.isTrue(connection, IS_COMPOSITE_OR_PSEUDO_TYPE, PostgresType.quoted(type)),
+                        catalog.isTrue(IS_COMPOSITE_OR_PSEUDO_TYPE, PostgresType.quoted(type)),
                         "a parameter has the type " + type);
             }
             refuseIf(statement.isCall() && statement.returnsRows(), statement + " calls a procedure that has results");

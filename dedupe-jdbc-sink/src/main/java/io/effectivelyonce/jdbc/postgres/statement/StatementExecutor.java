@@ -44,8 +44,9 @@ public final class StatementExecutor {
      *
      * @param sharesTransaction whether the user has chosen one transaction for all events of a batch
      */
-    StatementExecutor(Connection connection, StatementConfig statement, boolean sharesTransaction)
+    StatementExecutor(CatalogCache catalog, StatementConfig statement, boolean sharesTransaction)
             throws SQLException, DatabaseException {
+        Connection connection = catalog.connection();
         this.statement = statement;
         this.sql = statement.sql().bareDriverText();
         this.prepared = connection.prepareStatement(sql);
@@ -55,8 +56,7 @@ public final class StatementExecutor {
             prepared.unwrap(PGStatement.class).setPrepareThreshold(0);
         }
         this.types = types(prepared);
-        this.encoder =
-                ArgumentEncoder.of(StatementParameter.in(statement), statement, PostgresType.named(connection, types));
+        this.encoder = ArgumentEncoder.of(StatementParameter.in(statement), statement, catalog.types(types));
         Optional<String> problem = ParameterTypeRule.problem(connection, statement, types, encoder.types());
         if (problem.isPresent()) {
             throw DatabaseException.configuration(problem.get());
@@ -64,7 +64,7 @@ public final class StatementExecutor {
         this.sortTypes = statement.sortTypes(encoder.types());
         this.returnsRows = returnsRows(connection, sql, () -> {});
         this.branch = StatementBranch.of(statement, types, returnsRows);
-        this.plan = new StatementPlan(connection, statement, types, sharesTransaction);
+        this.plan = new StatementPlan(catalog, statement, types, sharesTransaction);
         this.combined = new CombinedExecution(connection, this, plan);
     }
 

@@ -7,7 +7,6 @@ import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.postgres.PostgresTableDescription;
 import io.effectivelyonce.sql.Expression;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashSet;
@@ -35,7 +34,7 @@ record StatementFootprint(
 
     /** Determines the footprint from the catalog, and throws if the statement could read or change anything else. */
     static StatementFootprint of(
-            Connection connection, TableStatement statement, TargetTable table, List<PostgresType> types)
+            CatalogCache catalog, TableStatement statement, TargetTable table, List<PostgresType> types)
             throws SQLException, NotCombinableException {
         Optional<String> obstacle = table.reached().obstacleToCombining();
         refuseIf(obstacle.isPresent(), obstacle.orElse(""));
@@ -54,7 +53,7 @@ record StatementFootprint(
                 table,
                 types,
                 inserted,
-                CalledFunctions.requireHarmless(connection, statement, table, defaults));
+                CalledFunctions.requireHarmless(catalog, statement, table, defaults));
         Set<String> columns = table.columns().keySet();
         refuseIf(
                 !columns.containsAll(inserted.keySet())

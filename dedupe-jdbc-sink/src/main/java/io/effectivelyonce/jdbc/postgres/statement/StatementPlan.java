@@ -8,7 +8,6 @@ import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.sql.Expression;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,7 +25,7 @@ final class StatementPlan {
     /** Makes {@link #attempt} log nothing if the proof fails. */
     private static final String UNEXPLAINED = "";
 
-    private final Connection connection;
+    private final CatalogCache catalog;
     private final StatementConfig config;
 
     /** The sentences for the log, one for each way that has no proof. */
@@ -60,20 +59,18 @@ final class StatementPlan {
      * @param types the types of the parameters as the driver names them
      * @param sharesTransaction whether the user has chosen one transaction for all events of a batch
      */
-    StatementPlan(Connection connection, StatementConfig config, List<String> types, boolean sharesTransaction)
+    StatementPlan(CatalogCache catalog, StatementConfig config, List<String> types, boolean sharesTransaction)
             throws SQLException {
-        this.connection = connection;
+        this.catalog = catalog;
         this.config = config;
         String conclusion = "Its executions can't be combined";
-        this.target = attempt(
-                conclusion,
-                () -> new TargetTableReader(connection, TableStatement.of(config.sql()), sharesTransaction).read());
+        this.target = attempt(conclusion, () -> catalog.target(TableStatement.of(config.sql()), sharesTransaction));
         this.footprint = target.isEmpty()
                 ? Optional.empty()
                 : attempt(
                         conclusion,
                         () -> StatementFootprint.of(
-                                connection,
+                                catalog,
                                 TableStatement.of(config.sql()),
                                 target.get(),
                                 types.stream().map(PostgresType::named).toList()));
@@ -143,7 +140,7 @@ final class StatementPlan {
             refuseIf(!Collections.disjoint(known.changed(), known.conflictKey()), "it may change a unique key");
             conflictKey = Optional.of(RowKey.ofInserted(known, known.conflictKey()));
         }
-        return UnnestInsert.of(connection, text);
+        return UnnestInsert.of(catalog, text);
     }
 
     private CopyInsert planCopy(StatementFootprint known) throws SQLException, NotCombinableException {
@@ -161,7 +158,7 @@ final class StatementPlan {
                 "the triggers would see the rows sorted by partition");
         refuseIf(hasOnConflict() && !known.orderSources().isEmpty(), "it has ON CONFLICT");
         return CopyInsert.of(
-                        connection,
+                        catalog,
                         known.statement().table(),
                         List.copyOf(known.inserted().keySet()),
                         maySort() ? InsertKeyOrder.of(known) : Optional.empty())

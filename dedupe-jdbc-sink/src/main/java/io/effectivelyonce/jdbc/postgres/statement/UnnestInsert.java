@@ -9,7 +9,6 @@ import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
-import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -46,7 +45,8 @@ final class UnnestInsert {
      * Rewrites an INSERT to take arrays. It must be called outside of transactions, because the server may refuse the
      * new statement.
      */
-    static UnnestInsert of(Connection connection, StatementText text) throws SQLException, NotCombinableException {
+    static UnnestInsert of(CatalogCache catalog, StatementText text) throws SQLException, NotCombinableException {
+        Connection connection = catalog.connection();
         TableStatement.Insert insert = text.statement().insert().orElseThrow();
         List<String> types = text.types();
         refuseIf(
@@ -54,9 +54,7 @@ final class UnnestInsert {
                 "it has a parameter after ON CONFLICT; EXCLUDED.column would do");
         refuseIf(types.isEmpty(), "it has no parameter");
         for (String type : new TreeSet<>(types)) {
-            refuseIf(
-                    !Catalog.isTrue(connection, HAS_PLAIN_ARRAY, PostgresType.quoted(type)),
-                    "a parameter has the type " + type);
+            refuseIf(!catalog.isTrue(HAS_PLAIN_ARRAY, PostgresType.quoted(type)), "a parameter has the type " + type);
         }
         IntFunction<String> element = i -> " \"$" + i + "\"";
         String values = SqlFragments.listed(

@@ -34,7 +34,11 @@ class CopyInsertIT {
                         i -> () -> List.of(Integer.toString(9_999 - i), "x".repeat(5_000), i == 300 ? "NaN" : "1"))
                 .toList();
         try (Connection connection = postgres.connection()) {
-            CopyInsert.of(connection, "t", List.of("a", "body", "n"), Optional.of(new InsertKeyOrder(0)))
+            CopyInsert.of(
+                            new CatalogCache(connection),
+                            "t",
+                            List.of("a", "body", "n"),
+                            Optional.of(new InsertKeyOrder(0)))
                     .orElseThrow()
                     .run(backwards);
         }

@@ -43,7 +43,7 @@ class IncrementAggregatorIT {
         postgres.run(table);
         try (Connection connection = postgres.connection()) {
             StatementFootprint footprint = StatementFootprint.of(
-                    connection,
+                    new CatalogCache(connection),
                     TableStatement.of(parse(ADDING)),
                     new TargetTableReader(connection, TableStatement.of(parse(ADDING)), false).read(),
                     Stream.of("text", "int4", "numeric")

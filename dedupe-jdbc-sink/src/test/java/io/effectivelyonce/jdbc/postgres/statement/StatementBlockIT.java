@@ -2,19 +2,27 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.comparison.Case;
 import io.effectivelyonce.jdbc.comparison.Comparison;
 import io.effectivelyonce.jdbc.comparison.Events;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -192,5 +200,45 @@ class StatementBlockIT {
 
         assertThat(postgres.count("orders")).isEqualTo(60);
         assertThat(loops()).isGreaterThanOrEqualTo(6);
+    }
+
+    @Test
+    void catalogQueriesDontGrowWithNumberOfStatements() throws SQLException, DatabaseException {
+        postgres.run("CREATE TABLE counted (k int PRIMARY KEY, n int)");
+
+        assertThat(catalogQueries(300)).isPositive().isEqualTo(catalogQueries(3));
+    }
+
+    private static int catalogQueries(int statements) throws SQLException, DatabaseException {
+        List<String> forms = List.of(
+                "insert into counted (k, n) values (:k, :n) /* %d */",
+                "update counted set n = n + %d where k = :k", "delete from counted where k = :k and n = %d");
+        List<String> names = IntStream.range(0, statements)
+                .mapToObj(i -> i == 0 ? "one" : "s" + i)
+                .toList();
+        JdbcSinkProperties sink = JdbcSinkProperties.oneStatement(postgres).set("statements", String.join(",", names));
+        for (int i = 0; i < statements; i++) {
+            sink.set(
+                            "statements." + names.get(i) + ".sql",
+                            forms.get(i % forms.size()).formatted(i))
+                    .set("statements." + names.get(i) + ".rows", "any");
+        }
+        AtomicInteger queries = new AtomicInteger();
+        try (Connection real = postgres.connection()) {
+            InvocationHandler counting = (self, method, arguments) -> {
+                if (method.getName().equals("prepareStatement")
+                        && arguments[0].toString().contains("pg_")) {
+                    queries.incrementAndGet();
+                }
+                return method.invoke(real, arguments);
+            };
+            Connection connection = (Connection) Proxy.newProxyInstance(
+                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, counting);
+            JdbcSinkConfig config = JdbcSinkConfig.of(sink.config());
+            assertThat(PostgresStatements.describe(connection, config, new LockTimeout(connection, config.givesWay()))
+                            .explain(config.runOrder()))
+                    .hasSize(statements);
+        }
+        return queries.get();
     }
 }
