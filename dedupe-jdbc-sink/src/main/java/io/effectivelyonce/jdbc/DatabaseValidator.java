@@ -24,23 +24,26 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Checks a configuration against the database, and reports each problem for the option that causes it. */
 final class DatabaseValidator {
 
     private final JdbcSinkConfig config;
+    private final Predicate<String> readsTopic;
     private final DatabaseCheck database;
     private final Dialect dialect;
 
-    private DatabaseValidator(JdbcSinkConfig config, Duration stepTimeout) {
+    private DatabaseValidator(JdbcSinkConfig config, Predicate<String> readsTopic, Duration stepTimeout) {
         this.config = config;
+        this.readsTopic = readsTopic;
         this.dialect = Dialects.of(config);
         this.database = new DatabaseCheck(config.connection(), stepTimeout);
     }
 
     /** Returns the problems by option. */
-    static Map<String, String> problems(JdbcSinkConfig config, Duration stepTimeout) {
-        DatabaseValidator validator = new DatabaseValidator(config, stepTimeout);
+    static Map<String, String> problems(JdbcSinkConfig config, Predicate<String> readsTopic, Duration stepTimeout) {
+        DatabaseValidator validator = new DatabaseValidator(config, readsTopic, stepTimeout);
         return validator.database.problems(validator::check);
     }
 
@@ -68,11 +71,13 @@ final class DatabaseValidator {
 
     private void checkTable(Connection connection, ClaimsConfig claims) throws SQLException {
         ClaimsTable table = dialect.claimsTable().orElseThrow();
-        database.run(
-                connection,
-                DedupeOptions.TABLE,
-                "looking at claims table " + claims.table(),
-                () -> table.problem(connection, traces(connection)));
+        database.run(connection, DedupeOptions.TABLE, "looking at claims table " + claims.table(), () -> {
+            Optional<String> problem = table.problem(connection, traces(connection));
+            if (problem.isEmpty() && !config.holdsKeys() && table.exists(connection)) {
+                checkBlockedKeys(connection);
+            }
+            return problem;
+        });
         database.run(
                 connection,
                 RetentionOptions.KEEP,
@@ -90,6 +95,14 @@ final class DatabaseValidator {
             }
             return problem;
         });
+    }
+
+    /** This check needs a usable claims table, because a claim releases a held record. */
+    private void checkBlockedKeys(Connection connection) throws SQLException {
+        dialect.heldRecordsTable()
+                .orElseThrow()
+                .problemOfBlockedKeys(connection, readsTopic)
+                .ifPresent(problem -> database.add(Map.of(HoldOptions.PRESERVE_KEY_ORDER, problem)));
     }
 
     private void checkRows(Connection connection, TableConfig rows) throws SQLException {

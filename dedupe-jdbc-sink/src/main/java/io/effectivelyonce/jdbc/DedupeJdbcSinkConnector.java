@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.core.connector.AcceptedOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.jdbc.config.DependentFindings;
@@ -9,6 +10,7 @@ import io.effectivelyonce.sink.task.AbstractSinkConnector;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 
@@ -32,8 +34,11 @@ public final class DedupeJdbcSinkConnector extends AbstractSinkConnector {
 
     @Override
     protected Map<String, String> serverProblems(AcceptedOptions accepted) {
+        Map<String, String> props = accepted.values().configured();
+        Predicate<String> readsTopic = topic -> RawOptions.list(props, "topics").contains(topic)
+                || topic.matches(RawOptions.text(props, "topics.regex"));
         return DependentFindings.removeFrom(
-                DatabaseValidator.problems(JdbcSinkConfig.of(accepted.values()), stepTimeout), accepted);
+                DatabaseValidator.problems(JdbcSinkConfig.of(accepted.values()), readsTopic, stepTimeout), accepted);
     }
 
     /**

@@ -349,7 +349,7 @@ class DatabaseValidatorIT {
         postgres.run("CREATE SCHEMA app; CREATE TABLE app.\"Log\" (nr serial, n int)");
         JdbcSinkProperties setup = asNewRole(sql);
 
-        postgres.run(onlyProblem(setup, "statements.one.sql").replaceFirst(".*; run: ", ""));
+        postgres.run(onlyProblem(setup, "statements.one.sql").replaceFirst(".*; run:\n", ""));
 
         assertThat(setup.problems()).isEmpty();
     }

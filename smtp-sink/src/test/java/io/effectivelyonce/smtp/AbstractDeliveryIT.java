@@ -130,7 +130,7 @@ abstract class AbstractDeliveryIT {
         assertThat(problems)
                 .containsOnlyKeys(
                         "delivery.table", "smtp.security", "mail.from", "template.timezone", "behavior.on.unknown");
-        database.run(problems.get("delivery.table").split("; run ", 2)[1]);
+        database.run(problems.get("delivery.table").split("; run:?\\s", 2)[1]);
         config.putAll(Map.of(
                 "smtp.security", "none",
                 "mail.from", "a@example.com",

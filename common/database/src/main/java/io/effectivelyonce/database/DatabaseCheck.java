@@ -52,7 +52,12 @@ public final class DatabaseCheck {
     }
 
     private void add(String key, String problem) {
-        problems.merge(key, problem, (earlier, later) -> earlier.contains(later) ? earlier : earlier + ". " + later);
+        // A message with several lines ends with text to paste.
+        problems.merge(
+                key,
+                problem,
+                (earlier, later) ->
+                        earlier.contains(later) ? earlier : earlier + (earlier.contains("\n") ? "\n" : ". ") + later);
     }
 
     private Map<String, String> check(Steps steps) {

@@ -250,8 +250,9 @@ public abstract class PluginTable {
         }
         return lacking.length() == 0
                 ? Optional.empty()
-                : Optional.of("the role lacks " + lacking + " on " + kind + " " + part + "; run GRANT " + lacking
-                        + " ON " + part.sql() + " TO " + database.grantee(connection));
+                : Optional.of("the role lacks " + lacking + " on " + kind + " " + part + "; run:"
+                        + PrintedSql.lines(List.of(
+                                "GRANT " + lacking + " ON " + part.sql() + " TO " + database.grantee(connection))));
     }
 
     @Override

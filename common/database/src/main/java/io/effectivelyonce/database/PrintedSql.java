@@ -3,9 +3,11 @@ package io.effectivelyonce.database;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.core.PrintableText;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Keeps names in the SQL of a message from beginning a new line or controlling a terminal. */
 public final class PrintedSql {
@@ -23,6 +25,11 @@ public final class PrintedSql {
                 : PrintableText.of(QUOTED_NAME
                         .matcher(message)
                         .replaceAll(name -> Matcher.quoteReplacement(escaped(name.group()))));
+    }
+
+    /** Returns the statements for the end of a message, each on a line of its own and with a semicolon. */
+    public static String lines(Collection<String> statements) {
+        return statements.stream().map(sql -> "\n" + of(sql) + ";").collect(Collectors.joining());
     }
 
     private static String escaped(String quotedName) {

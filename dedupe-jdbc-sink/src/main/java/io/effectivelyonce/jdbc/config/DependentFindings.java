@@ -47,6 +47,9 @@ public final class DependentFindings {
                 independent.keySet().removeIf(option -> option.startsWith(finding));
             }
         });
+        if (!accepted.areValid("holds.", "dedupe.", "event.id.", "topics")) {
+            independent.remove(HoldOptions.PRESERVE_KEY_ORDER);
+        }
         if (!knowsTables(accepted)) {
             independent.keySet().removeAll(TableModeOptions.ALL);
         }

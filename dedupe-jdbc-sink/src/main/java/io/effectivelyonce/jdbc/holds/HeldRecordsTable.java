@@ -5,16 +5,21 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
+import io.effectivelyonce.jdbc.config.HoldOptions;
 import io.effectivelyonce.jdbc.config.HoldsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.sink.config.TaskPurpose;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Defines and checks the table of held records, whose rows {@link HeldRow} describes. */
 public final class HeldRecordsTable extends PluginTable {
@@ -103,6 +108,29 @@ public final class HeldRecordsTable extends PluginTable {
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(database.kind(), "looking at " + this, e);
         }
+    }
+
+    /** Returns the error for a connector without {@code preserve.key.order} if a key of its topics is still blocked. */
+    public Optional<String> problemOfBlockedKeys(Connection connection, Predicate<String> readsTopic)
+            throws SQLException {
+        if (!isReadable(connection)) {
+            return Optional.empty();
+        }
+        HeldRows rows = rows(connection);
+        List<HeldRow> notClosed = rows.notClosed().stream()
+                .filter(row -> readsTopic.test(row.key().topic()))
+                .toList();
+        Set<HeldRow> released = new HashSet<>(rows.released(notClosed));
+        return notClosed.stream()
+                .filter(row -> !released.contains(row))
+                .findFirst()
+                .map(row -> wouldOvertake(row, name));
+    }
+
+    public static String wouldOvertake(HeldRow row, TableName table) {
+        return HoldOptions.PRESERVE_KEY_ORDER + " is false, but the dead letter " + row.coordinates()
+                + " holds its key in table " + table + ", and later records would overtake it. Set "
+                + HoldOptions.PRESERVE_KEY_ORDER + "=true until you have re-driven or dismissed all held records";
     }
 
     /** A table that this role may not read, or that has other columns, belongs to somebody else. */

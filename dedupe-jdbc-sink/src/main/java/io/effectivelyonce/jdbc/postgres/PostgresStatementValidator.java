@@ -70,8 +70,8 @@ final class PostgresStatementValidator {
         }
         Set<String> grants = missingGrants(isRefused);
         if (!grants.isEmpty()) {
-            problems.add("The role lacks privileges for statement '" + statement + "'; run: "
-                    + PrintedSql.of(String.join("; ", grants)));
+            problems.add(
+                    "The role lacks privileges for statement '" + statement + "'; run:" + PrintedSql.lines(grants));
         }
         return problems.isEmpty() ? Optional.empty() : Optional.of(String.join(". ", problems));
     }
@@ -122,7 +122,9 @@ final class PostgresStatementValidator {
             }
         }
         for (TableUse use : uses) {
-            grants.addAll(PostgresGrants.onDefaults(connection, use.table(), use::usesDefault));
+            if (use.privileges().contains("INSERT")) {
+                grants.addAll(PostgresGrants.onDefaults(connection, use.table(), use::usesDefault));
+            }
         }
         Expression all = statement.sql().expression();
         for (int at = 0; at + 2 < all.size(); at++) {

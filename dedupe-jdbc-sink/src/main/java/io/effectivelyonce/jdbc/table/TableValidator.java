@@ -54,8 +54,8 @@ public final class TableValidator {
             Set<String> statements = remedies.get(option);
             problems.put(
                     option,
-                    PrintedSql.of(String.join(". ", found)
-                            + (statements.isEmpty() ? "" : ". For all tables, run: " + String.join("; ", statements))));
+                    PrintedSql.of(String.join(". ", found))
+                            + (statements.isEmpty() ? "" : ". For all tables, run:" + PrintedSql.lines(statements)));
         });
         return problems;
     }

@@ -4,10 +4,10 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.jdbc.config.HoldOptions;
 import io.effectivelyonce.jdbc.config.HoldsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.holds.HeldRecordsTable;
 import io.effectivelyonce.jdbc.holds.HeldRow;
 import io.effectivelyonce.jdbc.holds.HeldRows;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
@@ -230,11 +230,8 @@ final class KeyHolds {
         part.forEach(record -> topics.add(record.assignment().partition().topic()));
         for (HeldRow row : rows) {
             if (topics.contains(row.key().topic())) {
-                throw new ConnectException(HoldOptions.PRESERVE_KEY_ORDER + " is false, but the dead letter "
-                        + row.coordinates() + " holds its key in table "
-                        + config.holds().map(HoldsConfig::table).orElseThrow()
-                        + ", and later records would overtake it. Set " + HoldOptions.PRESERVE_KEY_ORDER
-                        + "=true until you have re-driven or dismissed all held records");
+                throw new ConnectException(HeldRecordsTable.wouldOvertake(
+                        row, config.holds().map(HoldsConfig::table).orElseThrow()));
             }
         }
     }

@@ -249,7 +249,7 @@ class TableValidatorIT {
                 "CREATE SCHEMA app; CREATE TABLE app.log (id serial PRIMARY KEY, nr serial, version bigint, deleted boolean)");
         JdbcSinkProperties setup = updatesWithoutInsert("app.log");
 
-        postgres.run(setup.problems().get("insert.mode").get(0).replaceFirst(".*run: ", ""));
+        postgres.run(setup.problems().get("insert.mode").get(0).replaceFirst(".*run:\n", ""));
         assertThat(setup.problems()).isEmpty();
 
         postgres.run("REVOKE ALL ON SEQUENCE app.log_nr_seq FROM " + postgres.name());

@@ -51,8 +51,7 @@ public final class MySqlStatementValidator {
             }
             List<String> grants =
                     failure.reason() == FailureCause.NO_PRIVILEGE ? missingGrants(connection, statement) : List.of();
-            problems.add(failure.getMessage()
-                    + (grants.isEmpty() ? "" : "; run: " + PrintedSql.of(String.join("; ", grants))));
+            problems.add(failure.getMessage() + (grants.isEmpty() ? "" : "; run:" + PrintedSql.lines(grants)));
         }
         return joined(problems);
     }

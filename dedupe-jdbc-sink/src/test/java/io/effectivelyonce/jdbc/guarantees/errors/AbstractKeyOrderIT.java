@@ -380,6 +380,16 @@ public abstract class AbstractKeyOrderIT extends SuitePart {
             task.write(paid(0, 1, BAD));
             assertThat(task.deadLetters()).hasSize(1);
         }
+        JdbcSinkProperties overtaking = server.payments().set("topics", "orders");
+        assertThat(overtaking.problems()).containsOnlyKeys("preserve.key.order");
+        assertThat(overtaking.problems().get("preserve.key.order").get(0)).contains("orders:0:0");
+        assertThat(server.payments()
+                        .without("topics")
+                        .set("topics.regex", "ord.*")
+                        .problems())
+                .containsKey("preserve.key.order");
+        assertThat(server.payments().set("topics", "refunds").problems()).doesNotContainKey("preserve.key.order");
+        assertThat(wallets().set("topics", "orders").problems()).isEmpty();
         try (SinkTaskHarness task = server.payments().start()) {
             assertThat(task.awaitFailureAt(paid(1, 1, 20)))
                     .hasMessageContainingAll("preserve.key.order is false", "orders:0:0");
@@ -388,6 +398,7 @@ public abstract class AbstractKeyOrderIT extends SuitePart {
         assertThat(held()).hasSize(1);
 
         writeInCli(wallets(), TaskPurpose.REPAIR, paid(0, 1, 10));
+        assertThat(overtaking.problems()).isEmpty();
         try (SinkTaskHarness task = server.payments().start()) {
             task.write(paid(1, 1, 20));
         }

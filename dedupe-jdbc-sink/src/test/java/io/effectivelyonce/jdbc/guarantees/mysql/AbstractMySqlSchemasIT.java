@@ -357,7 +357,7 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
         List<String> problems =
                 setup.problems().values().stream().flatMap(List::stream).toList();
         assertThat(problems).hasSize(3);
-        problems.forEach(problem -> db.run(problem.replaceFirst(".*(run|with): ", "")));
+        problems.forEach(problem -> db.run(problem.replaceFirst(".*(run|with):\\s", "")));
         db.run("GRANT SELECT, INSERT, UPDATE ON deleted_rows TO clerk");
         assertThat(setup.problems()).isEmpty();
         try (SinkTaskHarness task = setup.start()) {

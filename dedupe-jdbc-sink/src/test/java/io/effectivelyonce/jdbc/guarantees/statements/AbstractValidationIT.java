@@ -127,7 +127,7 @@ public abstract class AbstractValidationIT extends SuitePart {
 
     private void runPrintedSql(Map<String, List<String>> problems, String... options) {
         for (String option : options) {
-            db.run(problems.get(option).get(0).replaceFirst(".*\\brun:? ", ""));
+            problems.get(option).get(0).lines().skip(1).forEach(db::run);
         }
     }
 }

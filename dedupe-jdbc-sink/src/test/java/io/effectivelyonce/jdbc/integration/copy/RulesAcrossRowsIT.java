@@ -251,7 +251,7 @@ class RulesAcrossRowsIT {
         Map<String, List<String>> problems = sink.problems();
         assertThat(problems)
                 .containsOnlyKeys("session.replication.role", "version.column", "insert.mode", "delete.enabled");
-        problems.values().forEach(problem -> postgres.run(problem.get(0).replaceFirst(".*run: ", "")));
+        problems.values().forEach(problem -> postgres.run(problem.get(0).replaceFirst(".*run:\\s", "")));
         assertThat(sink.problems()).isEmpty();
         try (SinkTaskHarness task = sink.start()) {
             task.write(orders.put(1, "code", "old"), lines.put(1, "parent", 1));
