@@ -12,6 +12,7 @@ import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.QuotedParameters;
 import io.effectivelyonce.jdbc.sql.UncountedWrites;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import io.effectivelyonce.sql.Token;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,9 +34,10 @@ final class StatementValidator {
                 .filter(rules::areValid)
                 .flatMap(key ->
                         ParsedSql.parse(values.text(key), StatementOptions.syntax(values.configured()))
-                                .parameters()
+                                .tokens()
                                 .stream())
-                .map(parameter -> ":" + parameter)
+                .map(Token::source)
+                .filter(source -> source.startsWith(":"))
                 .collect(Collectors.toSet());
         for (String name : names) {
             checkSelectors(name, values, rules);

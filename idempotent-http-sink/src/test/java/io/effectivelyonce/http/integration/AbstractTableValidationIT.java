@@ -128,7 +128,7 @@ abstract class AbstractTableValidationIT {
     }
 
     private void runRemedy(Map<String, String> problems) {
-        table.database().run(problems.get("delivery.table").replaceFirst(".*?(; run|create it with:) ", ""));
+        table.database().run(problems.get("delivery.table").replaceFirst(".*?(; run:?|create it with:)\\s", ""));
     }
 
     private void assertValidAndWrites(Map<String, String> options) {
