@@ -187,10 +187,13 @@ class DatabaseValidatorIT {
     }
 
     @Test
-    void anOffsetsTableWithAnUnloggedPartitionIsAccepted() {
+    void refusesUnloggedPartitionOfOffsetsTable() {
         postgres.run("CREATE TABLE processed_offsets (consumer text, topic text, partition int, next_offset bigint,"
                 + " updated_at timestamptz default now(), PRIMARY KEY (consumer, topic, partition)) PARTITION BY LIST (consumer);"
                 + " CREATE UNLOGGED TABLE other_offsets PARTITION OF processed_offsets DEFAULT");
+        assertThat(onlyProblem(JdbcSinkProperties.payments(postgres), "offsets.table.name"))
+                .contains("unlogged", "other_offsets");
+        postgres.run("ALTER TABLE other_offsets SET LOGGED");
         assertThat(JdbcSinkProperties.payments(postgres).problems()).isEmpty();
     }
 

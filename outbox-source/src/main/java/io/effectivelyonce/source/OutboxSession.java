@@ -102,6 +102,10 @@ final class OutboxSession implements AutoCloseable {
     void takeOwnership(boolean mayBeTakeover) throws SQLException {
         readDefinition();
         state.create(connection);
+        Optional<String> notDurable = state.durabilityProblem(connection);
+        if (notDurable.isPresent()) {
+            throw new OptionException(SourceOptions.TABLE, notDurable.get());
+        }
         state.warnIfUnreliable(connection);
         dialect.begin(connection);
         boolean hadNoOwner = state.takeOwnership(connection);

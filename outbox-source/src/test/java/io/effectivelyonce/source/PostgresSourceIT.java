@@ -65,6 +65,18 @@ class PostgresSourceIT extends AbstractSourceIT {
                 create trigger skip before update on outbox_event for each row execute function skip()""";
     }
 
+    @Test
+    void refusesUnloggedStateTable() throws Exception {
+        postgres.run("create unlogged table outbox_source_owners (outbox text primary key, connector text not null)");
+
+        assertThat(tableProblem()).contains("outbox_source_owners", "SET LOGGED");
+        try (SourceHarness source = start()) {
+            assertThatThrownBy(source::poll).hasMessageContaining("SET LOGGED");
+        }
+        postgres.run("alter table outbox_source_owners set logged");
+        assertThat(tableProblem()).isNull();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "6, 294276-12-31 23:59:59.999999, 9223372036854775807",

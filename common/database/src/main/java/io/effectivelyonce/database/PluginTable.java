@@ -112,7 +112,20 @@ public abstract class PluginTable {
         }
         return Check.first(
                 () -> database.exists(connection, name) ? defect(connection) : Optional.empty(),
+                () -> durabilityProblem(connection),
                 () -> creationProblem(connection));
+    }
+
+    /** Returns an error if a crash would empty one of the existing tables, or a rollback wouldn't undo its writes. */
+    public Optional<String> durabilityProblem(Connection connection) throws SQLException {
+        for (TableName part : parts()) {
+            Optional<String> problem =
+                    database.exists(connection, part) ? database.durabilityProblem(connection, part) : Optional.empty();
+            if (problem.isPresent()) {
+                return Optional.of(kind + " " + part + " " + problem.get());
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -182,12 +195,12 @@ public abstract class PluginTable {
     protected void complete(Connection connection) throws SQLException {}
 
     /**
-     * Warns if a crash or a trigger could change the table's rows. {@link #defect} doesn't refuse all such tables,
-     * because existing installations use them.
+     * Warns if a trigger could change the table's rows. {@link #defect} doesn't refuse all such tables, because a
+     * trigger may be harmless, such as one that sets {@code updated_at}.
      */
     public void warnIfUnreliable(Connection connection) throws SQLException {
         for (TableName part : parts()) {
-            unreliability(connection, part, "INSERT", "UPDATE")
+            database.triggerProblem(connection, part, List.of("INSERT", "UPDATE"))
                     .ifPresent(problem -> LOG.warn("The connector relies on table {}, which {}.", part, problem));
         }
     }
@@ -204,8 +217,8 @@ public abstract class PluginTable {
     }
 
     /**
-     * Returns the problem unless the table is partitioned. Existing installations use partitioned tables with such
-     * problems, so those tables only get a {@linkplain #warnIfUnreliable warning}.
+     * Returns the problem unless the table is partitioned. Existing installations use partitioned tables with triggers,
+     * so those only get a {@linkplain #warnIfUnreliable warning}. {@link #problem} refuses every unlogged table.
      */
     protected Optional<String> unlessPartitioned(Connection connection, Optional<String> problem) throws SQLException {
         return problem.isEmpty() || database.isPartitioned(connection, name) ? Optional.empty() : problem;

@@ -30,19 +30,11 @@ public final class MySqlCatalog {
 
     private MySqlCatalog() {}
 
-    /**
-     * Returns why the server would refuse every write, if it would. Also warns of server settings that could hide lost
-     * data.
-     */
+    /** Returns why the server would refuse every write, if it would. Also warns if commits aren't durable. */
     public static Optional<String> serverProblem(Connection connection) throws SQLException {
         if (!isDurable(connection)) {
             LOG.warn("The database may lose committed transactions in a crash."
                     + " Set innodb_flush_log_at_trx_commit and sync_binlog to 1.");
-        }
-        // The connector can't correct this setting, because MySQL lets only administrators change it for a session.
-        if (MySqlSessions.value(connection, "@@max_error_count").equals("0")) {
-            LOG.warn("The database keeps no warnings, so an incomplete rollback or a changed value would go unnoticed."
-                    + " Set max_error_count to its default.");
         }
         return MySqlSessions.value(connection, "@@log_bin AND @@binlog_format = 'STATEMENT'")
                         .equals("1")

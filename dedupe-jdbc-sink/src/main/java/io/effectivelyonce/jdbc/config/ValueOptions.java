@@ -51,7 +51,8 @@ public final class ValueOptions {
                 value -> decodes && (isChosen || JsonEncoder.containsDebeziumTime(value)),
                 options.isSet(ConnectionOptions.TIME_ZONE),
                 Risk.NON_FINITE_NUMBERS.isAcceptedIn(options.configured())
-                        || (isTableMode && unwrapsChanges(options.configured())));
+                        || (isTableMode && unwrapsChanges(options.configured())),
+                Risk.ROUNDED_NUMBERS.isAcceptedIn(options.configured()));
     }
 
     /** Without a schema, only Debezium's transform shows that records are the rows of a source table. */

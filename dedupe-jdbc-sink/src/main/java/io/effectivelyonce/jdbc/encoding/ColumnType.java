@@ -18,10 +18,10 @@ public interface ColumnType {
      * Returns the text that represents a value in this type, or null for a null value.
      *
      * @param decodesJson whether logical types within JSON are decoded
-     * @param warnings receives a warning if the stored value may differ from the record's value
+     * @param losses is told how the stored value differs from the record's value, as far as this type knows
      * @throws RecordException if the type can't represent the value
      */
-    String encode(SelectedValue value, boolean decodesJson, Consumer<String> warnings);
+    String encode(SelectedValue value, boolean decodesJson, Consumer<ValueLoss> losses);
 
     /** Returns whether the type holds instants, and the session's zone places a timestamp without an offset. */
     default boolean usesSessionZone() {

@@ -19,7 +19,7 @@ public final class NamedValueEncoder {
     private final Predicate<SelectedValue> decodesJson;
     private final boolean knowsZone;
     private final boolean acceptsNonFinite;
-    private final Set<String> warnedNames = ConcurrentHashMap.newKeySet();
+    private final boolean acceptsRounding;
     private final Set<List<String>> loggedNamesAndWarnings = ConcurrentHashMap.newKeySet();
 
     /**
@@ -27,11 +27,17 @@ public final class NamedValueEncoder {
      *     other sinks decode them
      * @param knowsZone whether the connector says which zone a time without an offset has
      * @param acceptsNonFinite whether any record may have NaN or infinity for a numeric type
+     * @param acceptsRounding whether a value may suffer any {@link ValueLoss}
      */
-    public NamedValueEncoder(Predicate<SelectedValue> decodesJson, boolean knowsZone, boolean acceptsNonFinite) {
+    public NamedValueEncoder(
+            Predicate<SelectedValue> decodesJson,
+            boolean knowsZone,
+            boolean acceptsNonFinite,
+            boolean acceptsRounding) {
         this.decodesJson = decodesJson;
         this.knowsZone = knowsZone;
         this.acceptsNonFinite = acceptsNonFinite;
+        this.acceptsRounding = acceptsRounding;
     }
 
     /**
@@ -50,8 +56,11 @@ public final class NamedValueEncoder {
      */
     public String of(SelectedValue selected, ColumnType type, boolean isReplicated, Supplier<String> name) {
         try {
-            String text =
-                    type.encode(selected, decodesJson.test(selected), warning -> warnOnceOfEach(name.get(), warning));
+            String text = type.encode(selected, decodesJson.test(selected), loss -> {
+                if (!acceptsRounding) {
+                    loss.rejectIfUndeclared(type);
+                }
+            });
             if (text != null && !knowsZone) {
                 type.requireZone(selected, text);
             }
@@ -71,13 +80,6 @@ public final class NamedValueEncoder {
     /** Logs a warning unless the task has logged the same one under that name, so that none hides another. */
     public void warnOnceOfEach(String name, String warning) {
         if (loggedNamesAndWarnings.add(List.of(name, warning))) {
-            LOG.warn("{}: {}", PrintedSql.of(name), PrintedSql.of(warning));
-        }
-    }
-
-    /** Logs a warning about the values of a column or a parameter, unless the task has logged one under that name. */
-    public void warnOnce(String name, String warning) {
-        if (warnedNames.add(name)) {
             LOG.warn("{}: {}", PrintedSql.of(name), PrintedSql.of(warning));
         }
     }

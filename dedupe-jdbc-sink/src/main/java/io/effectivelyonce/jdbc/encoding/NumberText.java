@@ -3,38 +3,19 @@ package io.effectivelyonce.jdbc.encoding;
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.connect.data.Schema;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes numbers as text without losing digits. */
 public final class NumberText {
-    private static final Logger LOG = LoggerFactory.getLogger(NumberText.class);
-
-    /**
-     * A double keeps 15 decimal digits. If its text is longer than that and a decimal point, digits may have been lost.
-     */
-    private static final int SURE_LENGTH = 16;
-
-    private static final AtomicBoolean WARNED = new AtomicBoolean();
-
     private NumberText() {}
 
-    /** Returns the digits of a number, and warns once if the converter may have lost digits. */
+    /** Returns the digits of a number. */
     public static String exact(Schema schema, Number number) {
-        String text = number.toString();
-        if (schema == null && number instanceof Double real) {
-            if (real.isInfinite()) {
-                throw new RecordException("a number is too large for the double that the converter made of it; set"
-                        + " value.converter=io.effectivelyonce.sink.json.ExactJsonConverter, which keeps every digit");
-            }
-            if (text.length() > SURE_LENGTH && !WARNED.getAndSet(true)) {
-                LOG.warn("A number without a schema arrived as a double, and may have lost digits in the converter. Set"
-                        + " value.converter=io.effectivelyonce.sink.json.ExactJsonConverter to keep every digit.");
-            }
+        if (schema == null && number instanceof Double real && real.isInfinite()) {
+            throw new RecordException("a number is too large for the double that the converter made of it; set"
+                    + " value.converter=io.effectivelyonce.sink.json.ExactJsonConverter, which keeps every digit");
         }
-        return text;
+        return number.toString();
     }
 
     /** Returns the number without an exponent, for a text column. */

@@ -27,6 +27,7 @@ import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggerWarning;
 import io.effectivelyonce.jdbc.mysql.statement.MySqlStatementValidator;
 import io.effectivelyonce.jdbc.mysql.statement.MySqlStatements;
 import io.effectivelyonce.jdbc.mysql.table.MySqlTableMode;
+import io.effectivelyonce.jdbc.mysql.value.ServerWarnings;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.table.TableModeContext;
@@ -89,6 +90,10 @@ public final class MySqlDialect implements Dialect {
         if (!problems.isEmpty()) {
             throw DatabaseException.configuration(String.join("; ", problems));
         }
+        Optional<String> lostWarnings = ServerWarnings.settingProblem(connection);
+        if (lostWarnings.isPresent()) {
+            throw DatabaseException.configuration(lostWarnings.get());
+        }
         Optional<HeldRows> heldRows = prepareSinkTables(connection, connectedBefore);
         return new MySqlSession(
                 config, connection, others, prepareChangeWriter(connection, others, connectedBefore), heldRows);
@@ -137,6 +142,11 @@ public final class MySqlDialect implements Dialect {
     @Override
     public void validate(DatabaseCheck check, Connection connection) throws SQLException {
         check.add(UnsupportedOptions.problems(config));
+        check.run(
+                connection,
+                DatabaseCheck.OF_SERVER,
+                "looking at the server",
+                () -> ServerWarnings.settingProblem(connection));
         for (StatementConfig statement : config.allStatements()) {
             check.run(
                     connection,

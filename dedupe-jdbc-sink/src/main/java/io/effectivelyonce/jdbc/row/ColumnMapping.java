@@ -45,7 +45,6 @@ record ColumnMapping(
         Set<String> reserved = new HashSet<>(keyNames);
         reserved.addAll(config.ownColumns());
         refuseMisspeltEntry(config, keyNames, names(fields));
-        warnIfNoneIsListed(config, keyNames, fields);
         Optional<String> flag = config.deletes().flatMap(TableConfig.Deletes::flag);
         Optional<String> version = config.versioning().map(TableConfig.Versioning::column);
         OptionalInt flagField = OptionalInt.empty();
@@ -95,14 +94,18 @@ record ColumnMapping(
         }
     }
 
-    private static void warnIfNoneIsListed(TableConfig config, List<String> keyNames, List<ColumnValue> fields) {
-        boolean listsMoreThanKey = !keyNames.containsAll(config.fields());
-        if (listsMoreThanKey && !fields.isEmpty() && Collections.disjoint(config.fields(), names(fields))) {
-            config.encoder()
-                    .warnOnce(
-                            TableModeOptions.FIELDS_WHITELIST,
-                            "it names no field of a record, so only that record's key is written. List the fields"
-                                    + " under the names that they have after all transforms, and without a topic.");
+    /** Fails the task if the list matches nothing in a complete row. A partial record may lack all listed fields. */
+    void requireListedField(TableConfig config) {
+        if (!config.fields().isEmpty()
+                && !fieldNames.isEmpty()
+                && Collections.disjoint(config.fields(), fieldNames)
+                && Collections.disjoint(config.fields(), keyNames)) {
+            throw new RecordException(
+                    Reaction.FAIL,
+                    TableModeOptions.FIELDS_WHITELIST
+                            + " names no field of a row from Debezium, so only its key would be"
+                            + " written. List the fields under the names that they have after all transforms, and"
+                            + " without a topic or a table. To write only the key, list one of its fields");
         }
     }
 

@@ -81,6 +81,9 @@ public final class RowChangeConverter {
         if (!mapping.fits(key, fields)) {
             mapping = ColumnMapping.of(config, key, fields);
         }
+        if (mapping.mappedFields().isEmpty() && isOfDebezium(record)) {
+            mapping.requireListedField(config);
+        }
         mapping.flagField().ifPresent(position -> refuseOwnFlag(fields.get(position)));
         mapping.versionField()
                 .ifPresent(position -> refuseOtherVersion(record, fields.get(position), version.getAsLong()));

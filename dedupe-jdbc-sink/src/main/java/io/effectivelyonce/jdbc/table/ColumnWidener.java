@@ -32,7 +32,6 @@ final class ColumnWidener {
     private final SchemaEvolver evolver;
     private final TableConfig config;
     private final ColumnTypeRules rules;
-    private final NarrowColumnWarning narrowColumns;
     private final Set<String> warned = new HashSet<>();
 
     /**
@@ -54,11 +53,10 @@ final class ColumnWidener {
         this.evolver = context.evolver();
         this.config = context.config();
         this.rules = context.columns();
-        this.narrowColumns = new NarrowColumnWarning(context);
     }
 
     /**
-     * Returns whether the change can be written without widening a column. It may log warnings about narrow columns.
+     * Returns whether the change can be written without widening a column. It may log warnings about converted values.
      */
     boolean fits(TableDefinition table, RowChange change) {
         return neededWidening(table, change).isEmpty() || stale.contains(change);
@@ -66,7 +64,7 @@ final class ColumnWidener {
 
     /**
      * Returns the first column that has to be widened. For a row of a source table, that is any column that is too
-     * narrow. Otherwise it is only a column that grows with its field, and the others get a warning.
+     * narrow. Otherwise it is only a column that grows with its field, because any other column may round on purpose.
      */
     private Optional<Widening> neededWidening(TableDefinition table, RowChange change) {
         return change.fromSourceTable() || (config.evolve() && change.hasSchema())
@@ -86,8 +84,6 @@ final class ColumnWidener {
                     return Optional.of(new Widening(column.name(), type.get()));
                 }
                 warnOfConversion(table, column, shape);
-            } else {
-                narrowColumns.check(table, column, shape);
             }
         }
         return Optional.empty();

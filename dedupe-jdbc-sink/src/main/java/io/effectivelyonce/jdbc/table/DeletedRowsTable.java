@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.Database;
-import io.effectivelyonce.database.DatabaseCheck.Check;
 import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -190,9 +189,7 @@ public abstract class DeletedRowsTable extends PluginTable {
 
     @Override
     protected Optional<String> defect(Connection connection) throws SQLException {
-        Optional<String> layout = Check.first(
-                () -> layoutProblem(connection),
-                () -> unlessPartitioned(connection, database.durabilityProblem(connection, name)));
+        Optional<String> layout = layoutProblem(connection);
         return layout.isPresent()
                 ? Optional.of(unlikeDefinition("has another layout: it " + layout.get()))
                 : privilegeProblem(connection, name, "INSERT", "SELECT", "UPDATE");

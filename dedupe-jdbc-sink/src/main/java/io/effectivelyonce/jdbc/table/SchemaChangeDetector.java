@@ -73,7 +73,7 @@ final class SchemaChangeDetector {
         Map<TableName, String> currentForSingleEvents = context.readAndRollBack(() -> querySingleEventDigests(changes));
         Map<TableName, String> currentForBatches = context.readAndRollBack(() -> queryBatchDigests(changes));
         if (context.config().replica() && !batchDigests.entrySet().containsAll(currentForBatches.entrySet())) {
-            refuseCascadingForeignKeys();
+            refuseCascadesAndTriggers(currentForBatches.keySet());
         }
         for (Map.Entry<TableName, String> table : currentForBatches.entrySet()) {
             if (!table.getValue().equals(batchDigests.get(table.getKey()))) {
@@ -105,11 +105,12 @@ final class SchemaChangeDetector {
 
     /**
      * Tables that are configured as a replica, which is a copy of a source database's tables, could silently lose rows
-     * by a cascading foreign key. A new session refuses such a key too, but a migration can add one at any time.
+     * by a cascading foreign key, or differ because of a trigger. A new session refuses these too, but a migration can
+     * add one at any time.
      */
-    private void refuseCascadingForeignKeys() throws SQLException, DatabaseException {
+    private void refuseCascadesAndTriggers(Set<TableName> written) throws SQLException, DatabaseException {
         Optional<String> problem =
-                context.readAndRollBack(() -> context.catalog().replicaProblem(context.config()));
+                context.readAndRollBack(() -> context.catalog().replicaProblem(context.config(), written));
         if (problem.isPresent()) {
             throw DatabaseException.configuration(problem.get());
         }

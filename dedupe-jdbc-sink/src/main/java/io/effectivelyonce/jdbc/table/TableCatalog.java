@@ -32,8 +32,8 @@ public interface TableCatalog {
         return digests(tables);
     }
 
-    /** Returns an error if a cascade could delete rows of these tables, which are configured as replicas. */
-    default Optional<String> replicaProblem(TableConfig config) throws SQLException {
+    /** Returns an error if a cascade or a trigger acts again on tables that are configured as replicas. */
+    default Optional<String> replicaProblem(TableConfig config, Set<TableName> written) throws SQLException {
         return Optional.empty();
     }
 

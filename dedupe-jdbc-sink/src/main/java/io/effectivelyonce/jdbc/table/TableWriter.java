@@ -231,7 +231,7 @@ public final class TableWriter {
             try {
                 rows.add(EncodedChange.of(rows.size(), change, table, config.encoder()));
             } catch (RecordException error) {
-                if (changes.size() > 1 || !store.encodingChecksLimits()) {
+                if (changes.size() > 1 || !(store.encodingChecksLimits() || change.fromSourceTable())) {
                     throw error;
                 }
                 // A value that doesn't fit its column is no error if the change is too old to be written.

@@ -83,7 +83,8 @@ public final class Comparison {
             db.run(TABLES);
         }
         given.values("given").forEach(db::run);
-        return given.configure(JdbcSinkProperties.rows(db))
+        // Some events pad their keys with zeros.
+        return given.configure(JdbcSinkProperties.rows(db).set("accept.risks", "rounded-numbers"))
                 .set("batch.size", Integer.toString(batchSize))
                 .set("linger.ms", batchSize > BATCH ? "20000" : "2000")
                 .start();

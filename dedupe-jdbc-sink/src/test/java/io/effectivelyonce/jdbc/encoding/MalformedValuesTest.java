@@ -95,7 +95,7 @@ class MalformedValuesTest {
 
     private static void encode(SelectedValue value, ColumnType column, boolean decodesJson, Set<String> crashes) {
         try {
-            column.encode(value, decodesJson, warning -> {});
+            column.encode(value, decodesJson, loss -> {});
         } catch (RecordException rejected) {
             // a dead letter
         } catch (RuntimeException e) {
@@ -107,7 +107,7 @@ class MalformedValuesTest {
     void theErrorNamesTheFieldThatAShapeLacks() {
         SelectedValue circle =
                 struct("io.debezium.data.geometry.Circle", List.of("radius"), Schema.FLOAT64_SCHEMA, 1.0);
-        assertThatThrownBy(() -> new PostgresType("circle").encode(circle, false, warning -> {}))
+        assertThatThrownBy(() -> new PostgresType("circle").encode(circle, false, loss -> {}))
                 .isInstanceOf(RecordException.class)
                 .hasMessageContaining("lacks its field center");
     }

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.testing.LogCapture;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,9 +80,15 @@ class RowChangeConverterTest {
     }
 
     @Test
-    void warnsOfUnusedListUnlessItHasOnlyTheKey() {
-        assertThat(logWithFields("id")).doesNotContain("names no field");
-        assertThat(logWithFields("id,title")).contains("names no field");
+    void failsIfListMatchesNothingInCompleteRow() {
+        assertThatThrownBy(() -> readListed("people:name", "shop.people.Value"))
+                .isInstanceOfSatisfying(
+                        RecordException.class,
+                        error -> assertThat(error.reaction()).isEqualTo(RecordException.Reaction.FAIL))
+                .hasMessageContaining("names no field");
+        assertThat(readListed("title", "Renamed").columnNames()).containsExactly("id");
+        assertThat(readListed("id,title", "shop.people.Value").columnNames()).containsExactly("id");
+        assertThat(readListed("name", "shop.people.Value").columnNames()).containsExactly("id", "name");
     }
 
     @ParameterizedTest
@@ -130,17 +138,16 @@ class RowChangeConverterTest {
                 .orElseThrow();
     }
 
-    private static String logWithFields(String fields) {
-        RowChangeConverter listing = new RowChangeConverter(JdbcSinkConfig.of(Map.of(
-                        "name", "copy",
-                        "dedupe.consumer", "copy",
-                        "connection.url", "jdbc:postgresql://localhost/shop",
-                        "insert.mode", "upsert",
-                        "pk.mode", "record_key",
-                        "fields.whitelist", fields))
-                .table()
-                .orElseThrow());
-        SinkRecord record = new SinkRecord("orders", 0, null, Map.of("id", 1), null, Map.of("name", "Ann"), 0);
-        return LogCapture.during(() -> listing.read(record));
+    private static RowChange readListed(String fields, String schemaName) {
+        Map<String, String> config = new TreeMap<>(UPSERTS);
+        config.put("fields.whitelist", fields);
+        Schema schema = SchemaBuilder.struct()
+                .name(schemaName)
+                .field("name", Schema.STRING_SCHEMA)
+                .build();
+        return new RowChangeConverter(JdbcSinkConfig.of(config).table().orElseThrow())
+                .read(new SinkRecord(
+                        "orders", 0, null, Map.of("id", 1), schema, new Struct(schema).put("name", "Ann"), 0))
+                .orElseThrow();
     }
 }

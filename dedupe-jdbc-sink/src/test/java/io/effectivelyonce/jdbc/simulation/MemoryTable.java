@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.simulation;
 
 import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.jdbc.encoding.ValueLoss;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
 import io.effectivelyonce.sink.RecordException;
@@ -35,7 +36,7 @@ final class MemoryTable {
         }
 
         @Override
-        public String encode(SelectedValue value, boolean decodesJson, Consumer<String> warnings) {
+        public String encode(SelectedValue value, boolean decodesJson, Consumer<ValueLoss> losses) {
             if (value.value() instanceof String) {
                 throw new RecordException("the value is no number");
             }

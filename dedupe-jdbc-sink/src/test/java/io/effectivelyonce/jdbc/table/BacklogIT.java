@@ -217,8 +217,10 @@ class BacklogIT {
     @Test
     void aDeleteStaysBeforeAnUpsertThatSpellsItsKeyDifferently() {
         postgres.run("ALTER TABLE orders ADD UNIQUE (amount)");
-        try (SinkTaskHarness task =
-                properties("upsert").set("delete.enabled", "true").start()) {
+        try (SinkTaskHarness task = properties("upsert")
+                .set("delete.enabled", "true")
+                .set("accept.risks", "rounded-numbers")
+                .start()) {
             task.write(batch(i -> change(i, offset, i == 0 ? null : i)));
             offset++;
             SinkRecord delete = SinkRecords.row(offset - 1, SinkRecords.id(offset), "007", null, offset);

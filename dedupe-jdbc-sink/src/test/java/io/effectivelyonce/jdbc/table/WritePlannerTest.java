@@ -66,7 +66,11 @@ class WritePlannerTest {
                         Optional.of(RecordException.Reaction.REJECT),
                         UnavailableValue.NONE,
                         NulBehavior.KEEP,
-                        new NamedValueEncoder(value -> false, /* knowsZone= */ true, /* acceptsNonFinite= */ false),
+                        new NamedValueEncoder(
+                                value -> false,
+                                /* knowsZone= */ true,
+                                /* acceptsNonFinite= */ false,
+                                /* acceptsRounding= */ false),
                         List.of(),
                         new TransformedTopicNames(Map.of()),
                         false,

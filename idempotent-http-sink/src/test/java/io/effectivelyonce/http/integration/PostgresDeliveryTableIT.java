@@ -43,6 +43,24 @@ class PostgresDeliveryTableIT extends AbstractDeliveryTableIT {
     }
 
     @Test
+    void refusesUnloggedTable() {
+        try (Receiver receiver = Receiver.start()) {
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+                task.write(mails.mails(1));
+            }
+            postgres.run("ALTER TABLE deliveries SET UNLOGGED");
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+                assertThat(task.awaitFailureAt(mails.mails(1))).hasMessageContaining("SET LOGGED");
+            }
+            postgres.run("ALTER TABLE deliveries SET LOGGED");
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+                task.write(mails.mails(1));
+            }
+        }
+        assertThat(postgres.count("deliveries")).isEqualTo(2);
+    }
+
+    @Test
     void storesChosenResponseFields() {
         Map<String, String> options = table.options("fail");
         String body = "{\"to\": {\"id\": 1}, \"id\": \"pi'\\u00001\", \"parts\": [{\"n\": 1.50}]}";

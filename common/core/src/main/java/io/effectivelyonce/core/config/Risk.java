@@ -32,7 +32,7 @@ public enum Risk {
     UNGUARDED_INDICES(
             "the sink may not write an index's _meta, so it doesn't notice edited IDs or versions, a recreated topic,"
                     + " or the loss of its stored deletes"),
-    ROUNDED_NUMBERS("a number may lose its fraction or its last digits"),
+    ROUNDED_NUMBERS("a number may lose its fraction, its last digits or its leading zeros"),
 
     NON_FINITE_NUMBERS(
             "NaN or infinity is stored in a numeric column, although the record is not a change from Debezium"),

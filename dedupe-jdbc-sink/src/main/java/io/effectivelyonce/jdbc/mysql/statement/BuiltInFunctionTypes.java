@@ -23,7 +23,7 @@ final class BuiltInFunctionTypes {
 
     private static final MySqlParameter NUMBER = new MySqlParameter(DECIMAL, Use.INDIRECT);
     static final MySqlParameter STRING = new MySqlParameter(TEXT, Use.INDIRECT);
-    private static final MySqlParameter DOCUMENT = new MySqlParameter(MySqlType.of("json"), Use.INDIRECT);
+    private static final MySqlParameter DOCUMENT = new MySqlParameter(MySqlType.JSON_ARGUMENT, Use.INDIRECT);
     private static final MySqlParameter JSON_VALUE = new MySqlParameter(MySqlType.UNKNOWN, Use.JSON_VALUE);
 
     private static final Set<String> RETURN_DATE = names("curdate current_date date last_day utc_date");

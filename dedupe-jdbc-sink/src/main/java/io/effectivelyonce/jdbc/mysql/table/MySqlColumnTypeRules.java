@@ -83,7 +83,7 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
 
     /**
      * The result is also empty if no type holds both the new value and the existing rows. The encoder then refuses the
-     * value, or warns of lost digits.
+     * value, or rounds it.
      */
     @Override
     public Optional<String> neededType(SelectedValue value, ColumnShape column) {

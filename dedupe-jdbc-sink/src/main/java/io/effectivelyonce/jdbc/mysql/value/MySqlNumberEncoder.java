@@ -2,8 +2,8 @@ package io.effectivelyonce.jdbc.mysql.value;
 
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.data.LogicalType;
-import io.effectivelyonce.jdbc.encoding.LeadingZeros;
 import io.effectivelyonce.jdbc.encoding.NumberText;
+import io.effectivelyonce.jdbc.encoding.ValueLoss;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
@@ -25,7 +25,7 @@ final class MySqlNumberEncoder {
 
     private MySqlNumberEncoder() {}
 
-    static String of(SelectedValue selected, MySqlType type, Consumer<String> warnings) {
+    static String of(SelectedValue selected, MySqlType type, Consumer<ValueLoss> losses) {
         BigDecimal number = number(selected, type);
         if (number.precision() > MAX_DIGITS_AND_EXPONENT || Math.abs((long) number.scale()) > MAX_DIGITS_AND_EXPONENT) {
             throw outOfRange(type);
@@ -35,11 +35,11 @@ final class MySqlNumberEncoder {
                     "the number is negative",
                     "correct the record; if Debezium has read it from a bigint unsigned, set bigint.unsigned.handling.mode=precise there");
         }
-        LeadingZeros.check(selected.value(), type.declared(), warnings);
+        ValueLoss.ofPadding(selected.value()).ifPresent(losses);
         return switch (type.family()) {
             case INTEGER -> whole(number, type);
-            case DECIMAL -> decimal(number, type, warnings).toPlainString();
-            default -> floating(type.scale() < 0 ? number : decimal(number, type, warnings), type, warnings);
+            case DECIMAL -> decimal(number, type, losses).toPlainString();
+            default -> floating(type.scale() < 0 ? number : decimal(number, type, losses), type, losses);
         };
     }
 
@@ -123,7 +123,7 @@ final class MySqlNumberEncoder {
     }
 
     /** Rounds the number to the type's scale. A type without a declared length gets the server's widest decimal. */
-    private static BigDecimal decimal(BigDecimal number, MySqlType type, Consumer<String> warnings) {
+    private static BigDecimal decimal(BigDecimal number, MySqlType type, Consumer<ValueLoss> losses) {
         int places = type.length() < 0 ? MAX_PLACES : Math.max(0, type.scale());
         BigDecimal kept =
                 (number.scale() > places ? number.setScale(places, RoundingMode.HALF_UP) : number).stripTrailingZeros();
@@ -132,7 +132,7 @@ final class MySqlNumberEncoder {
             throw outOfRange(type);
         }
         if (kept.compareTo(number) != 0) {
-            warnings.accept(type.lossOfDigits());
+            losses.accept(ValueLoss.DECLARED_PRECISION);
         }
         // If no column limits the scale, trailing zeros as in 1.50 are kept, because the number may become part of a
         // text.
@@ -143,7 +143,7 @@ final class MySqlNumberEncoder {
      * A value for a float column is sent as the double that the stored float equals, because the server compares floats
      * as doubles.
      */
-    private static String floating(BigDecimal number, MySqlType type, Consumer<String> warnings) {
+    private static String floating(BigDecimal number, MySqlType type, Consumer<ValueLoss> losses) {
         boolean single = type.name().equals("float");
         double kept = single ? number.floatValue() : number.doubleValue();
         if (Double.isInfinite(kept) || (kept == 0 && number.signum() != 0)) {
@@ -152,7 +152,7 @@ final class MySqlNumberEncoder {
         String text = Double.toString(kept);
         if (new BigDecimal(text).compareTo(number) != 0
                 && !(single && new BigDecimal(Float.toString((float) kept)).compareTo(number) == 0)) {
-            warnings.accept(type.lossOfDigits());
+            losses.accept(ValueLoss.DECLARED_PRECISION);
         }
         return text;
     }

@@ -35,7 +35,6 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
 
     public static final MySqlParameter AS_DOUBLE = new MySqlParameter(MySqlType.UNKNOWN, Use.AS_DOUBLE);
 
-    private static final MySqlType JSON = MySqlType.of("json");
     private static final MySqlType DATETIME = MySqlType.of("datetime(6)");
 
     /**
@@ -230,7 +229,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
             case TIME -> asTextIfNullIfComparesText(MySqlValues.of(value, timeTypeOf(value), encoder, name));
             case JSON_VALUE ->
                 value.value() instanceof Boolean || isDocument(value)
-                        ? new Json(encoder.of(value, JSON, name))
+                        ? new Json(encoder.of(value, MySqlType.JSON_ARGUMENT, name))
                         : forFunction(value, encoder, name);
             case TOWARDS_JSON -> {
                 rejectBoolean(value, name);

@@ -6,6 +6,7 @@ import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.jdbc.encoding.JsonEncoder;
 import io.effectivelyonce.jdbc.encoding.NumberText;
 import io.effectivelyonce.jdbc.encoding.TimeEncoder;
+import io.effectivelyonce.jdbc.encoding.ValueLoss;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
@@ -40,7 +41,7 @@ final class MySqlTextEncoder {
 
     private MySqlTextEncoder() {}
 
-    static String of(SelectedValue selected, MySqlType type, boolean decodesJson, Consumer<String> warnings) {
+    static String of(SelectedValue selected, MySqlType type, boolean decodesJson, Consumer<ValueLoss> losses) {
         if (type.name().equals("set") && selected.value() instanceof List<?> members) {
             return labels(members.stream().map(String::valueOf).toList(), type);
         }
@@ -53,7 +54,7 @@ final class MySqlTextEncoder {
         return switch (type.name()) {
             case "enum" -> labels(List.of(text), type);
             case "set" -> text.isEmpty() ? text : labels(List.of(text.split(",", -1)), type);
-            case "json" -> json(text, warnings);
+            case "json" -> type.equals(MySqlType.JSON_ARGUMENT) ? text : json(text, losses);
             case "uuid" -> uuid(text, type);
             case "char" -> requireFit(MySqlValues.withoutPadding(text), type);
             default -> requireFit(text, type);
@@ -107,17 +108,23 @@ final class MySqlTextEncoder {
         return text.toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the text unchanged, and warns if the server would round a number in it. */
-    private static String json(String text, Consumer<String> warnings) {
+    /** Returns the text unchanged, and reports each number in it that the server would round. */
+    private static String json(String text, Consumer<ValueLoss> losses) {
         if (!mayHaveLongNumber(text)) {
             return text;
         }
         Matcher token = JSON_TOKEN.matcher(text);
         while (token.find()) {
-            if (token.start(1) >= 0 && !isKeptInJson(new BigDecimal(token.group(1)))) {
-                warnings.accept(
-                        "a number has more digits than MySQL's json keeps. Make the column longtext if they matter.");
-                break;
+            if (token.start(1) >= 0) {
+                BigDecimal digits = new BigDecimal(token.group(1));
+                BigDecimal number = text.startsWith("-", token.start(1) - 1) ? digits.negate() : digits;
+                if (!isKeptInJson(number)) {
+                    boolean hasExponent = text.regionMatches(true, token.end(1), "e", 0, 1);
+                    losses.accept(
+                            number.scale() == 0 && !hasExponent
+                                    ? ValueLoss.WHOLE_NUMBER_IN_JSON
+                                    : ValueLoss.DECLARED_PRECISION);
+                }
             }
         }
         return text;
@@ -133,8 +140,10 @@ final class MySqlTextEncoder {
         return length == LONG_NUMBER;
     }
 
+    /** The server keeps signed and unsigned integers of 64 bits, and turns any other number into a double. */
     private static boolean isKeptInJson(BigDecimal number) {
-        return (number.scale() == 0 && number.unscaledValue().bitLength() < Long.SIZE)
+        int maxBits = number.signum() < 0 ? Long.SIZE - 1 : Long.SIZE;
+        return (number.scale() == 0 && number.unscaledValue().bitLength() <= maxBits)
                 || BigDecimal.valueOf(number.doubleValue()).compareTo(number) == 0;
     }
 

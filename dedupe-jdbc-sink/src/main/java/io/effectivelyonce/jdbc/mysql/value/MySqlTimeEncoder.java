@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.mysql.value;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.jdbc.encoding.TimeEncoder;
+import io.effectivelyonce.jdbc.encoding.ValueLoss;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -40,7 +41,7 @@ final class MySqlTimeEncoder {
 
     private MySqlTimeEncoder() {}
 
-    static String of(SelectedValue selected, MySqlType type, Consumer<String> warnings) {
+    static String of(SelectedValue selected, MySqlType type, Consumer<ValueLoss> losses) {
         if (selected.value() instanceof Number
                 && !LogicalType.of(selected.schema()).isTemporal()) {
             throw type.invalidValue(
@@ -52,8 +53,8 @@ final class MySqlTimeEncoder {
         }
         try {
             return type.family() == MySqlType.Family.TIME
-                    ? time(duration(selected.schema(), selected.value()), type, warnings)
-                    : dateTime(moment(selected.schema(), selected.value(), type), type, warnings);
+                    ? time(duration(selected.schema(), selected.value()), type, losses)
+                    : dateTime(moment(selected.schema(), selected.value(), type), type, losses);
         } catch (DateTimeException | ArithmeticException | ClassCastException e) {
             String example = switch (type.family()) {
                 case DATE -> "2026-03-04";
@@ -145,7 +146,7 @@ final class MySqlTimeEncoder {
                         .toNanoOfDay());
     }
 
-    private static String dateTime(LocalDateTime at, MySqlType type, Consumer<String> warnings) {
+    private static String dateTime(LocalDateTime at, MySqlType type, Consumer<ValueLoss> losses) {
         require(at.getYear() >= 1 && at.getYear() <= 9999);
         if (type.family() == MySqlType.Family.DATE) {
             if (!at.toLocalTime().equals(LocalTime.MIDNIGHT)) {
@@ -160,10 +161,10 @@ final class MySqlTimeEncoder {
             long second = at.toEpochSecond(ZoneOffset.UTC);
             require(second > 0 && second <= Integer.MAX_VALUE);
         }
-        return at.toLocalDate() + " " + time(Duration.ofNanos(at.toLocalTime().toNanoOfDay()), type, warnings);
+        return at.toLocalDate() + " " + time(Duration.ofNanos(at.toLocalTime().toNanoOfDay()), type, losses);
     }
 
-    private static String time(Duration signed, MySqlType type, Consumer<String> warnings) {
+    private static String time(Duration signed, MySqlType type, Consumer<ValueLoss> losses) {
         Duration time = signed.abs();
         require(time.compareTo(LONGEST) <= 0);
         StringBuilder text = new StringBuilder(signed.isNegative() ? "-" : "");
@@ -173,7 +174,7 @@ final class MySqlTimeEncoder {
         // The type's length is its number of fractional digits.
         int lostNanos = time.toNanosPart() % (NANOS_PER_SECOND / (int) Math.pow(10, Math.max(0, type.length())));
         if (lostNanos > 0) {
-            warnings.accept(type.lossOfDigits());
+            losses.accept(ValueLoss.DECLARED_PRECISION);
         }
         if (time.toNanosPart() > lostNanos) {
             // Adding a second keeps the leading zeros of the fraction, of which six digits are written.

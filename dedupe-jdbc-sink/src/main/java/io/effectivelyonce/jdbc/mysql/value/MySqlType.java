@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.mysql.value;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
 import io.effectivelyonce.jdbc.encoding.KeyType;
+import io.effectivelyonce.jdbc.encoding.ValueLoss;
 import io.effectivelyonce.mysql.MySqlTableDescription;
 import io.effectivelyonce.mysql.MySqlTableDescription.Column;
 import io.effectivelyonce.sink.RecordException;
@@ -54,6 +55,9 @@ public record MySqlType(
      * value is sent.
      */
     public static final MySqlType UNKNOWN = of("");
+
+    /** This type stands for JSON that the user's SQL passes to a function, which keeps every digit on MariaDB. */
+    public static final MySqlType JSON_ARGUMENT = of("json argument");
 
     /** A group of column types whose values are encoded in the same way. */
     public enum Family {
@@ -130,7 +134,7 @@ public record MySqlType(
     }
 
     @Override
-    public String encode(SelectedValue selected, boolean decodesJson, Consumer<String> warnings) {
+    public String encode(SelectedValue selected, boolean decodesJson, Consumer<ValueLoss> losses) {
         if (!selected.hasValue()) {
             if (replacesNull) {
                 throw invalidValue("the value is null", "send a value, or allow NULL in the column");
@@ -139,11 +143,11 @@ public record MySqlType(
         }
         SelectedValue value = name.equals("json") ? selected : unwrapped(selected);
         return switch (family) {
-            case INTEGER, DECIMAL, FLOAT -> MySqlNumberEncoder.of(value, this, warnings);
-            case DATE, DATETIME, TIME -> MySqlTimeEncoder.of(value, this, warnings);
+            case INTEGER, DECIMAL, FLOAT -> MySqlNumberEncoder.of(value, this, losses);
+            case DATE, DATETIME, TIME -> MySqlTimeEncoder.of(value, this, losses);
             // ISO 8859-1 makes one character of each byte, which parameter() reverses.
             case BYTES, GEOMETRY -> new String(MySqlBytesEncoder.of(value, this), StandardCharsets.ISO_8859_1);
-            case TEXT, OTHER -> MySqlTextEncoder.of(value, this, decodesJson, warnings);
+            case TEXT, OTHER -> MySqlTextEncoder.of(value, this, decodesJson, losses);
         };
     }
 
@@ -187,10 +191,10 @@ public record MySqlType(
 
     /** Returns whether a column of this type stores the value without an error or a loss of digits. */
     public boolean holds(SelectedValue value) {
-        List<String> warnings = new ArrayList<>();
+        List<ValueLoss> losses = new ArrayList<>();
         try {
-            encode(value, false, warnings::add);
-            return warnings.isEmpty();
+            encode(value, false, losses::add);
+            return losses.isEmpty();
         } catch (RecordException e) {
             return false;
         }
@@ -248,9 +252,5 @@ public record MySqlType(
 
     RecordException invalidValue(String problem) {
         return invalidValue(problem, "correct the record, or change the column's type");
-    }
-
-    String lossOfDigits() {
-        return "a value has more digits than " + declared + " keeps. Widen the column if they matter.";
     }
 }

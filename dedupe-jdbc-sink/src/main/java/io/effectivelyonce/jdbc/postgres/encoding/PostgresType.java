@@ -4,7 +4,7 @@ import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
 import io.effectivelyonce.jdbc.encoding.KeyType;
-import io.effectivelyonce.jdbc.encoding.LeadingZeros;
+import io.effectivelyonce.jdbc.encoding.ValueLoss;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -113,9 +113,9 @@ public record PostgresType(String name, char decimalSeparator) implements Column
     }
 
     @Override
-    public String encode(SelectedValue selected, boolean decodesJson, Consumer<String> warnings) {
+    public String encode(SelectedValue selected, boolean decodesJson, Consumer<ValueLoss> losses) {
         if (selected.value() instanceof String && isNumber()) {
-            LeadingZeros.check(selected.value(), name, warnings);
+            ValueLoss.ofPadding(selected.value()).ifPresent(losses);
         }
         return ValueEncoder.of(selected.schema(), selected.value(), this, decodesJson);
     }

@@ -127,10 +127,10 @@ final class PostgresTableCatalog implements TableCatalog {
      * Returns the problem that the table's triggers or cascades cause in a copy, unless this session switches them off.
      */
     @Override
-    public Optional<String> replicaProblem(TableConfig config) throws SQLException {
+    public Optional<String> replicaProblem(TableConfig config, Set<TableName> written) throws SQLException {
         return switchesOffTriggers
                 ? Optional.empty()
-                : PostgresTriggersAndCascades.readWithoutSwitchingOff(connection, config)
+                : PostgresTriggersAndCascades.readWithoutSwitchingOff(connection, config, written)
                         .problem();
     }
 

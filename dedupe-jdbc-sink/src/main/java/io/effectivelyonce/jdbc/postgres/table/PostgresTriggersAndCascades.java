@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the foreign keys and triggers that can make the copy of a table differ from its source table, and switches them
@@ -95,18 +96,22 @@ public final class PostgresTriggersAndCascades {
                 format('CONSTRAINT %I ON %s', conname, conrelid::regclass)
             FROM keys, LATERAL (""" + KINDS_OF_KEY + ") AS kinds WHERE cascades OR may_form_cycle";
 
-    /** A trigger with 'A' always fires, one with 'R' only under the replica role, and one with 'O' only without it. */
+    /**
+     * Selects the ordinary triggers ('O') on INSERT, DELETE or UPDATE, which the replica role switches off. ENABLE
+     * ALWAYS and ENABLE REPLICA are the user's choice, and TimescaleDB's own trigger changes no row. If no table is
+     * named, a trigger is known to falsify a replica only once its table is written.
+     */
     private static final String ACTIVE_TRIGGERS = """
-            SELECT false,
+            SELECT EXISTS (TABLE named) OR EXISTS (SELECT FROM unnest(?::text[]) AS name WHERE to_regclass(name) IN (id, root)),
                 format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname),
                 format('TRIGGER %I ON %s', tgname, tgrelid::regclass)
             FROM pg_trigger JOIN targets ON id = tgrelid
-            WHERE NOT tgisinternal AND tgenabled::text IN ('A', CASE WHEN ? THEN 'R' ELSE 'O' END)""";
+            WHERE NOT tgisinternal AND tgenabled = 'O' AND tgtype & 28 <> 0 AND tgname <> 'ts_insert_blocker' AND NOT ?""";
 
     /**
-     * Selects for each key or trigger that acts whether it cascades, the statement that is its remedy, and its name.
-     * The first parameter has the tables' names. The other two, in {@link #KEYS} and {@link #ACTIVE_TRIGGERS}, both say
-     * whether the session has the replica role.
+     * Selects for each key or trigger that acts whether it falsifies a replica, the statement that is its remedy, and
+     * its name. The parameters are the configured tables, whether the session has the replica role, the tables that are
+     * being written, and again whether it has that role.
      */
     private static final String ACTIVE = """
             WITH RECURSIVE named AS (SELECT to_regclass(name) AS id FROM unnest(?::text[]) AS name),
@@ -132,7 +137,7 @@ public final class PostgresTriggersAndCascades {
      */
     private boolean hasReplicaRole;
 
-    private boolean foundCascade;
+    private boolean falsifiesReplica;
     private String role = "";
 
     /**
@@ -157,7 +162,7 @@ public final class PostgresTriggersAndCascades {
         if (config.replica() || (config.deletes().isPresent() && !config.statedOrigin())) {
             rules.readRole(connection);
             rules.switchOffIfWanted(connection);
-            rules.readActive(connection);
+            rules.readActive(connection, Set.of());
         }
         return rules;
     }
@@ -166,11 +171,11 @@ public final class PostgresTriggersAndCascades {
      * Reads the triggers and foreign keys for a session that writes without switching them off. It goes on doing so
      * even if the role has got the privilege since. The caller rolls back.
      */
-    static PostgresTriggersAndCascades readWithoutSwitchingOff(Connection connection, TableConfig config)
-            throws SQLException {
+    static PostgresTriggersAndCascades readWithoutSwitchingOff(
+            Connection connection, TableConfig config, Set<TableName> written) throws SQLException {
         PostgresTriggersAndCascades rules = new PostgresTriggersAndCascades(config);
         rules.readRole(connection);
-        rules.readActive(connection);
+        rules.readActive(connection, written);
         return rules;
     }
 
@@ -193,15 +198,22 @@ public final class PostgresTriggersAndCascades {
         Sql.run(connection, TRY_REPLICA);
     }
 
-    private void readActive(Connection connection) throws SQLException {
+    private void readActive(Connection connection, Set<TableName> written) throws SQLException {
         List<String> tables =
                 TableValidator.tables(config).stream().map(TableName::sql).toList();
         Sql.RowUser add = row -> {
-            foundCascade |= row.getBoolean(1);
+            falsifiesReplica |= row.getBoolean(1);
             remedies.add(row.getString(2));
             names.add(row.getString(3));
         };
-        Sql.forEach(connection, ACTIVE, add, Catalog.array(connection, tables), hasReplicaRole, hasReplicaRole);
+        Sql.forEach(
+                connection,
+                ACTIVE,
+                add,
+                Catalog.array(connection, tables),
+                hasReplicaRole,
+                Catalog.array(connection, written.stream().map(TableName::sql).toList()),
+                hasReplicaRole);
     }
 
     /**
@@ -213,11 +225,11 @@ public final class PostgresTriggersAndCascades {
     }
 
     /**
-     * Returns an error if a cascade could delete rows of tables that are configured as replicas, because the loss would
-     * be silent.
+     * Returns an error if a cascade or a trigger acts again on tables that are configured as replicas, because the loss
+     * would be silent.
      */
     public Optional<String> problem() {
-        return config.replica() && foundCascade ? warning() : Optional.empty();
+        return config.replica() && falsifiesReplica ? warning() : Optional.empty();
     }
 
     public Optional<String> warning() {
@@ -239,9 +251,9 @@ public final class PostgresTriggersAndCascades {
                         + " (before PostgreSQL 15: ALTER ROLE " + login
                         + " SET session_replication_role = replica) and restart it, or remove them. ";
         String keepTriggers =
-                "Don't switch off a trigger that is meant to act on the copy, such as one that keeps its history. ";
+                "To keep a trigger that is meant to act on the copy, such as one that keeps its history, write ENABLE ALWAYS instead of DISABLE. ";
         return Optional.of(found + ", so a copy can lose rows or differ from its source. "
-                + (hasReplicaRole ? "" : switchOffAdvice)
+                + switchOffAdvice
                 + (names.stream().anyMatch(name -> name.startsWith("TRIGGER")) ? keepTriggers : "")
                 + "For all tables, run: " + String.join("; ", remedies));
     }

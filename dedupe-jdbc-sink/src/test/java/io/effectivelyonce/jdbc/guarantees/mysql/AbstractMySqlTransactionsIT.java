@@ -11,7 +11,6 @@ import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.guarantees.support.SuitePart;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -109,17 +108,16 @@ public abstract class AbstractMySqlTransactionsIT extends SuitePart {
         assertThat(db.count("processed_events")).isZero();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 64})
-    void validationWarnsIfTheServerKeepsNoWarnings(int kept) {
-        try (LogCapture log = new LogCapture()) {
-            assertThat(server.counting()
-                            .set("connection.sessionVariables", "max_error_count=" + kept)
-                            .problems())
-                    .isEmpty();
+    @Test
+    void refusesServerThatKeepsNoWarnings() {
+        JdbcSinkProperties sink = server.counting().set("connection.sessionVariables", "max_error_count=0");
 
-            assertThat(log.text().contains("Set max_error_count")).isEqualTo(kept == 0);
+        assertThat(sink.problems()).asString().contains("max_error_count is 0");
+        try (SinkTaskHarness task = sink.start()) {
+            assertThatThrownBy(() -> task.write(payments(0, 1))).hasMessageContaining("max_error_count is 0");
         }
+        assertThat(sink.set("connection.sessionVariables", "max_error_count=64").problems())
+                .isEmpty();
     }
 
     @Test

@@ -204,6 +204,7 @@ public abstract class AbstractMySqlValuesIT extends TableModePart {
         List<Sample> samples = List.of(
                 new Sample("int", 1.5, "fraction"),
                 new Sample("int", -1.2, "fraction"),
+                new Sample("int", "01067", "leading zeros"),
                 new Sample("tinyint", -129, "out of range"),
                 new Sample("decimal(3,2)", -12, "out of range"),
                 new Sample("int", "x", "not a number; correct the record, and write the number as in 1234,"),
@@ -249,16 +250,14 @@ public abstract class AbstractMySqlValuesIT extends TableModePart {
     }
 
     @Test
-    void lostDigitsAreLoggedAndKeptOnceTheColumnHasThem() {
+    void roundsQuietlyUntilColumnIsWidened() {
         db.run("CREATE TABLE orders (id int PRIMARY KEY, at datetime, price decimal(3,1), doc json)");
         Map<String, Object> value =
                 fields("at", "2026-01-01T23:59:59.7Z", "price", 1.55, "doc", "[12345678901234567.89]");
         try (LogCapture log = new LogCapture();
                 SinkTaskHarness task = upserts().start()) {
             task.write(row(0, 1, value));
-            assertThat(log.text()).contains("\"at\": a value has more digits", "\"price\": a value has more digits");
-            assertThat(log.text().contains("\"doc\": a number has more digits"))
-                    .isEqualTo(db.count("orders WHERE doc LIKE '%567.89%'") == 0);
+            assertThat(log.text()).doesNotContain("more digits");
             db.run("ALTER TABLE orders MODIFY at datetime(1), MODIFY price decimal(4,2)");
             task.write(row(1, 2, value));
         }

@@ -354,16 +354,6 @@ class FollowedTableIT {
         assertThat(follower().set("fields.whitelist", "dc:title").problems()).isEmpty();
     }
 
-    @Test
-    void warnsIfNoFieldIsListed() {
-        person(1, "Ann", "text");
-
-        assertThat(LogCapture.during(() -> write(follower().set("fields.whitelist", "name"), log)))
-                .doesNotContain("names no field");
-        assertThat(LogCapture.during(() -> write(follower().set("fields.whitelist", "people:name"), log)))
-                .containsOnlyOnce("names no field");
-    }
-
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void refusesInsertAfterItsUpdateWasSkipped(boolean trigger, boolean together) {
@@ -514,6 +504,26 @@ class FollowedTableIT {
 
         assertThat(write(setup, log)).isEmpty();
         assertThat(people()).containsExactly("2 Bob text");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"topics, " + TOPIC, "topics.regex, .*people"})
+    void refusesTriggerThatFiresAgain(String option, String topics) {
+        JdbcSinkProperties setup =
+                followerAsRole().without("topics").set(option, topics).set("session.replication.role", "replica");
+        postgres.run("CREATE TABLE other (id int); GRANT ALL ON other TO PUBLIC; "
+                + JdbcSinkProperties.triggerOn("people", "other"));
+        person(1, "Ann", "text");
+
+        assertThat(setup.problems().containsKey("session.replication.role")).isEqualTo(option.equals("topics"));
+        assertThatThrownBy(() -> write(setup, log))
+                .hasMessageContainingAll("ALTER TABLE people DISABLE TRIGGER unchanged", "ENABLE ALWAYS");
+        assertThat(people()).isEmpty();
+
+        postgres.run("ALTER TABLE people ENABLE ALWAYS TRIGGER unchanged");
+        assertThat(setup.problems()).doesNotContainKey("session.replication.role");
+        assertThat(LogCapture.during(() -> write(setup, log))).doesNotContain("people DISABLE TRIGGER");
+        assertThat(people()).containsExactly("1 Ann text");
     }
 
     @Test

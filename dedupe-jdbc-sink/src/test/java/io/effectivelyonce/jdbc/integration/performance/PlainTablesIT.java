@@ -134,10 +134,13 @@ class PlainTablesIT {
                 .isEqualTo(BATCH);
     }
 
-    /** The session goes on firing triggers, although the role could now switch them off. */
+    /**
+     * The session keeps the origin role, under which the trigger is off, although it could now set the replica role.
+     */
     @Test
-    void countsTriggersAfterLateGrant() {
-        postgres.run("DROP TABLE lines; " + JdbcSinkProperties.triggerOn("orders"));
+    void judgesTriggersByOldRoleAfterLateGrant() {
+        postgres.run("DROP TABLE lines; " + JdbcSinkProperties.triggerOn("orders")
+                + "; ALTER TABLE orders ENABLE REPLICA TRIGGER unchanged");
 
         try (SinkTaskHarness task = withNewRole(sink(true, "upsert"), "copier")
                 .set("session.replication.role", "replica")
@@ -147,7 +150,7 @@ class PlainTablesIT {
             task.write(batch(1));
         }
 
-        assertThat(transactions()).isEqualTo(2 * BATCH);
+        assertThat(transactions()).isEqualTo(2);
     }
 
     @Test

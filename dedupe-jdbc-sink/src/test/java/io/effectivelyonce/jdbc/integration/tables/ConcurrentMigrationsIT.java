@@ -33,7 +33,12 @@ class ConcurrentMigrationsIT {
     static final PostgresExtension postgres =
             new PostgresExtension("CREATE TABLE orders (id int PRIMARY KEY, code int)");
 
+    /** The code 007 becomes 7 until a migration changes its column. */
     private static JdbcSinkProperties sink(boolean tableMode) {
+        return strictSink(tableMode).set("accept.risks", "rounded-numbers");
+    }
+
+    private static JdbcSinkProperties strictSink(boolean tableMode) {
         return tableMode
                 ? JdbcSinkProperties.rows(postgres).set("insert.mode", "insert")
                 : JdbcSinkProperties.oneStatement(postgres)
@@ -175,16 +180,23 @@ class ConcurrentMigrationsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void warnsOnceOfLeadingZeros(boolean tableMode) {
-        try (LogCapture log = new LogCapture();
-                SinkTaskHarness task = sink(tableMode).start()) {
-            warmUp(task);
+    void rejectsLeadingZerosUntilColumnKeepsThem(boolean tableMode) {
+        try (SinkTaskHarness task = strictSink(tableMode).start()) {
+            List<String> numbers = List.of("0", "7", "-70");
+            for (int id = 0; id < numbers.size(); id++) {
+                task.write(
+                        SinkRecords.event(id, SinkRecords.id(id), "Placed", Map.of("id", id, "code", numbers.get(id))));
+            }
+            task.write(order(numbers.size()));
             postgres.run("ALTER TABLE orders ALTER code TYPE varchar");
             task.write(order(WARM_UP));
 
-            assertThat(log.text()).containsOnlyOnce("a text loses its leading zeros in int4");
+            assertThat(task.deadLetters())
+                    .singleElement()
+                    .satisfies(letter -> assertThat(letter.error())
+                            .hasMessageContainingAll("int4", "leading zeros", "rounded-numbers"));
         }
-        assertThat(codesAfterWarmUp()).containsExactly("007");
+        assertThat(postgres.rows("SELECT code FROM orders ORDER BY id")).containsExactly("0", "7", "-70", "007");
     }
 
     @Test

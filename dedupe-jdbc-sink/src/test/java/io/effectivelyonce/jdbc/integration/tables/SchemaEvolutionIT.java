@@ -133,54 +133,14 @@ class SchemaEvolutionIT {
     }
 
     @Test
-    void warnsOnceOfNarrowColumn() {
-        Schema before =
-                SchemaBuilder.struct().field("price", Schema.FLOAT32_SCHEMA).build();
-        Schema after =
+    void keepsPrecisionOfColumnOutsideReplica() {
+        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, price real)");
+        Schema schema =
                 SchemaBuilder.struct().field("price", Schema.FLOAT64_SCHEMA).build();
-        try (LogCapture log = new LogCapture();
-                SinkTaskHarness task = upserts()
-                        .set("auto.create", "true")
-                        .set("auto.evolve", "true")
-                        .start()) {
-            task.write(
-                    row(0, 0, new Struct(before).put("price", 0.1f)), row(1, 1, new Struct(after).put("price", 2.5)));
-            assertThat(log.text()).doesNotContain("changes or refuses");
-
-            Struct exact = new Struct(after).put("price", 1234567.89);
-            task.write(row(2, 2, exact)).write(row(3, 3, exact));
-            assertThat(postgres.rows("SELECT price::text::numeric FROM orders WHERE id > 1"))
-                    .containsExactly("1234567.9", "1234567.9");
-
-            postgres.run(log.text().replaceFirst("(?s).*intended, run: ([^\n]*).*", "$1"));
-            task.write(row(4, 4, exact));
-            assertThat(postgres.rows("SELECT price FROM orders WHERE id = 4")).containsExactly("1234567.89");
-            assertThat(log.text()).containsOnlyOnce("changes or refuses").doesNotContain("1234567");
+        try (SinkTaskHarness task = upserts().set("auto.evolve", "true").start()) {
+            task.write(row(0, 0, new Struct(schema).put("price", 1234567.89)));
         }
-    }
-
-    @Test
-    void acceptsParsedTextQuietly() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v boolean)");
-        try (LogCapture log = new LogCapture();
-                SinkTaskHarness task = upserts().set("auto.evolve", "true").start()) {
-            task.write(row(0, 0, narrow("TRUE")));
-
-            assertThat(log.text()).doesNotContain("changes or refuses");
-        }
-        assertThat(postgres.count("orders")).isOne();
-    }
-
-    @Test
-    void acceptsUpperCaseUuidQuietly() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v uuid)");
-        try (LogCapture log = new LogCapture();
-                SinkTaskHarness task = upserts().set("auto.evolve", "true").start()) {
-            task.write(row(0, 0, narrow("0197A3F0-7C1E-7D2A-9B44-3F5A6B7C8D90")));
-
-            assertThat(log.text()).doesNotContain("changes or refuses");
-        }
-        assertThat(postgres.count("orders")).isOne();
+        assertThat(postgres.rows("SELECT price::text::numeric FROM orders")).containsExactly("1234567.9");
     }
 
     @ParameterizedTest

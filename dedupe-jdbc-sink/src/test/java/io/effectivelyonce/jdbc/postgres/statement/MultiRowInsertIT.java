@@ -140,6 +140,7 @@ class MultiRowInsertIT {
         JdbcSinkProperties setup = JdbcSinkProperties.oneStatement(postgres)
                 .set("foreign.key.wait.ms", "0")
                 .set("statements.one.may.be.missing", "*")
+                .set("accept.risks", "rounded-numbers")
                 .set("db.timezone", "UTC")
                 .set("statements.one.sql", "INSERT INTO held (" + names + ") VALUES (" + parameters + ")" + ending);
         Map<Long, String> deadLetters = new TreeMap<>();
