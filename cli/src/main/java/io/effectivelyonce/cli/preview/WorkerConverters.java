@@ -35,7 +35,8 @@ final class WorkerConverters {
 
     private static List<String> missing(Settings connector) {
         return connector.connector().kind().sink().isPresent()
-                ? RequiredConverters.missing(connector.connector().config(), connector::traits)
+                ? RequiredConverters.missing(
+                        connector.connector().config(), () -> connector.traits().readsHeaders())
                 : List.of();
     }
 

@@ -2,10 +2,9 @@ package io.effectivelyonce.sink.config;
 
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.RawOptions;
-import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -21,15 +20,15 @@ public final class RequiredConverters {
     private RequiredConverters() {}
 
     /** Returns the converter options that the sink requires and the configuration lacks. */
-    public static List<String> missing(Map<String, String> props, Supplier<SinkTraits> traits) {
+    public static List<String> missing(Map<String, String> props, BooleanSupplier readsHeaders) {
         return Stream.of(KEY, VALUE, HEADER)
                 .filter(option -> RawOptions.text(props, option).isEmpty())
-                .filter(option -> !option.equals(HEADER) || traits.get().readsHeaders())
+                .filter(option -> !option.equals(HEADER) || readsHeaders.getAsBoolean())
                 .toList();
     }
 
-    public static void check(Map<String, String> props, Supplier<SinkTraits> traits, OptionRules rules) {
-        for (String option : missing(props, traits)) {
+    public static void check(Map<String, String> props, BooleanSupplier readsHeaders, OptionRules rules) {
+        for (String option : missing(props, readsHeaders)) {
             rules.report(option, option + " is required, because " + reasonAndExample(option));
         }
     }

@@ -130,7 +130,7 @@ public abstract class SinkOptions extends ConnectorOptions {
     @Override
     protected final void checkConnectOptions(Map<String, String> props, OptionRules rules) {
         IsolationLevel.check(props, rules);
-        RequiredConverters.check(props, () -> traits(props), rules);
+        RequiredConverters.check(props, () -> traits(props).readsHeaders(), rules);
         ConverterRetries.check(props, rules);
         TimestampFormats.check(props, rules);
         ErrorTolerance.check(props, rules);
