@@ -57,7 +57,7 @@ class PostgresDeliveryTableIT extends AbstractDeliveryTableIT {
                 task.write(mails.mails(1));
             }
         }
-        assertThat(postgres.count("deliveries")).isEqualTo(2);
+        assertThat(table.statuses()).hasSize(2);
     }
 
     @Test

@@ -139,7 +139,7 @@ class PlainTablesIT {
      */
     @Test
     void judgesTriggersByOldRoleAfterLateGrant() {
-        postgres.run("DROP TABLE lines; " + JdbcSinkProperties.triggerOn("orders")
+        postgres.run("DROP TABLE lines; DROP TRIGGER touch ON orders; " + JdbcSinkProperties.triggerOn("orders")
                 + "; ALTER TABLE orders ENABLE REPLICA TRIGGER unchanged");
 
         try (SinkTaskHarness task = withNewRole(sink(true, "upsert"), "copier")
