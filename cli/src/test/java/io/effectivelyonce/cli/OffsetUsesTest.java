@@ -34,6 +34,10 @@ class OffsetUsesTest {
             sink-smtp     | offsets; merge                                    | event.id.from
             sink-tables   | merge                                             | version.from
             sink-tables   | table.name.format=orders                          | version.from
+            sink-indices  | index.name.format=${topic.table}                  | version.from
+            sink-indices  | index.name.format=orders-${timestamp.yyyy}        | version.from
+            sink-indices  | topic.index.map=eu.shop.orders:a,us.mall.orders:a | version.from
+            sink-indices  | document.id.from=topic,key; merge                 | version.from
             sink-indices  | document.id.from=topic,partition,offset; merge; behavior.on.null.values=ignore | document.id.from
             sink-indices  | document.id.from=partition,offset; behavior.on.null.values=ignore | document.id.from
             sink-indices  | document.id.from; version.from; key.ignore=true; merge; behavior.on.null.values=ignore | key.ignore
@@ -53,10 +57,8 @@ class OffsetUsesTest {
     /** These sinks are right as long as the keys of their topics differ. */
     @ParameterizedTest
     @CsvSource(delimiter = '#', commentCharacter = '!', textBlock = """
-            sink-indices # index.name.format=${topic.table}
-            sink-indices # index.name.format=orders-${timestamp.yyyy}
-            sink-indices # topic.index.map=eu.shop.orders:a,us.mall.orders:a
-            sink-indices # document.id.from=topic,key; merge
+            sink-indices # index.name.format=${topic.table}; topics; topics.regex=.*orders
+            sink-indices # index.name.format=orders; document.id.from=topic.schema,key
             sink-tables  # table.name.format=orders; topics; topics.regex=eu.shop.orders|us.mall.orders
             sink-tables  # merge; transforms.m.regex=.*; transforms.m.replacement=orders; topics; topics.regex=.*orders
             """)

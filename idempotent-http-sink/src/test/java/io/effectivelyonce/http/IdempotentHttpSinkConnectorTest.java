@@ -111,6 +111,8 @@ class IdempotentHttpSinkConnectorTest {
             request.body | ["Dear {{name}}"]
             request.body | ["${id}: {{#lines}}"]
             headers      | X-Page:{{ secret }}
+            request.body | ["{name}", "{value.id}"]
+            headers      | X-Page:$value.secret
             batch.prefix | ${key}
             batch.suffix | {{key}}
             """)

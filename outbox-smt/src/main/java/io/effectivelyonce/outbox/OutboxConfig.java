@@ -99,6 +99,10 @@ final class OutboxConfig {
         return choice(BehaviorOptions.OTHER_TABLE, BehaviorOptions.OnOtherTable.class);
     }
 
+    boolean isOnOtherTableSet() {
+        return options.originals().containsKey(BehaviorOptions.OTHER_TABLE);
+    }
+
     OperationFilter operations() {
         return new OperationFilter(
                 choice(BehaviorOptions.UPDATE, BehaviorOptions.OnUpdate.class),

@@ -42,6 +42,7 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
     private OutboxColumns.Names names;
     private TableFilter tables;
     private OnOtherTable onOtherTable;
+    private boolean expectsOtherTables;
     private OperationFilter operations;
     private LogicalMessageOutbox messages;
     private InvalidRowHandler invalidRows;
@@ -64,6 +65,7 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
         names = config.names();
         tables = config.tables();
         onOtherTable = config.onOtherTable();
+        expectsOtherTables = config.isOnOtherTableSet();
         operations = config.operations();
         messages = config.messages();
         invalidRows = config.invalidRows();
@@ -141,9 +143,11 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
         if (tables.includes(change)) {
             return outboxChange(record, change);
         }
-        checkedOtherTables.get(
-                change.table(),
-                table -> warnIfOutbox(table, record.valueSchema().field("after")));
+        if (!expectsOtherTables) {
+            checkedOtherTables.get(
+                    change.table(),
+                    table -> warnIfOutbox(table, record.valueSchema().field("after")));
+        }
         return otherTable(record, change.table());
     }
 

@@ -47,6 +47,10 @@ final class ProducerLimits {
         this.log = log;
     }
 
+    boolean isUnlimited() {
+        return maxBytes == OutboxOptions.UNLIMITED;
+    }
+
     /** Whether a key or value that is not part of an event may be sent. */
     boolean allows(Object value) {
         return maxBytes == OutboxOptions.UNLIMITED || ValueSize.of(value) <= maxBytes;

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Sends invalid rows to a separate topic, in the same transaction as the events around them. Key and value have the
  * types that the event would have had, so that the connector's converters can write them. Headers have the other
  * columns from which the event can be rebuilt. A row that is too large for the topic stops the connector, so the
- * columns never make a large record larger: they take the place of the reason, which the log has too.
+ * columns of a large record first take the place of the reason, which the log has too. Columns that still don't fit are left out only if the user has limited the size of events.
  */
 record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKeys, ProducerLimits limits)
         implements InvalidRowHandler {
@@ -47,7 +47,6 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
             // it.
             throw error;
         }
-        LOGGER.error("Sent to {}: {}", topic, error.getMessage());
         Headers headers = record.headers().duplicate();
         HeaderWriter.set(headers, REASON, error.getMessage(), Schema.STRING_SCHEMA);
         HeaderWriter.set(headers, "outbox.fault.table", error.table(), Schema.STRING_SCHEMA);
@@ -76,7 +75,16 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
             columns.remove(names.id(), error.eventId());
             columns.remove(names.key(), key.value() instanceof Number number ? number.toString() : key.value());
         }
-        room -= addColumns(columns, headers, room + savedByShortestReason, error);
+        long roomForColumns = room + savedByShortestReason;
+        if (limits.isUnlimited() && sizeOf(columns) > roomForColumns) {
+            // The user hasn't chosen to lose columns, so the record must grow, or the task must stop.
+            roomForColumns = sizeOf(columns);
+            if (size + roomForColumns > ProducerLimits.LARGE) {
+                throw error;
+            }
+        }
+        LOGGER.error("Sent to {}: {}", topic, error.getMessage());
+        room -= addColumns(columns, headers, roomForColumns, error);
         if (room < 0) {
             HeaderWriter.set(headers, REASON, shortReason(error, reasonSize + room), Schema.STRING_SCHEMA);
         }
@@ -102,7 +110,7 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
         }
         LOGGER.error(
                 "The record of event id {} in {} lacks the columns {}, which could make it too large. Copy them from"
-                        + " table {} before the row is deleted. If you set {}, a record can grow to half of that.",
+                        + " table {} before the row is deleted. A record can grow to half of {}.",
                 PrintableText.of(error.eventId()),
                 topic,
                 omitted,

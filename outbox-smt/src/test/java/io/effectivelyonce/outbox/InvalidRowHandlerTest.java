@@ -122,6 +122,9 @@ class InvalidRowHandlerTest {
         assertThat(LogCapture.during(() -> route(other, "table.include.list", "public.outbox", "route.by.field", "x")))
                 .contains("WARN", "public.messages", "table.include.list");
         assertThat(LogCapture.during(
+                        () -> route(other, "table.include.list", "public.outbox", "behavior.on.other.table", "pass")))
+                .doesNotContain("public.messages");
+        assertThat(LogCapture.during(
                         () -> route(other, "table.include.list", "public.outbox", "table.field.event.payload", "body")))
                 .doesNotContain("public.messages");
     }

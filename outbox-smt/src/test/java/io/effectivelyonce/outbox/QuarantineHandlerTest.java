@@ -2,6 +2,7 @@ package io.effectivelyonce.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.effectivelyonce.outbox.testing.DebeziumRecords;
 import io.effectivelyonce.outbox.testing.RoutedEvents;
 import io.effectivelyonce.outbox.testing.Routers;
@@ -77,24 +78,32 @@ class QuarantineHandlerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2000, 10, 1900", "-1, 10, 1100000", "-1, 900000, 200000"})
-    void omitsLargeColumn(String maxBytes, int payload, int note) {
+    @CsvSource({"10, 1100000", "900000, 200000"})
+    void stopsInsteadOfOmittingColumn(int payload, int note) {
         invalid.with("payload", Schema.STRING_SCHEMA, "x".repeat(payload))
                 .with("note", Schema.STRING_SCHEMA, "x".repeat(note));
 
+        assertThatThrownBy(() -> quarantine("table.fields.additional.placement", "note:header"))
+                .isInstanceOf(InvalidRowException.class);
+    }
+
+    @Test
+    void omitsColumnThatExceedsLimit() {
+        invalid.with("note", Schema.STRING_SCHEMA, "x".repeat(1900));
+
         assertThat(RoutedEvents.headers(
-                        quarantine("event.max.bytes", maxBytes, "table.fields.additional.placement", "note:header")))
+                        quarantine("event.max.bytes", "2000", "table.fields.additional.placement", "note:header")))
                 .contains("outbox.row.type=OrderPaid", "outbox.fault.omitted.columns=note")
                 .noneMatch(header -> header.startsWith("outbox.row.note"));
     }
 
     @ParameterizedTest
-    @CsvSource({"2000, 1000", "2000, 2000", "-1, 4096", "-1, 100000", "-1, 1048000"})
-    void keepsSizeOfLargeRecord(String maxBytes, int payload) {
+    @CsvSource({"2000, 1000, 200", "2000, 2000, 200", "-1, 4096, 8", "-1, 100000, 8", "-1, 1048000, 8"})
+    void keepsSizeOfLargeRecord(String maxBytes, int payload, int maxNote) {
         long faultHeaders = sizeOfHeaders(quarantine(), "outbox.fault.");
         invalid.with("payload", Schema.STRING_SCHEMA, "x".repeat(payload)).with("version", Schema.INT64_SCHEMA, 7L);
 
-        for (int length = 0; length < 200; length += 7) {
+        for (int length = 0; length < maxNote; length += 7) {
             invalid.with("note", Schema.STRING_SCHEMA, "x".repeat(length));
             SourceRecord record = quarantine(
                     "event.max.bytes", maxBytes,
@@ -120,12 +129,14 @@ class QuarantineHandlerTest {
     }
 
     @Test
-    void namesOmittedColumnUntilLimitIsSet() {
+    void omitsColumnOnlyUnderLowLimit() {
         invalid.with("note", Schema.STRING_SCHEMA, "x".repeat(5000));
         String placement = "table.fields.additional.placement";
 
-        assertThat(LogCapture.during(() -> quarantine(placement, "note:header")))
+        assertThat(LogCapture.during(() -> quarantine(placement, "note:header", "event.max.bytes", "8000")))
                 .contains("lacks the columns [note]", "event.max.bytes");
+        assertThat(RoutedEvents.header(quarantine(placement, "note:header"), "outbox.row.note"))
+                .isEqualTo("x".repeat(5000));
         assertThat(RoutedEvents.header(
                         quarantine(placement, "note:header", "event.max.bytes", "20000"), "outbox.row.note"))
                 .isEqualTo("x".repeat(5000));

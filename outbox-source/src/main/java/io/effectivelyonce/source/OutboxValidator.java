@@ -99,7 +99,7 @@ final class OutboxValidator {
         Advice advisor = new Advice(outbox, Dialects.of(config), config);
         List<String> notes = new ArrayList<>();
         advisor.plan(connection).ifPresent(notes::add);
-        advisor.onOrder().ifPresent(notes::add);
+        notes.addAll(advisor.onChoices(connection));
         notes.addAll(advisor.firstWarnings(connection));
         advice = notes;
         Optional<String> problem = outbox.state().problem(connection);

@@ -482,13 +482,17 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @Test
-    void warnsOfSerialIdsWithWorkingRemedy() throws Exception {
+    void refusesSerialIdsWithWorkingRemedy() throws Exception {
         run("""
                 create table outbox_event (id {serial} primary key, aggregateid text, aggregatetype text, payload text,
                   created_at {time}, published_at {time});
                 insert into outbox_event (payload, published_at) values ('a', now()), ('b', null)""");
         String[] options = follow("out of order", "transforms.outbox.type", ROUTER);
         assertThat(options).endsWith("order.column", "id");
+
+        assertThat(tableProblem(options)).contains("given out again");
+        assertThat(problems(with(options, "transforms.outbox.table.field.event.id", "id")).toString())
+                .doesNotContain("given out again");
 
         options = follow("given out again", options);
         run("insert into outbox_event (payload) values ('c')");
@@ -728,7 +732,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
                 create table outbox_event (id {serial} primary key, type text, payload text, error text, published_at {time});
                 insert into outbox_event (error, published_at) values ('broker down', '2020-01-01')""");
 
-        cleanUp("order.column", "id", "transforms.outbox.type", ROUTER, "transforms.outbox." + option, value);
+        cleanUp("order.column", "id", "transforms.outbox.type", ROUTER, "transforms.outbox.table.field.event.id", "id", "transforms.outbox." + option, value);
 
         assertThat(database.count("outbox_event")).isOne();
     }
@@ -750,6 +754,8 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
                 "status = 'sent'",
                 "transforms.outbox.type",
                 ROUTER,
+                "transforms.outbox.table.field.event.id",
+                "id",
                 "transforms.outbox.table.fields.additional.placement",
                 "trace:header");
         try (SourceHarness first = new SourceHarness(config, Map.of()).labelledBy("payload")) {

@@ -255,9 +255,13 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
                 create table outbox_event (id bigint primary key default nextval('numbers'), published_at timestamptz);
                 create index on outbox_event (id) where published_at is null""");
 
+        assertThat(tableProblem("order.column", "id")).contains("caches numbers", "CACHE 1");
+        assertThat(problems("order.column", "id", "accept.risks", "existing-outbox-table"))
+                .isEmpty();
         assertThat(advice("order.column", "id"))
                 .singleElement()
                 .satisfies(sql -> assertThat(sql).contains("ALTER SEQUENCE numbers CACHE 1"), postgres::run);
+        assertThat(problems("order.column", "id")).isEmpty();
         assertThat(advice("order.column", "id")).isEmpty();
     }
 }

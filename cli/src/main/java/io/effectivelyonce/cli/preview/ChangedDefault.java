@@ -22,6 +22,9 @@ record ChangedDefault(Predicate<Settings> affects, String description, Function<
             MisdirectedDeletes.CHANGE,
             RequiredChoices.ON_UNKNOWN,
             RequiredChoices.TIMEZONE,
+            RefusedMistakes.PLACEHOLDERS,
+            RefusedMistakes.REDRIVE,
+            RefusedMistakes.SHARED_INDEX,
             new ChangedDefault(
                     connector -> connector.has("db.timezone") && !connector.is("db.timezone", "(Etc/)?UTC"),
                     "db.timezone now also applies to Debezium's timestamps without a zone that are written to a timestamptz outside the key."

@@ -133,6 +133,37 @@ class UpgradeCheckTest {
     }
 
     @Test
+    void keepsBodyWithForeignPlaceholder() {
+        Map<String, String> sink = new HashMap<>(Map.of(
+                "name", "hooks",
+                "connector.class", "io.effectivelyonce.http.IdempotentHttpSinkConnector",
+                "topics", "orders",
+                "http.api.url", "http://127.0.0.1/hooks",
+                "accept.risks", "repeated-requests",
+                "request.body", "[\"{value.id}\"]"));
+
+        UpgradeCheck check = check(sink, RefusedMistakes.PLACEHOLDERS);
+
+        assertThat(check.add()).isEqualTo(Map.of("accept.risks", "repeated-requests,literal-placeholders"));
+        sink.putAll(check.add());
+        assertThat(check(sink, RefusedMistakes.PLACEHOLDERS).changed()).isEmpty();
+    }
+
+    @Test
+    void reportsListedTopicsThatShareIndex() {
+        Map<String, String> sink = new HashMap<>(Map.of(
+                "name", "search",
+                "connector.class", "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector",
+                "topics", "a,b",
+                "connection.url", "http://127.0.0.1",
+                "version.from", "offset"));
+        assertThat(check(sink, RefusedMistakes.SHARED_INDEX).changed()).isEmpty();
+
+        sink.put("index.name.format", "all");
+        assertThat(check(sink, RefusedMistakes.SHARED_INDEX).changed()).hasSize(1);
+    }
+
+    @Test
     void addsChoicesOnlyToHttpSinkThatLacksThem() {
         Map<String, String> sink = new HashMap<>(Map.of(
                 "name", "hooks",

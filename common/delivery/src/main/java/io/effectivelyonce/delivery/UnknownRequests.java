@@ -19,6 +19,7 @@ final class UnknownRequests {
     private static final Logger LOG = LoggerFactory.getLogger(UnknownRequests.class);
 
     private final OnUnknown choice;
+    private final boolean isExplicit;
     private final boolean hasTable;
     private final Statuses statuses;
     private final DeliveryMetrics metrics;
@@ -26,6 +27,7 @@ final class UnknownRequests {
 
     UnknownRequests(DeliveryConfig config, Statuses statuses, DeliveryMetrics metrics) {
         this.choice = config.onUnknown();
+        this.isExplicit = config.isOnUnknownSet();
         this.hasTable = config.deliveryTable().isPresent();
         this.statuses = statuses;
         this.metrics = metrics;
@@ -43,13 +45,14 @@ final class UnknownRequests {
         }
         metrics.unknown(choice);
         if (warning.isDue("")) {
-            LOG.warn(
-                    "{}: it is unknown whether the request was processed ({}), and {} is {}. The metric unknown-total"
-                            + " counts all such requests.",
-                    delivery,
-                    delivery.doubt().orElseThrow().reason(),
-                    DeliveryOptions.ON_UNKNOWN,
-                    choice.name().toLowerCase(Locale.ROOT));
+            String message = delivery + ": it is unknown whether the request was processed ("
+                    + delivery.doubt().orElseThrow().reason() + "), and " + DeliveryOptions.ON_UNKNOWN + " is "
+                    + choice.name().toLowerCase(Locale.ROOT) + ". The metric unknown-total counts all such requests.";
+            if (isExplicit) {
+                LOG.info(message);
+            } else {
+                LOG.warn(message);
+            }
         }
         return choice;
     }

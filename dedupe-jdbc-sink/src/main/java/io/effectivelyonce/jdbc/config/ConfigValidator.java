@@ -25,6 +25,7 @@ final class ConfigValidator {
         rules.report(DatabaseOptions.problems(config, JdbcSinkOptions.driverProperties(config)));
         TableModeValidator.check(values, rules);
         StatementValidator.check(values, rules);
+        UnfilledPlaceholders.check(values, rules);
         checkClaims(values, rules);
         HoldOptions.check(values, rules);
         checkEventTime(values, rules);

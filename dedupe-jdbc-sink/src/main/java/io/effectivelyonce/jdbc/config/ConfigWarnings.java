@@ -13,26 +13,13 @@ import java.util.stream.Collectors;
 
 /** Finds likely mistakes in a valid configuration. */
 final class ConfigWarnings {
-    /** Matches a parameter as .NET writes it. MySQL reads it as a user variable, which is null unless it was set. */
-    private static final Pattern AT_PARAMETER = Pattern.compile("[(,=]\\s*@(\\w+)");
-
-    private static final Pattern SETS_VARIABLE = Pattern.compile("(?i):=|\\binto\\s+@|\\bcall\\b");
-
-    private static final Pattern HIDDEN_PLACEHOLDER = Pattern.compile("\\s*#\\{ *([\\w.]+)");
-
     private ConfigWarnings() {}
 
     static List<String> of(OptionValues values) {
         JdbcSinkConfig config = JdbcSinkConfig.of(values);
         List<String> warnings = new ArrayList<>();
         aboutDefaultId(values).ifPresent(warnings::add);
-        for (StatementConfig statement : config.allStatements()) {
-            aboutForeignPlaceholders(statement, config).ifPresent(warnings::add);
-        }
-        if (ForeignPlaceholders.TEXT.occurIn(values.text(TableModeOptions.TABLE_NAME_FORMAT))) {
-            warnings.add(TableModeOptions.TABLE_NAME_FORMAT
-                    + " has a placeholder of another tool, which is plain text here; write ${topic} or ${topic.table}");
-        }
+        warnings.addAll(UnfilledPlaceholders.warnings(values));
         warnings.addAll(aboutIgnoredOptions(config, values));
         return warnings;
     }
@@ -52,35 +39,6 @@ final class ConfigWarnings {
                         + "=topic,partition,offset, with the further options in"
                         + " docs/guides/migrating.md#from-another-jdbc-sink")
                 : Optional.empty();
-    }
-
-    private static Optional<String> aboutForeignPlaceholders(StatementConfig statement, JdbcSinkConfig config) {
-        String key = StatementOptions.sqlOf(statement.name());
-        String sql = statement.sql().tokens().stream()
-                .map(token -> withoutComments(token.gap()) + token.source())
-                .collect(Collectors.joining());
-        Matcher variable = AT_PARAMETER.matcher(sql.replaceAll("'[^']*'", "''"));
-        if (variable.find()
-                && config.allStatements().stream()
-                        .noneMatch(each ->
-                                SETS_VARIABLE.matcher(each.sql().toString()).find())) {
-            return Optional.of(key + " has @" + variable.group(1)
-                    + ", which is not a parameter here; for a value from the record, write :value."
-                    + variable.group(1));
-        }
-        return ForeignPlaceholders.SQL.warning(key, sql);
-    }
-
-    /**
-     * Reduces the white space and comments before a token to one space. It keeps a placeholder of MyBatis, with which
-     * MySQL begins a comment that hides the rest of the line.
-     */
-    private static String withoutComments(String gap) {
-        Matcher placeholder = HIDDEN_PLACEHOLDER.matcher(gap);
-        if (placeholder.lookingAt()) {
-            return " #{" + placeholder.group(1) + "} ";
-        }
-        return gap.isEmpty() ? "" : " ";
     }
 
     private static List<String> aboutIgnoredOptions(JdbcSinkConfig config, OptionValues values) {

@@ -261,7 +261,7 @@ public abstract class OffsetsTable extends PluginTable {
             if (policy.readsAgain()) {
                 clearCheckpoint(connection, partition);
                 if (!removed && before != null && entry.getValue() > before.offset()) {
-                    warnOfSkip(partition, before, entry.getValue());
+                    logSkip(partition, before, entry.getValue());
                 }
             }
         }
@@ -271,8 +271,8 @@ public abstract class OffsetsTable extends PluginTable {
      * The task can't go back to check whether this is a skip or a translation. The worker's converter would read the
      * skipped records again, and might stop at them.
      */
-    private static void warnOfSkip(TopicPartition partition, Start before, long offset) {
-        LOG.warn(
+    private static void logSkip(TopicPartition partition, Start before, long offset) {
+        LOG.info(
                 "{}: the stored offset is set forward from {} to {}, so the sink skips the records in between. If the new"
                         + " offset was translated for another Kafka cluster, the sink won't notice commits that the database"
                         + " has lost. In that case follow \"Translated offsets\" in docs/runbook/another-cluster.md.",

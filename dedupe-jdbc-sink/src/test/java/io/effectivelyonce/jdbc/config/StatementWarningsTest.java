@@ -30,8 +30,9 @@ class StatementWarningsTest {
                         .toString();
     }
 
-    private static String logOfMySql(String sql) {
-        return logOf("mysql", Map.of("statements", "one", "statements.one.sql", sql, "statements.one.rows", "any"));
+    private static Map<String, String> updateTo(String value) {
+        String sql = "update t set a = " + value.replace("\\n", "\n");
+        return new HashMap<>(Map.of("statements", "one", "statements.one.sql", sql, "statements.one.rows", "any"));
     }
 
     @ParameterizedTest
@@ -43,7 +44,7 @@ class StatementWarningsTest {
             false # true  # header.id              # crm.public.(.*) # $1
             false # false # topic,partition,offset # crm.public.(.*) # $1
             """)
-    void warnsOfRedriveThatChangesIds(boolean warns, String redrive, String id, String regex, String replacement) {
+    void refusesRedriveThatChangesIds(boolean isRefused, String redrive, String id, String regex, String replacement) {
         Map<String, String> options = new HashMap<>(Map.of(
                 "topics", "dead",
                 "statements", "one",
@@ -56,18 +57,56 @@ class StatementWarningsTest {
             options.put("transforms.route.regex", regex);
             options.put("transforms.route.replacement", replacement);
         }
-        String log = logOf("postgresql", options);
-        assertThat(log.contains("other ids than in the first connector"))
-                .as(log)
-                .isEqualTo(warns);
+        String problems = problemsOf("postgresql", options);
+        assertThat(problems.contains("other IDs than in the first connector"))
+                .as(problems)
+                .isEqualTo(isRefused);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            postgresql | '${key}'                    | :key
+            postgresql | '{{no}}'::uuid              | :value.no
+            postgresql | '#{no}'                     | :value.no
+            postgresql | 'Order ${value.no}'         | :value.no
+            mysql      | #{note,jdbcType=VARCHAR}\\n 1 | :value.note
+            mysql      | @no                         | :value.no
+            """)
+    void refusesUnfilledPlaceholderUnlessAccepted(String scheme, String value, String right) {
+        Map<String, String> options = updateTo(value);
+        assertThat(problemsOf(scheme, options)).contains("write " + right, "add literal-placeholders");
+
+        options.put("accept.risks", "literal-placeholders");
+        assertThat(problemsOf(scheme, options)).doesNotContain("statements.one");
+        assertThat(logOf(scheme, options)).doesNotContain("for a value from the record");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            postgresql | 'Dear {{name}}'
+            postgresql | '{{admin}}'::text[]
+            postgresql | jsonb_path_query_first(a, '$.b ? (@ > $value.min)', :limits)
+            postgresql | @balance
+            mysql      | @@session.time_zone
+            mysql      | (@n := coalesce(@n, 0) + 1)
+            mysql      | 'a,@b'
+            mysql      | :note -- was #{note}\\n + 1
+            """)
+    void acceptsTextThatOnlyResemblesPlaceholder(String scheme, String value) {
+        assertThat(problemsOf(scheme, updateTo(value))).doesNotContain("statements.one");
     }
 
     @Test
-    void seesPlaceholderThatBeginsComment() {
-        assertThat(logOfMySql("update t set note = #{note,jdbcType=VARCHAR},\n status = :status"))
-                .contains("has #{note}", ":value.note");
-        assertThat(logOfMySql("update t set note = :note, -- was #{note}\n status = :status"))
-                .doesNotContain("#{note}");
+    void acceptsVariableThatDriverSets() {
+        Map<String, String> options = updateTo("@tenant");
+        options.put("connection.sessionVariables", "@tenant=7");
+        assertThat(problemsOf("mysql", options)).doesNotContain("statements.one");
+    }
+
+    @Test
+    void refusesForeignPlaceholderInTableName() {
+        assertThat(problemsOf("postgresql", Map.of("table.name.format", "copy_{topic}")))
+                .contains("add literal-placeholders");
     }
 
     @ParameterizedTest

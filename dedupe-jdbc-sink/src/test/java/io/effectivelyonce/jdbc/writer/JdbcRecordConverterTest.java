@@ -328,7 +328,7 @@ class JdbcRecordConverterTest {
     @ParameterizedTest
     @CsvSource(
             quoteCharacter = '`',
-            value = {"'${key}', :key", "'{{no}}', :value.no", "'#{no}', :value.no", "@no, :value.no"})
+            value = {"'No ${key}', :key", "'No {{no}}', :value.no", "'No #{no}', :value.no", "@no, :value.no"})
     void warnsOfAForeignPlaceholder(String foreign, String right) {
         assertThat(logOf(foreign, ORDER)).containsOnlyOnce("for a value from the record, write " + right);
         assertThat(logOf("1 /* (" + foreign + ") */", ORDER)).doesNotContain("for a value from the record");

@@ -119,7 +119,7 @@ final class RecreatedTopics {
     private void treatAsTooOld(QueuedOperation conflict, String evidence, ItemResults results) {
         tooOld.increment();
         if (behavior == TooOldBehavior.SKIP) {
-            reused.warnOfDropped(conflict.record().record(), evidence);
+            reused.reportSkipped(conflict.record().record(), evidence);
         } else {
             Reaction reaction = behavior == TooOldBehavior.FAIL ? Reaction.FAIL : Reaction.REJECT;
             String message = ReusedOffsetDetector.error(evidence).getMessage();

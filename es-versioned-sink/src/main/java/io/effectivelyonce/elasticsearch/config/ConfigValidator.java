@@ -14,6 +14,8 @@ import static io.effectivelyonce.elasticsearch.config.DocumentOptions.TOPIC_MAP;
 import static io.effectivelyonce.elasticsearch.config.DocumentOptions.VERSION_FROM;
 import static io.effectivelyonce.elasticsearch.config.DocumentOptions.VERSION_HEADER;
 
+import io.effectivelyonce.sink.selector.ForeignPlaceholders;
+import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.RawOptions;
@@ -41,6 +43,24 @@ final class ConfigValidator {
         checkBufferSize(values, rules);
         if (rules.areValid(INDEX, TOPIC_MAP, WriteOnceOptions.TYPE)) {
             checkIndexNames(values, rules);
+        }
+        checkUnfilledPlaceholders(values, rules);
+    }
+
+    /** Nothing fills a placeholder of another tool in an index's name, so every form is refused. */
+    private static void checkUnfilledPlaceholders(OptionValues values, OptionRules rules) {
+        for (String option : List.of(INDEX, WriteOnceOptions.DATASET, WriteOnceOptions.NAMESPACE)) {
+            ForeignPlaceholders.TEXT
+                    .warning(option, values.text(option))
+                    .ifPresent(message -> rules.reportRisk(option, Risk.LITERAL_PLACEHOLDERS, message));
+        }
+        String mapped = values.text(TOPIC_MAP);
+        if (mapped.contains("${") || ForeignPlaceholders.TEXT.occurIn(mapped)) {
+            rules.reportRisk(
+                    TOPIC_MAP,
+                    Risk.LITERAL_PLACEHOLDERS,
+                    TOPIC_MAP + " takes no placeholders, so they become part of the index's name; write them in "
+                            + INDEX + ", as in orders-${value.region}");
         }
     }
 

@@ -31,7 +31,8 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
                 Risk.RESTORED_DOCUMENTS,
                 Risk.UNGUARDED_INDICES,
                 Risk.ROUNDED_NUMBERS,
-                Risk.ROLLOVER_DUPLICATES);
+                Risk.ROLLOVER_DUPLICATES,
+ Risk.LITERAL_PLACEHOLDERS);
     }
 
     private static void define(ConfigDef options) {
@@ -75,20 +76,6 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
     @Override
     protected List<OffsetUse> offsetUses(OptionValues values) {
         return OffsetUses.in(values);
-    }
-
-    @Override
-    protected List<String> sinkWarnings(OptionValues values) {
-        List<String> warnings = new ArrayList<>();
-        for (String option : List.of(DocumentOptions.INDEX, WriteOnceOptions.DATASET, WriteOnceOptions.NAMESPACE)) {
-            ForeignPlaceholders.TEXT.warning(option, values.text(option)).ifPresent(warnings::add);
-        }
-        String mapped = values.text(DocumentOptions.TOPIC_MAP);
-        if (mapped.contains("${") || ForeignPlaceholders.TEXT.occurIn(mapped)) {
-            warnings.add(DocumentOptions.TOPIC_MAP + " takes no placeholders, so they become part of the index's name;"
-                    + " write them in " + DocumentOptions.INDEX + ", as in orders-${value.region}");
-        }
-        return warnings;
     }
 
     @Override

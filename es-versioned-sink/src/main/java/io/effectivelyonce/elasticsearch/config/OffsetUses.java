@@ -24,10 +24,20 @@ final class OffsetUses {
         if (!values.text(DocumentOptions.VERSION_FROM).equals("offset")) {
             return List.of();
         }
-        // The options don't show whether the topics share a key, and without one the sink is right.
-        return List.of(OffsetUse.asVersions(DocumentOptions.VERSION_FROM, scope, "index", OffsetUse.Validation.ACCEPTS)
+        return List.of(OffsetUse.asVersions(DocumentOptions.VERSION_FROM, scope, "index", validation(values, id))
                 .withAlternative("A new sink can instead have topic in " + DocumentOptions.ID_FROM
                         + ", if no transform gives the topics the same name"));
+    }
+
+    /**
+     * Validation refuses only listed topics whose equal keys would be one document. A pattern may match a single topic,
+     * and another ID or a routing value may keep the topics apart.
+     */
+    private static OffsetUse.Validation validation(OptionValues values, List<String> id) {
+        boolean isCertain = ConfigValidator.topics(values).size() > 1
+                && id.stream().allMatch(selector -> selector.matches("topic|key(\\..+)?"))
+                && !values.isSet(DocumentOptions.ROUTING_FROM);
+        return isCertain ? OffsetUse.Validation.REFUSES : OffsetUse.Validation.ACCEPTS;
     }
 
     private static OffsetScope indices(OptionValues values) {

@@ -245,12 +245,15 @@ class ConfigValidatorTest {
     }
 
     @Test
-    void acceptsOffsetsOfTwoTopicsAsVersions() {
+    void refusesOffsetsOfTwoListedTopicsAsVersions() {
         Map<String, String> config = with("version.from", "offset");
         config.put("topics", "a,b");
         config.put("index.name.format", "all");
-        assertThat(problems(config)).isEmpty();
+        assertThat(problems(config).toString()).contains("one index", "a connector for each topic");
         assertThat(new ElasticsearchSinkConfig(config).comparesOffsets()).isTrue();
+
+        config.put("topics", "a");
+        assertThat(problems(config)).isEmpty();
     }
 
     @Test

@@ -432,19 +432,17 @@ class DocumentConverterTest {
         "topic.index.map, posts:posts-${value.region}, write them in index.name.format",
         "topic.index.map, posts:posts-{region}, write them in index.name.format"
     })
-    void warnsOfMistakenNames(String option, String text, String advice) {
+    void refusesMistakenNames(String option, String text, String advice) {
         Map<String, String> props =
                 new HashMap<>(Map.of("connection.url", "http://localhost", "version.from", "header.version"));
         props.put(option, text);
-        SinkRecord post = SinkRecords.timestamped(
-                7, SinkRecords.newTopic().product("a", 1, Map.of("topic", "cars", "timestamp", 5)));
 
-        String log = LogCapture.during(() -> {
-            ElasticsearchSinkOptions.INSTANCE.logWarnings(ElasticsearchSinkOptions.INSTANCE.parse(props));
-            new DocumentConverter(new ElasticsearchSinkConfig(props), TestConfigs.INDICES).convert(post);
-        });
-
-        assertThat(log).containsOnlyOnce("WARN").contains(advice);
+        assertThatThrownBy(() -> new ElasticsearchSinkConfig(props))
+                .hasMessageContainingAll(advice, "add literal-placeholders to accept.risks");
+        props.put("accept.risks", "literal-placeholders");
+        assertThat(LogCapture.during(() ->
+                        ElasticsearchSinkOptions.INSTANCE.logWarnings(ElasticsearchSinkOptions.INSTANCE.parse(props))))
+                .doesNotContain("WARN");
     }
 
     @Test

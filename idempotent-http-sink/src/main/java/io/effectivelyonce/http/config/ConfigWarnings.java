@@ -22,14 +22,6 @@ final class ConfigWarnings {
     static List<String> of(OptionValues values) {
         HttpSinkConfig config = new HttpSinkConfig(values);
         List<String> warnings = new ArrayList<>();
-        if (values.isConfigured(RequestOptions.BODY_FORMAT)
-                && config.request().format() == BodyFormat.JSON
-                && !values.isConfigured(RequestOptions.BODY)
-                && !values.isConfigured(RequestOptions.AS_ARRAY)) {
-            warnings.add(RequestOptions.BODY_FORMAT
-                    + "=json sends a plain object, where Confluent's connector sends an array of one; set "
-                    + RequestOptions.AS_ARRAY + " to true for that, or to false");
-        }
         if (config.request().format() == BodyFormat.FORM
                 && values.text(RequestOptions.BODY).contains("=+")) {
             warnings.add(RequestOptions.BODY
@@ -52,24 +44,15 @@ final class ConfigWarnings {
 
     /** Warns of a placeholder in another tool's syntax, which this option would send unfilled. */
     private static Optional<String> foreignPlaceholder(String option, String text) {
-        if (option.startsWith("template.") && !FormatOptions.ALL.contains(option)) {
-            return ForeignPlaceholders.MUSTACHE.warning(option, text);
-        }
-        if (option.equals(RequestOptions.BODY)) {
-            boolean isGraphQl = text.contains("\"query\"") || text.startsWith("mutation");
-            return (isGraphQl ? ForeignPlaceholders.GRAPHQL : ForeignPlaceholders.TEXT).warning(option, text);
-        }
-        return ForeignPlaceholders.TEXT.warningForSecret(option, text);
+        ForeignPlaceholders foreign = TemplateOptions.foreignPlaceholders(option, text);
+        return foreign == ForeignPlaceholders.MUSTACHE || option.equals(RequestOptions.BODY)
+                ? foreign.warning(option, text)
+                : foreign.warningForSecret(option, text);
     }
 
     private static List<String> aboutDeduplication(HttpSinkConfig config, OptionValues values) {
         List<String> warnings = new ArrayList<>();
         boolean table = config.deliveryTable().isPresent();
-        if (!table && config.reliesOnKeys() && config.eventId().isOfCoordinates()) {
-            warnings.add(
-                    "the keys are made of offsets, so the receiver would ignore the new events of a recreated topic; set "
-                            + DeliveryOptions.TABLE + ", with which the sink notices that");
-        }
         EventIdOptions.placeholderWarning(values, DeliveryOptions.CONSUMER).ifPresent(warnings::add);
         EventIdOptions.placeholderWarning(values, IdempotencyOptions.PREFIX).ifPresent(warnings::add);
         if (!table && values.isSet(DeliveryOptions.RESPONSE_FIELDS)) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
@@ -76,6 +77,7 @@ final class TemplateOptions {
                         Risk.LITERAL_PLACEHOLDERS,
                         option + " has a tag with {{, which is sent as it stands; write ${value.name} for {{name}}");
             }
+            foreignPlaceholders(option, values.text(option)).check(option, values.text(option), rules);
         }
         for (String option : List.of(RequestOptions.PREFIX, RequestOptions.SUFFIX)) {
             if (values.text(option).contains("${")
@@ -87,6 +89,16 @@ final class TemplateOptions {
                                 + ", as in {\"id\": \"${key}\", \"data\": \"${value}\"}");
             }
         }
+    }
+
+    /** Returns the placeholders of other tools that this option would send unfilled. */
+    static ForeignPlaceholders foreignPlaceholders(String option, String text) {
+        if (option.startsWith("template.") && !FormatOptions.ALL.contains(option)) {
+            return ForeignPlaceholders.MUSTACHE;
+        }
+        boolean isGraphQl =
+                option.equals(RequestOptions.BODY) && (text.contains("\"query\"") || text.startsWith("mutation"));
+        return isGraphQl ? ForeignPlaceholders.GRAPHQL : ForeignPlaceholders.TEXT;
     }
 
     /** A warning if the body puts values into markup. */

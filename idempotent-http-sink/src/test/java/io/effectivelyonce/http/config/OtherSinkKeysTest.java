@@ -102,12 +102,12 @@ class OtherSinkKeysTest {
     }
 
     @Test
-    void jsonWithoutAChoiceAboutArraysCausesAWarning() {
+    void sendsArrayOnlyIfAsked() {
         Map<String, String> config = new HashMap<>(CONFLUENT);
         config.keySet().removeIf(key -> key.startsWith("reporter."));
         config.put("request.body.format", "json");
-        assertThat(LogCapture.during(() -> assertThat(problems(config)).isEmpty()))
-                .contains("batch.json.as.array");
+        assertThat(problems(config)).isEmpty();
+        assertThat(request(config).body()).asString().isEqualTo("{\"a\":1}");
         config.put("batch.json.as.array", "true");
         assertThat(problems(config)).isEmpty();
         assertThat(request(config).body()).asString().isEqualTo("[{\"a\":1}]");

@@ -149,7 +149,7 @@ class FormatsTest {
         String log = LogCapture.during(() -> assertThat(body(Map.of("at", 1772580600, "zone", "Etc/Unknown")))
                 .isEqualTo(US.time("2026-03-04T00:30").repeat(2)));
 
-        assertThat(log).containsOnlyOnce("default in template.timezone").doesNotContain("Etc/Unknown");
+        assertThat(log).doesNotContain("template.timezone", "Etc/Unknown");
     }
 
     @ParameterizedTest

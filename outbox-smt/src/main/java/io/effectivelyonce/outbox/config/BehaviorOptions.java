@@ -80,7 +80,8 @@ public final class BehaviorOptions {
                                 + " outbox.fault.*, and the event's other columns in outbox.row.COLUMN. A column is left"
                                 + " out and logged if the record would exceed half of "
                                 + OutboxOptions.MAX_BYTES
-                                + ", or 4 KiB if that is unset, so set it if your events use further columns.")
+                                + ". If that is unset, no column is left out,"
+ + " and a row that needs more than 768 KiB for them fails the task.")
                 .choice(
                         UPDATE,
                         OnUpdate.WARN,

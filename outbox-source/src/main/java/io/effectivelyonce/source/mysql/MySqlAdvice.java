@@ -63,7 +63,7 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
     }
 
     @Override
-    public List<String> onSpeedAndOrder(Connection connection) {
+    public List<String> onSpeed(Connection connection) {
         List<String> advice = new ArrayList<>();
 
         PollIndex index = PollIndex.of(table);

@@ -116,19 +116,17 @@ final class PostgresAdvice implements TableAdvice {
     }
 
     @Override
-    public List<String> onSpeedAndOrder(Connection connection) throws SQLException {
-        List<String> advice = new ArrayList<>();
-        Sql.text(
-                        connection,
-                        CACHING_SEQUENCE,
-                        name,
-                        table.order().name(),
-                        name,
-                        table.order().name())
-                .ifPresent(sequence -> advice.add("Each session takes its own range of "
-                        + table.order().name()
+    public Optional<String> onCachedNumbers(Connection connection) throws SQLException {
+        String column = table.order().name();
+        return Sql.text(connection, CACHING_SEQUENCE, name, column, name, column)
+                .map(sequence -> "Each session takes its own range of " + column
                         + ", so events of one aggregate may be published out of order. " + REPEAT + " Run: "
-                        + withLockTimeout("ALTER SEQUENCE " + sequence + " CACHE 1") + ";"));
+                        + withLockTimeout("ALTER SEQUENCE " + sequence + " CACHE 1") + ";");
+    }
+
+    @Override
+    public List<String> onSpeed(Connection connection) throws SQLException {
+        List<String> advice = new ArrayList<>();
         for (String index : Sql.texts(connection, INVALID_INDEXES, name)) {
             advice.add("Index " + index + " is invalid, so no query uses it. Unless it is still being built, drop it."
                     + " Run: DROP INDEX CONCURRENTLY " + index + ";");

@@ -55,9 +55,14 @@ public final class Advice {
             warnings.addAll(doubtfulColumns());
         }
         retention.obstacle().ifPresent(warnings::add);
-        config.router().flatMap(this::onEventId).ifPresent(warnings::add);
+        if (!acceptsSerialIds()) {
+            onEventId().ifPresent(warnings::add);
+        }
+        if (!config.acceptsExistingTable()) {
+            outbox.advice().onCachedNumbers(connection).ifPresent(warnings::add);
+        }
         warnings.replaceAll(PrintedSql::of);
-        warnings.addAll(outbox.advice().onSpeedAndOrder(connection));
+        warnings.addAll(outbox.advice().onSpeed(connection));
         return warnings;
     }
 
@@ -66,13 +71,27 @@ public final class Advice {
         List<String> warnings = new ArrayList<>();
         leftAlone(connection).map(LeftAlone::text).ifPresent(warnings::add);
         unproven(connection).ifPresent(warnings::add);
-        table.columns().stream()
-                .filter(this::isComparedWithUtc)
-                .map(Advice::onTimeZone)
-                .forEach(warnings::add);
         warnings.replaceAll(PrintedSql::of);
         warnings.addAll(warnings(connection));
         return warnings;
+    }
+
+    /** Notes on what the user has chosen explicitly. Only validation shows them. */
+    public List<String> onChoices(Connection connection) throws SQLException {
+        List<String> notes = new ArrayList<>();
+        table.columns().stream()
+                .filter(this::isComparedWithUtc)
+                .map(Advice::onTimeZone)
+                .forEach(notes::add);
+        if (acceptsSerialIds()) {
+            onEventId().ifPresent(notes::add);
+        }
+        if (config.acceptsExistingTable()) {
+            outbox.advice().onCachedNumbers(connection).ifPresent(notes::add);
+        }
+        notes.replaceAll(PrintedSql::of);
+        onOrder().ifPresent(notes::add);
+        return notes;
     }
 
     /**
@@ -93,10 +112,30 @@ public final class Advice {
                     + " never sees such a row, and its event is lost");
         }
         if (findings.isEmpty()) {
-            return Optional.empty();
+            return numberingRefusal(connection);
         }
         return Optional.of(table.name() + " may be meant for another way of publishing. " + String.join(". ", findings)
                 + ". If what remains of this doesn't apply to your table, " + Risk.EXISTING_OUTBOX_TABLE.howToAccept());
+    }
+
+    /** Each message ends with its SQL, so the way to keep the present numbers comes first. */
+    private Optional<String> numberingRefusal(Connection connection) throws SQLException {
+        Optional<String> serialIds = onEventId()
+                .filter(advice -> !acceptsSerialIds())
+                .map(advice -> "The event IDs of " + table.name() + " can repeat. To keep them anyway, name their column in "
+                        + config.router().orElseThrow().prefix() + RouterOptions.ID + ". " + advice);
+        Optional<String> cachedNumbers = outbox.advice()
+                .onCachedNumbers(connection)
+                .map(advice -> "The sequence of " + table.name() + " caches numbers. If only one session writes the table, or"
+                        + " the order doesn't matter, " + Risk.EXISTING_OUTBOX_TABLE.howToAccept() + ". " + advice);
+        return serialIds.or(() -> cachedNumbers).map(PrintedSql::of);
+    }
+
+    private boolean acceptsSerialIds() {
+        return config.acceptsExistingTable()
+                || config.router()
+                        .filter(router -> router.options().containsKey(RouterOptions.ID))
+                        .isPresent();
     }
 
     /** The columns because of which the source may publish the wrong rows, or none. */
@@ -174,6 +213,10 @@ public final class Advice {
                 + table.name().sql() + " WHERE " + condition + ";");
     }
 
+    private Optional<String> onEventId() {
+        return config.router().flatMap(this::onEventId);
+    }
+
     private Optional<String> onEventId(RouterOptions router) {
         String added = table.freeName("event_id");
         return table.column(router.column(RouterOptions.ID))
@@ -184,8 +227,8 @@ public final class Advice {
                         + change(outbox.advice().addUuid(added), router.prefix() + RouterOptions.ID + "=" + added));
     }
 
-    /** How to get a better order column. The user has chosen the present one, so only validation offers this. */
-    public Optional<String> onOrder() {
+    /** How to get a better order column. */
+    private Optional<String> onOrder() {
         if (table.order().isSerial()) {
             return Optional.empty();
         }

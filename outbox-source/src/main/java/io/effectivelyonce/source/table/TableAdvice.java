@@ -1,5 +1,6 @@
 package io.effectivelyonce.source.table;
 
+import java.util.Optional;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,7 +16,12 @@ public interface TableAdvice {
     String REPEAT = "The application can go on writing. If a lock times out, repeat the SQL from that step.";
 
     /** The indexes that would make polls and cleanups fast, and whatever else only this database needs. */
-    List<String> onSpeedAndOrder(Connection connection) throws SQLException;
+    List<String> onSpeed(Connection connection) throws SQLException;
+
+    /** How to stop sessions from caching numbers of the order column; empty if they don't. */
+    default Optional<String> onCachedNumbers(Connection connection) throws SQLException {
+        return Optional.empty();
+    }
 
     /** Whether the server's statistics suggest that rows are deleted as soon as they are inserted. */
     default boolean keepsNoRows(Connection connection) throws SQLException {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.smtp.config;
 
+import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
@@ -29,7 +30,7 @@ public final class SmtpSinkOptions extends SinkOptions {
     private static final String JAVA_MAIL = "use smtp.host, smtp.port, smtp.security, smtp.user and smtp.password";
 
     private SmtpSinkOptions() {
-        super(SmtpSinkOptions::define);
+        super(SmtpSinkOptions::define, Risk.LITERAL_PLACEHOLDERS);
     }
 
     private static void define(ConfigDef options) {
@@ -84,6 +85,12 @@ public final class SmtpSinkOptions extends SinkOptions {
     @Override
     protected void checkSinkOptions(OptionValues values, OptionRules rules) {
         ConfigValidator.check(values, rules);
+        for (String option : MailOptions.withPlaceholders(values)) {
+            ForeignPlaceholders.TEXT.check(option, values.text(option), rules);
+        }
+        for (String option : MustacheTemplate.keys(values)) {
+            ForeignPlaceholders.MUSTACHE.check(option, values.text(option), rules);
+        }
     }
 
     @Override
@@ -94,6 +101,10 @@ public final class SmtpSinkOptions extends SinkOptions {
     @Override
     protected List<String> sinkWarnings(OptionValues values) {
         List<String> warnings = new ArrayList<>();
+        EventIdOptions.placeholderWarning(values, DeliveryOptions.CONSUMER).ifPresent(warnings::add);
+        if (Risk.LITERAL_PLACEHOLDERS.isAcceptedIn(values.configured())) {
+            return warnings;
+        }
         for (String option : MailOptions.withPlaceholders(values)) {
             ForeignPlaceholders.TEXT
                     .warningForSecret(option, values.text(option))
@@ -102,7 +113,6 @@ public final class SmtpSinkOptions extends SinkOptions {
         for (String option : MustacheTemplate.keys(values)) {
             ForeignPlaceholders.MUSTACHE.warning(option, values.text(option)).ifPresent(warnings::add);
         }
-        EventIdOptions.placeholderWarning(values, DeliveryOptions.CONSUMER).ifPresent(warnings::add);
         return warnings;
     }
 }

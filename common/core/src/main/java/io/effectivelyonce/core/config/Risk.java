@@ -41,7 +41,7 @@ public enum Risk {
 
     REPEATED_REQUESTS("a request is sent again after a timeout, a crash or a replay"),
 
-    LITERAL_PLACEHOLDERS("a request has text such as {{name}}, which only the receiver can fill"),
+    LITERAL_PLACEHOLDERS("text such as {{name}} is no placeholder of the sink, and is sent or stored as it stands"),
 
     EXISTING_OUTBOX_TABLE("the source takes over a table that may be meant for another way of publishing"),
 

@@ -152,6 +152,10 @@ public abstract class DeliveryConfig {
         return !redrives() && !purpose.isDetached();
     }
 
+    public boolean isOnUnknownSet() {
+        return values.isSet(DeliveryOptions.ON_UNKNOWN);
+    }
+
     public OnUnknown onUnknown() {
         String chosen = values.text(DeliveryOptions.ON_UNKNOWN);
         if (chosen.isEmpty()) {

@@ -43,7 +43,6 @@ public final class FormatOptions {
     private final Optional<Locale> fallbackLocale;
 
     private boolean hasLoggedUnknownLocale;
-    private boolean hasLoggedUnknownZone;
 
     /** Reads valid options. */
     public FormatOptions(OptionValues values) {
@@ -127,7 +126,7 @@ public final class FormatOptions {
         } catch (RecordException e) {
             if (!hasLoggedUnknownLocale) {
                 hasLoggedUnknownLocale = true;
-                LOG.warn(
+                LOG.info(
                         "{}: the record gets the default language ({}). Further such records are not logged.",
                         Coordinates.of(record),
                         e.getLocalizedMessage());
@@ -142,23 +141,16 @@ public final class FormatOptions {
         if (text.isEmpty() && timezone.placeholders().allMatch(Placeholder::isOptional)) {
             return ZoneOffset.UTC;
         }
-        return parseZone(text).orElseGet(() -> defaultZone(record));
+        return parseZone(text).orElseGet(this::defaultZone);
     }
 
     /** Only a default that the user has given replaces an unknown zone, because UTC could show another day. */
-    private ZoneId defaultZone(SinkRecord record) {
+    private ZoneId defaultZone() {
         boolean hasDefaults = timezone.placeholders().noneMatch(each -> each.isRequired() || each.isOptional());
         Optional<ZoneId> zone = parseZone(withDefaults(timezone));
         if (!hasDefaults || zone.isEmpty()) {
             throw new RecordException(TIMEZONE + " doesn't give " + A_TIMEZONE
                     + "; correct the record, or add a default, as in ${zone ?? Europe/Berlin}");
-        }
-        if (!hasLoggedUnknownZone) {
-            hasLoggedUnknownZone = true;
-            LOG.warn(
-                    "{}: the record's time zone is unknown, so it gets the default in {}. Further such records are not logged.",
-                    Coordinates.of(record),
-                    TIMEZONE);
         }
         return zone.get();
     }

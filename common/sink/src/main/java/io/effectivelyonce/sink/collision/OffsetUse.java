@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.collision;
 
+import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.config.TransformedTopicNames;
@@ -62,19 +63,19 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
     }
 
     /**
-     * Returns the warning for a connector that re-drives dead letters, if its ids contain the topic's name. Its routers
-     * see the name of the queue, so they can't give a record the name that it had in the first connector.
+     * Refuses a connector that redrives dead letters if its IDs contain the topic's name. Its routers see the name of
+     * the queue, so they can't give a record the name that it had in the first connector.
      */
-    public Optional<String> warningForRedrive(Map<String, String> config) {
+    public void checkRedrive(Map<String, String> config, OptionRules rules) {
         boolean hasTopicInIds = validation == Validation.REFUSES && scope.equals(OffsetScope.sameName());
-        if (!hasTopicInIds
-                || !RedriveOptions.isEnabled(config)
-                || !new TransformedTopicNames(config).renamesByTopic()) {
-            return Optional.empty();
+        if (hasTopicInIds && new TransformedTopicNames(config).renamesByTopic()) {
+            rules.refuse(
+                    RedriveOptions.REDRIVE,
+                    "can't be combined with a transform that renames topics, because " + option
+                            + " puts the topic into the IDs and the transform sees the queue's name. Events would get"
+                            + " other IDs than in the first connector, and could be applied twice; use"
+                            + " effectively-once dead-letters redrive instead");
         }
-        return Optional.of(option + " puts the topic into the ids, but with " + RedriveOptions.REDRIVE
-                + " the transform that renames topics sees the queue's name. Events can get other ids than in the"
-                + " first connector, and have their effect twice; use effectively-once dead-letters redrive instead");
     }
 
     /** Returns this use with a further sentence in its remedy. */

@@ -74,6 +74,14 @@ public final class ReusedOffsetDetector {
         return new RecordException(RecordException.Reaction.FAIL, evidence + ". " + CONSEQUENCE + ". " + REMEDY);
     }
 
+    /** Counts a record of another topic that the user has chosen to skip, and logs it once a minute. */
+    public void reportSkipped(SinkRecord record, String evidence) {
+        count.increment();
+        if (warning.isDue("skipped")) {
+            LOG.info("{}: {}, so {}=skip drops the record.", Coordinates.of(record), evidence, TooOldBehavior.OPTION);
+        }
+    }
+
     /** Counts a duplicate or stale record that seems to be a new event, and warns once a minute. */
     public void warnOfDropped(SinkRecord record, String evidence) {
         count.increment();

@@ -71,20 +71,18 @@ public final class TooOldRecordHandler {
     }
 
     /**
-     * Counts the record. If the record is skipped or applied, no error will mention it, so this method also warns, at
+     * Counts the record. If the record is skipped or applied, no error will mention it, so this method also logs it, at
      * most once a minute.
      */
     public void report(SinkRecord record, String reason) {
         count.increment();
         boolean skipped = behavior == TooOldBehavior.SKIP;
         if ((skipped || behavior == TooOldBehavior.APPLY) && warning.isDue("")) {
-            LOG.warn(
-                    "{}: the record is too old and is {}: {}{}{}. Such records so far: {}.",
+            LOG.info(
+                    "{}: the record is too old and is {}, as behavior.on.too.old specifies: {}. Such records so far: {}.",
                     Coordinates.of(record),
                     skipped ? "skipped" : "applied, perhaps for the second time",
                     reason,
-                    UNKNOWN,
-                    CHOICES,
                     count.sum());
         }
     }

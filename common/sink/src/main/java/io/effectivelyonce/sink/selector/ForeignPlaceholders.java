@@ -1,5 +1,8 @@
 package io.effectivelyonce.sink.selector;
 
+import java.util.stream.Stream;
+import io.effectivelyonce.core.config.Risk;
+import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.Misspellings;
 import java.util.List;
 import java.util.Objects;
@@ -64,6 +67,11 @@ public enum ForeignPlaceholders {
 
     private static final Pattern SQL_PARAMETER = Pattern.compile("(?<!:):\\p{L}");
 
+    private static final Pattern FIELD_SELECTOR = Pattern.compile("(key|value|header)\\..+");
+
+    /** Matches the end of a string of SQL, unless a cast makes it an array. */
+    private static final Pattern END_OF_STRING = Pattern.compile("'(?!'|::\\w+\\[)");
+
     private final String syntax;
     private final Pattern forms;
 
@@ -78,6 +86,36 @@ public enum ForeignPlaceholders {
 
     public boolean occurIn(String text) {
         return find(text).isPresent();
+    }
+
+    /**
+     * Refuses a foreign placeholder that is evidently meant for the sink. Any other may be meant for the receiver, and
+     * gets only a {@link #warning}.
+     */
+    public void check(String option, String text, OptionRules rules) {
+        findAll(text).filter(found -> isMeantForSink(found, text)).findFirst().ifPresent(found -> {
+            String name = nameOf(found);
+            rules.reportRisk(
+                    option,
+                    Risk.LITERAL_PLACEHOLDERS,
+                    found.group().endsWith(name)
+                            ? message(option, "a word of the form $value.name", "name")
+                            : message(option, found.group(), name));
+        });
+    }
+
+    /**
+     * A placeholder is meant for the sink if it names one of our selectors, or if it is a whole string of SQL. JSON
+     * paths, which begin with a dollar sign, have their own use for such names.
+     */
+    private boolean isMeantForSink(MatchResult found, String text) {
+        boolean hasSelector = FIELD_SELECTOR.matcher(nameOf(found)).matches();
+        if (this != SQL) {
+            return hasSelector && !found.group().startsWith("$.");
+        }
+        boolean isWholeString = text.startsWith("'", found.start() - 1)
+                && END_OF_STRING.matcher(text.substring(found.end())).lookingAt();
+        return found.group().endsWith("}") && (hasSelector || isWholeString);
     }
 
     /** Returns a warning that quotes the first foreign placeholder in an option's text, and shows its right form. */
@@ -97,11 +135,15 @@ public enum ForeignPlaceholders {
         return occurIn(text) ? Optional.of(message(option, "a placeholder of another tool", "name")) : Optional.empty();
     }
 
+    private Optional<MatchResult> find(String text) {
+        return findAll(text).findFirst();
+    }
+
     /**
      * Beside working placeholders, a word such as $pageview or $oid is probably meant for the receiver, or is part of
      * the data.
      */
-    private Optional<MatchResult> find(String text) {
+    private Stream<MatchResult> findAll(String text) {
         boolean hasWorkingPlaceholders = switch (this) {
             case SQL -> SQL_PARAMETER.matcher(text).find();
             case MUSTACHE -> text.contains("{{");
@@ -109,8 +151,7 @@ public enum ForeignPlaceholders {
         };
         return forms.matcher(text)
                 .results()
-                .filter(found -> !(hasWorkingPlaceholders && isPlainDollarWord(found)))
-                .findFirst();
+                .filter(found -> !(hasWorkingPlaceholders && isPlainDollarWord(found)));
     }
 
     /** Returns whether the match is a dollar sign and a name that is no selector, such as {@code $oid}. */

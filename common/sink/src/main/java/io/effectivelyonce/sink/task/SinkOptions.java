@@ -32,8 +32,6 @@ import org.apache.kafka.common.config.ConfigDef;
  * the options of one sink.
  */
 public abstract class SinkOptions extends ConnectorOptions {
-    private static final String GROUP_PROTOCOL = "consumer.override.group.protocol";
-
     /** Matches the options of Connect and of every sink that no server check depends on. */
     private static final Pattern INDEPENDENT = Pattern.compile(
             "(errors|consumer\\.override|when|(key|value|header)\\.converter)(\\..+)?|transforms\\..+\\.format");
@@ -134,6 +132,9 @@ public abstract class SinkOptions extends ConnectorOptions {
         ConverterRetries.check(props, rules);
         TimestampFormats.check(props, rules);
         ErrorTolerance.check(props, rules);
+        if (RedriveOptions.isEnabled(props)) {
+            offsetUses(unchecked(props)).forEach(use -> use.checkRedrive(props, rules));
+        }
         if (ErrorTolerance.tolerates(props)) {
             checkSinkOptionsWithQueue(unchecked(props), rules);
         }
@@ -162,13 +163,6 @@ public abstract class SinkOptions extends ConnectorOptions {
         ErrorTolerance.warning(values.configured()).ifPresent(warnings::add);
         RetryConfig.of(values).warning().ifPresent(warnings::add);
         warnings.addAll(TypeLists.warnings(values));
-        offsetUses(values)
-                .forEach(use -> use.warningForRedrive(values.configured()).ifPresent(warnings::add));
-        if (values.is(GROUP_PROTOCOL, "consumer")) {
-            warnings.add(
-                    GROUP_PROTOCOL + " is consumer. With it, Connect 4.3.1 fails a task that loses a partition"
-                            + " (UnsupportedOperationException in WorkerSinkTask), though no record is lost; remove the option");
-        }
         return warnings;
     }
 }

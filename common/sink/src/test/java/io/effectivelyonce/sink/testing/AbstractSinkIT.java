@@ -281,7 +281,6 @@ public abstract class AbstractSinkIT {
         "when.in, Placed|Paid, separate several values with commas",
         "when.from, value.name, no effect without when.in",
         "retry.backoff.ms, 60, is above retry.backoff.max.ms",
-        "consumer.override.group.protocol, CONSUMER, fails a task that loses a partition",
         "errors.tolerance, none, set errors.tolerance=all"
     })
     void aLikelyMistakeIsLoggedByValidationAndByTheTask(String key, String value, String warning) {

@@ -7,6 +7,8 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import org.slf4j.event.Level;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.guarantees.support.SuitePart;
@@ -180,14 +182,17 @@ public abstract class AbstractOffsetsIT extends SuitePart {
                 "SELECT next_offset FROM processed_offsets WHERE topic IN ('orders (read until)', 'orders (newest)') ORDER BY 1";
         assertThat(db.rows(checkpoint)).containsExactly("2", "1700000000001");
 
-        assertThat(logOfSettingOffset(5)).contains("WARN", "set forward from 2 to 5", "translated");
+        assertThat(logOfSettingOffset(5)).contains("INFO", "set forward from 2 to 5", "translated");
 
         assertThat(db.rows(checkpoint)).containsExactly("0", "0");
     }
 
     private String logOfSettingOffset(long offset) {
-        return LogCapture.during(() -> new DedupeJdbcSinkConnector()
-                .alterOffsets(server.payments().config(), Map.of(SinkRecords.PARTITION, offset)));
+        try (LogCapture log = new LogCapture().withLevel(OffsetsTable.class.getName(), Level.INFO)) {
+            new DedupeJdbcSinkConnector()
+                    .alterOffsets(server.payments().config(), Map.of(SinkRecords.PARTITION, offset));
+            return log.text();
+        }
     }
 
     private static SinkRecord timedPayment(long offset, int n) {

@@ -137,7 +137,7 @@ class ConnectorTesterIT extends AbstractCommandIT {
     @Test
     void printsEachWarningOnceAsPreviewDoes() throws Exception {
         jdbcSink();
-        set("statements.pay.sql=insert into NAME values (length('${key}'))");
+        set("statements.pay.sql=insert into NAME values (length('Dear ${key}'))");
         String value = "{\"type\": \"OrderPaid\"}";
         String records = stack.file("{\"value\": " + value + "}");
 
