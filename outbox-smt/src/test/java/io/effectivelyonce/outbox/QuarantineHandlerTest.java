@@ -1,8 +1,9 @@
 package io.effectivelyonce.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.outbox.row.InvalidRowException;
 import io.effectivelyonce.outbox.testing.DebeziumRecords;
 import io.effectivelyonce.outbox.testing.RoutedEvents;
 import io.effectivelyonce.outbox.testing.Routers;

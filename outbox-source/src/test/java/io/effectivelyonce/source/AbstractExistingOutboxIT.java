@@ -491,7 +491,8 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         assertThat(options).endsWith("order.column", "id");
 
         assertThat(tableProblem(options)).contains("given out again");
-        assertThat(problems(with(options, "transforms.outbox.table.field.event.id", "id")).toString())
+        assertThat(problems(with(options, "transforms.outbox.table.field.event.id", "id"))
+                        .toString())
                 .doesNotContain("given out again");
 
         options = follow("given out again", options);
@@ -732,7 +733,15 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
                 create table outbox_event (id {serial} primary key, type text, payload text, error text, published_at {time});
                 insert into outbox_event (error, published_at) values ('broker down', '2020-01-01')""");
 
-        cleanUp("order.column", "id", "transforms.outbox.type", ROUTER, "transforms.outbox.table.field.event.id", "id", "transforms.outbox." + option, value);
+        cleanUp(
+                "order.column",
+                "id",
+                "transforms.outbox.type",
+                ROUTER,
+                "transforms.outbox.table.field.event.id",
+                "id",
+                "transforms.outbox." + option,
+                value);
 
         assertThat(database.count("outbox_event")).isOne();
     }

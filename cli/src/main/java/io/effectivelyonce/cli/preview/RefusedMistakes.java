@@ -46,7 +46,8 @@ final class RefusedMistakes {
         if (connector.connector().kind() != ConnectorKind.HTTP_SINK) {
             return Map.of();
         }
-        List<String> risks = new ArrayList<>(RawOptions.list(connector.connector().config(), Risk.OPTION));
+        List<String> risks =
+                new ArrayList<>(RawOptions.list(connector.connector().config(), Risk.OPTION));
         risks.add(Risk.LITERAL_PLACEHOLDERS.word());
         return Map.of(Risk.OPTION, String.join(",", risks));
     }

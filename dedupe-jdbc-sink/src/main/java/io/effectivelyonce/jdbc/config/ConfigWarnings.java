@@ -3,13 +3,9 @@ package io.effectivelyonce.jdbc.config;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.filter.EventFilter;
-import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Finds likely mistakes in a valid configuration. */
 final class ConfigWarnings {

@@ -14,16 +14,16 @@ import static io.effectivelyonce.elasticsearch.config.DocumentOptions.TOPIC_MAP;
 import static io.effectivelyonce.elasticsearch.config.DocumentOptions.VERSION_FROM;
 import static io.effectivelyonce.elasticsearch.config.DocumentOptions.VERSION_HEADER;
 
-import io.effectivelyonce.sink.selector.ForeignPlaceholders;
-import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.RawOptions;
+import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.event.EventIdOptions;
+import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import java.util.List;
 
 /** Checks the rules between the sink's options. These checks need no server. */

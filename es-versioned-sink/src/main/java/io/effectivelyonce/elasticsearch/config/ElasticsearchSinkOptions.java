@@ -9,11 +9,9 @@ import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.collision.OffsetUse;
-import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import io.effectivelyonce.sink.task.SinkOptions;
 import io.effectivelyonce.sink.traits.SinkTraits;
 import io.effectivelyonce.sink.traits.StoredOptions;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -32,7 +30,7 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
                 Risk.UNGUARDED_INDICES,
                 Risk.ROUNDED_NUMBERS,
                 Risk.ROLLOVER_DUPLICATES,
- Risk.LITERAL_PLACEHOLDERS);
+                Risk.LITERAL_PLACEHOLDERS);
     }
 
     private static void define(ConfigDef options) {

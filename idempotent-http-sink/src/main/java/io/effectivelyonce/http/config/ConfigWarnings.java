@@ -3,7 +3,6 @@ package io.effectivelyonce.http.config;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
-import io.effectivelyonce.delivery.template.FormatOptions;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.sink.event.EventIdOptions;

@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
@@ -8,6 +7,7 @@ import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.delivery.template.FormatOptions;
 import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.delivery.template.MustacheTemplate;
+import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

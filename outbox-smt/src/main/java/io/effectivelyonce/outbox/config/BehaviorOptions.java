@@ -81,7 +81,7 @@ public final class BehaviorOptions {
                                 + " out and logged if the record would exceed half of "
                                 + OutboxOptions.MAX_BYTES
                                 + ". If that is unset, no column is left out,"
- + " and a row that needs more than 768 KiB for them fails the task.")
+                                + " and a row that needs more than 768 KiB for them fails the task.")
                 .choice(
                         UPDATE,
                         OnUpdate.WARN,

@@ -122,12 +122,14 @@ public final class Advice {
     private Optional<String> numberingRefusal(Connection connection) throws SQLException {
         Optional<String> serialIds = onEventId()
                 .filter(advice -> !acceptsSerialIds())
-                .map(advice -> "The event IDs of " + table.name() + " can repeat. To keep them anyway, name their column in "
-                        + config.router().orElseThrow().prefix() + RouterOptions.ID + ". " + advice);
+                .map(advice ->
+                        "The event IDs of " + table.name() + " can repeat. To keep them anyway, name their column in "
+                                + config.router().orElseThrow().prefix() + RouterOptions.ID + ". " + advice);
         Optional<String> cachedNumbers = outbox.advice()
                 .onCachedNumbers(connection)
-                .map(advice -> "The sequence of " + table.name() + " caches numbers. If only one session writes the table, or"
-                        + " the order doesn't matter, " + Risk.EXISTING_OUTBOX_TABLE.howToAccept() + ". " + advice);
+                .map(advice -> "The sequence of " + table.name()
+                        + " caches numbers. If only one session writes the table, or" + " the order doesn't matter, "
+                        + Risk.EXISTING_OUTBOX_TABLE.howToAccept() + ". " + advice);
         return serialIds.or(() -> cachedNumbers).map(PrintedSql::of);
     }
 

@@ -1,9 +1,9 @@
 package io.effectivelyonce.source.table;
 
-import java.util.Optional;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The advice whose SQL depends on the database. Each statement must be right while rows wait and the application

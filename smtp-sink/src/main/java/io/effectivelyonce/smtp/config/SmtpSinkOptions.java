@@ -1,10 +1,10 @@
 package io.effectivelyonce.smtp.config;
 
-import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.Risk;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.oauth.OAuthOptions;

@@ -1,15 +1,15 @@
 package io.effectivelyonce.sink.selector;
 
-import java.util.stream.Stream;
-import io.effectivelyonce.core.config.Risk;
-import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.Misspellings;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.Risk;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds placeholders in the syntax of other tools, which a sink would send or store as plain text. Each constant is a
@@ -149,9 +149,7 @@ public enum ForeignPlaceholders {
             case MUSTACHE -> text.contains("{{");
             case TEXT, GRAPHQL -> text.contains("${");
         };
-        return forms.matcher(text)
-                .results()
-                .filter(found -> !(hasWorkingPlaceholders && isPlainDollarWord(found)));
+        return forms.matcher(text).results().filter(found -> !(hasWorkingPlaceholders && isPlainDollarWord(found)));
     }
 
     /** Returns whether the match is a dollar sign and a name that is no selector, such as {@code $oid}. */

@@ -7,12 +7,11 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.jdbc.offsets.OffsetsTable;
-import org.slf4j.event.Level;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.guarantees.support.SuitePart;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.FakeCluster;
@@ -30,6 +29,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 
 /**
  * The offsets table: it is written with the events, and if its offsets are lower than before, events are written again.
