@@ -58,7 +58,7 @@ class OffsetUsesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '#', commentCharacter = '!', textBlock = """
             sink-indices # index.name.format=${topic.table}; topics; topics.regex=.*orders
-            sink-indices # index.name.format=orders; document.id.from=topic.schema,key
+            sink-indices # index.name.format=orders; document.id.from=value.id; behavior.on.null.values=ignore
             sink-tables  # table.name.format=orders; topics; topics.regex=eu.shop.orders|us.mall.orders
             sink-tables  # merge; transforms.m.regex=.*; transforms.m.replacement=orders; topics; topics.regex=.*orders
             """)
