@@ -20,7 +20,12 @@ public final class JdbcSinkOptions extends SinkOptions {
     public static final JdbcSinkOptions INSTANCE = new JdbcSinkOptions();
 
     private JdbcSinkOptions() {
-        super(JdbcSinkOptions::define, Risk.MISDIRECTED_DELETES, Risk.ROUNDED_NUMBERS, Risk.NON_FINITE_NUMBERS, Risk.LITERAL_PLACEHOLDERS);
+        super(
+                JdbcSinkOptions::define,
+                Risk.MISDIRECTED_DELETES,
+                Risk.ROUNDED_NUMBERS,
+                Risk.NON_FINITE_NUMBERS,
+                Risk.LITERAL_PLACEHOLDERS);
     }
 
     /**
