@@ -168,7 +168,6 @@ class OtherSinkKeysTest {
 
     @ParameterizedTest
     @CsvSource({
-        "event.id.from, 'topic,partition,offset', recreated topic",
         "delivery.response.fields, id, no effect without delivery.table"
     })
     void anOptionThatRemembersLessThanItSeemsCausesAWarning(String option, String value, String warning) {

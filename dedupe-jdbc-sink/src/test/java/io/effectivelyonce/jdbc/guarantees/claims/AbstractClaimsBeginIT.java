@@ -5,6 +5,8 @@ import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.sink.replay.TooOldRecordHandler;
+import org.slf4j.event.Level;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.guarantees.support.SuitePart;
@@ -82,8 +84,11 @@ public abstract class AbstractClaimsBeginIT extends SuitePart {
     @CsvSource({"skip,FILTERED,2", "reject,REJECTED,2", "apply,APPLIED,4"})
     void eachChoiceIsCountedAndOnlyAppliedEventsAreClaimed(String choice, Outcome outcome, int claims) {
         takeOverAndReset(4);
-        try (SinkTaskHarness task = setup.set("behavior.on.too.old", choice).start()) {
-            assertThat(LogCapture.during(() -> task.write(payments(0, 4)))).contains("WARN", "begin at offset 2");
+        try (LogCapture log = new LogCapture().withLevel(TooOldRecordHandler.class.getName(), Level.INFO);
+                SinkTaskHarness task = setup.set("behavior.on.too.old", choice).start()) {
+            task.write(payments(0, 4));
+
+            assertThat(log.text()).contains(outcome == Outcome.REJECTED ? "WARN" : "INFO", "begin at offset 2");
             assertThat(task.count(outcome)).isEqualTo(2);
             assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(2);
             assertThat(task.metric("too-old-total")).isEqualTo(2L);
