@@ -167,9 +167,7 @@ class OtherSinkKeysTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "delivery.response.fields, id, no effect without delivery.table"
-    })
+    @CsvSource({"delivery.response.fields, id, no effect without delivery.table"})
     void anOptionThatRemembersLessThanItSeemsCausesAWarning(String option, String value, String warning) {
         Map<String, String> config = Map.of(
                 "http.api.url",

@@ -5,13 +5,12 @@ import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.sink.replay.TooOldRecordHandler;
-import org.slf4j.event.Level;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.guarantees.support.SuitePart;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.replay.TooOldRecordHandler;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.event.Level;
 
 /** A consumer that has taken over the offsets of another sink, which applied offsets 0 and 1 without claims. */
 public abstract class AbstractClaimsBeginIT extends SuitePart {
