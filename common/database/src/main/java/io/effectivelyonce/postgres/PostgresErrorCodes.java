@@ -2,6 +2,7 @@ package io.effectivelyonce.postgres;
 
 import io.effectivelyonce.database.DatabaseError.LoginProblem;
 import io.effectivelyonce.database.FailureCause;
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Maps PostgreSQL's errors to causes. */
-final class PostgresErrorCodes {
+public final class PostgresErrorCodes {
     /**
      * The SQLSTATE classes that PostgreSQL itself uses (72 only before release 17). Any other class comes from a user's
      * function.
@@ -155,6 +156,20 @@ final class PostgresErrorCodes {
                 .findFirst()
                 .orElseThrow()
                 .cause();
+    }
+
+    public static boolean isSyntaxError(SQLException error) {
+        return "42601".equals(error.getSQLState());
+    }
+
+    /** Whether the server could not infer a parameter's type, or inferred two different types. */
+    public static boolean isUntypedParameter(SQLException error) {
+        return "42P18".equals(error.getSQLState()) || "42P08".equals(error.getSQLState());
+    }
+
+    /** Whether the statement changes a published table that has no replica identity. */
+    public static boolean isMissingReplicaIdentity(SQLException error) {
+        return "55000".equals(error.getSQLState()) && error.getMessage().contains("replica identity");
     }
 
     static Optional<LoginProblem> loginProblem(String state) {

@@ -185,7 +185,7 @@ final class LookBack<E> implements EarlierRecords {
         tracker.offsets().forEach((assignment, offsets) -> {
             if (topics.test(assignment.partition().topic()) && tracker.startOffset(assignment) > 0) {
                 reading.put(assignment, offsets);
-                context.offset(assignment.partition(), 0);
+                rewinder.seekToBeginning(assignment);
             }
         });
         LOG.info("The sink has no stored state. Reading {} from the beginning to see whether it is new.", partitions());

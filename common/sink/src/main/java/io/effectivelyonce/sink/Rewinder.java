@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Carries out the requested {@linkplain Rewind rewinds}, and takes each assignment that begins with one through its
- * {@linkplain State states}. Only {@link LookBack} also seeks. Only the task thread uses this class.
+ * {@linkplain State states}. Only the task thread uses this class.
  *
  * <p>Each {@code put} calls {@link #polled}, then {@link #read} for each record, and then {@link #rewindRequested}. The
  * check of a checkpoint takes two rewinds to the same offset: after the first the task only looks at the records'
@@ -93,6 +93,11 @@ final class Rewinder<E> {
             assignment.lastCommit = OptionalLong.of(tracker.startOffset(assignment));
         }
         context.offset(assignment.partition(), offset);
+    }
+
+    /** Seeks to the beginning for a {@link LookBack}, which returns to its position with {@link #readLater}. */
+    void seekToBeginning(PartitionAssignment assignment) {
+        context.offset(assignment.partition(), 0);
     }
 
     /** Rewinds the partitions for which that was requested, and drops their unfinished work. */

@@ -13,6 +13,7 @@ import io.effectivelyonce.jdbc.postgres.statement.ParameterTypeRule;
 import io.effectivelyonce.jdbc.postgres.statement.StatementExecutor;
 import io.effectivelyonce.jdbc.postgres.table.PostgresGrants;
 import io.effectivelyonce.jdbc.sql.TableUse;
+import io.effectivelyonce.postgres.PostgresErrorCodes;
 import io.effectivelyonce.sql.Expression;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -28,17 +29,12 @@ import java.util.Set;
 
 /** Finds all problems of one statement without running it. It must be used inside a transaction. */
 final class PostgresStatementValidator {
-    private static final String SYNTAX_ERROR = "42601";
-
     /** Maps the errors that appear only when a statement is planned, whatever its arguments are, to their remedies. */
     private static final Map<FailureCause, String> REMEDIES_FOR_PLANNING = Map.of(
             FailureCause.NO_PRIVILEGE,
             "grant it to the role; a statement also needs SELECT on the columns in its WHERE, RETURNING or ON CONFLICT",
             FailureCause.NO_CONFLICT_KEY,
             "create the unique index, or name the columns of an existing one");
-
-    /** Of the errors with this SQLSTATE, only a missing replica identity is certain to last. */
-    private static final String NOT_READY = "55000";
 
     private final Connection connection;
     private final StatementConfig statement;
@@ -55,7 +51,7 @@ final class PostgresStatementValidator {
         if (invalid.isPresent() && classify(invalid.get()).kind() != DatabaseException.Kind.CONFIGURATION) {
             throw invalid.get();
         }
-        if (invalid.filter(error -> SYNTAX_ERROR.equals(error.getSQLState())).isPresent()) {
+        if (invalid.filter(PostgresErrorCodes::isSyntaxError).isPresent()) {
             throw invalid.get();
         }
         boolean isRefused = invalid.isPresent();
@@ -90,7 +86,7 @@ final class PostgresStatementValidator {
     }
 
     private static Optional<String> remedyFor(SQLException error) {
-        if (NOT_READY.equals(error.getSQLState()) && error.getMessage().contains("replica identity")) {
+        if (PostgresErrorCodes.isMissingReplicaIdentity(error)) {
             return Optional.of("give the table a primary key or another REPLICA IDENTITY");
         }
         return Optional.ofNullable(REMEDIES_FOR_PLANNING.get(SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, error)));

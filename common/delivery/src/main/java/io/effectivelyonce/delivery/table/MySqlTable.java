@@ -6,6 +6,7 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.delivery.config.DeliveryTableConfig;
 import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.mysql.MySqlErrorCodes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -27,8 +28,6 @@ final class MySqlTable extends DeliveryTable {
             attempt int NOT NULL, claim char(36) NOT NULL, lease_until datetime(6) NOT NULL, \
             in_doubt_since datetime(6), request longblob, updated_at datetime(6) NOT NULL, response json, \
             PRIMARY KEY (consumer, event_id)) ENGINE=InnoDB ROW_FORMAT=DYNAMIC DEFAULT CHARSET=utf8mb4""";
-
-    private static final int NO_SUCH_TABLE = 1146;
 
     private static final List<String> EXACT_COLUMNS =
             List.of("consumer varbinary", "event_id varbinary", "request longblob");
@@ -88,7 +87,7 @@ final class MySqlTable extends DeliveryTable {
         try {
             return MySqlCatalog.isGranted(connection, name, privilege, List.of("attempt"));
         } catch (SQLException e) {
-            if (e.getErrorCode() == NO_SUCH_TABLE) {
+            if (MySqlErrorCodes.isMissingTable(e)) {
                 return true;
             }
             throw e;

@@ -10,6 +10,7 @@ import io.effectivelyonce.jdbc.sql.ParameterPlace.Call;
 import io.effectivelyonce.jdbc.sql.ParameterPlace.Span;
 import io.effectivelyonce.jdbc.statement.StatementParameter;
 import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.PostgresErrorCodes;
 import io.effectivelyonce.sql.Expression;
 import io.effectivelyonce.sql.Token;
 import java.sql.Connection;
@@ -141,7 +142,7 @@ public final class ParameterTypeRule {
                 return Optional.of(describe(connection, sql.driverText(marks)));
             } catch (SQLException e) {
                 Matcher number = PARAMETER_NUMBER.matcher(String.valueOf(e.getMessage()));
-                if (!String.valueOf(e.getSQLState()).matches("42P18|42P08")
+                if (!PostgresErrorCodes.isUntypedParameter(e)
                         || !number.find()
                         || !untyped.add(Integer.parseInt(number.group(1)) - 1)) {
                     return Optional.empty();
