@@ -73,10 +73,7 @@ final class ItemResults {
     /** The outcome of a stopped operation is the same whether or not the repeated delete has found a document. */
     private static ItemResult classify(QueuedOperation queued, Item item) {
         if (queued.stoppedBy().isEmpty()) {
-            // A delete that wins a tie has no conflict with its own version, so only its entry shows a duplicate.
-            boolean isSecondDelete =
-                    queued.repeatsDelete() && BulkItemClassifier.isDeleteOfMissing(queued.operation(), item);
-            return isSecondDelete
+            return isSecondDelete(queued, item)
                     ? new ItemResult.Completed(
                             Outcome.DUPLICATE, Long.toString(queued.operation().version()))
                     : BulkItemClassifier.classify(queued.operation(), item);
@@ -90,6 +87,17 @@ final class ItemResults {
         return ofDelete instanceof ItemResult.Completed || ofDelete instanceof Unsynced
                 ? new ItemResult.Completed(outcome, Long.toString(deleted))
                 : ofDelete;
+    }
+
+    /**
+     * A delete that wins a tie has no conflict with its own version. It is a duplicate if a lookup has found that
+     * version deleted, or if its document is gone after an attempt without a response.
+     */
+    private static boolean isSecondDelete(QueuedOperation queued, Item item) {
+        if (BulkItemClassifier.isDeleteOfMissing(queued.operation(), item)) {
+            return queued.repeatsDelete() || (queued.operation().winsTie() && queued.isUnacknowledged());
+        }
+        return queued.repeatsDelete() && !queued.operation().removes() && item.status() == 200 && !item.isError();
     }
 
     private static ItemResult unlessUnitsAreMixed(QueuedOperation queued, ItemResult result) {

@@ -7,14 +7,18 @@ import io.effectivelyonce.elasticsearch.client.NodeResponse.Response;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
 import io.effectivelyonce.sink.json.JsonObjects;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps a duplicate of an update from overwriting a soft delete that has the same version. The document is read before
- * a write overwrites an equal version, and if it is marked as deleted, the delete is repeated instead. The privilege to
- * read is optional, so a document that the server doesn't return is overwritten. Thread-safe.
+ * Tells a soft delete from an update that has the same version, by reading the document before an operation that would
+ * overwrite this version. Thread-safe.
+ *
+ * <p>If the document is already marked as deleted, an update is replaced by the delete, and a delete is a duplicate.
+ * That delete is still sent, because its success shows that the document is durable. The privilege to read is optional,
+ * so a document that the server doesn't return is overwritten.
  */
 final class SoftDeleteGuard {
     private final ClusterClient server;
@@ -32,16 +36,16 @@ final class SoftDeleteGuard {
             return Optional.empty();
         }
         List<QueuedOperation> overwrites = operations.stream()
-                .filter(queued ->
-                        queued.overwritesEqualVersion() && !queued.toSend().deletes())
+                .filter(queued -> queued.stoppedBy().isEmpty()
+                        && (queued.overwritesEqualVersion()
+                                || queued.operation().deletes()))
                 .toList();
         if (overwrites.isEmpty()) {
             return Optional.empty();
         }
-        List<Map<String, String>> addresses = overwrites.stream()
-                .map(queued -> queued.operation().key().address())
-                .toList();
-        NodeResponse reply = server.ask("POST", "/_mget", JsonObjects.text(Map.of("docs", addresses)));
+        List<Map<String, Object>> lookups =
+                overwrites.stream().map(queued -> lookup(queued.operation())).toList();
+        NodeResponse reply = server.ask("POST", "/_mget", JsonObjects.text(Map.of("docs", lookups)));
         if (reply instanceof NoResponse none) {
             return Optional.of(none.message());
         }
@@ -51,20 +55,38 @@ final class SoftDeleteGuard {
         }
         if (response.json().get("docs") instanceof List<?> documents && documents.size() == overwrites.size()) {
             for (int i = 0; i < documents.size(); i++) {
-                stopIfDeleted(overwrites.get(i), documents.get(i));
+                if (isDeletedAt(overwrites.get(i).operation().version(), documents.get(i))) {
+                    repeatDelete(overwrites.get(i));
+                }
             }
         }
         return Optional.empty();
     }
 
-    private void stopIfDeleted(QueuedOperation queued, Object found) {
-        BulkOperation write = queued.operation();
-        if (found instanceof Map<?, ?> document
+    /** A delete is sent whatever the document contains, so only the marker is fetched for it. */
+    private Map<String, Object> lookup(BulkOperation operation) {
+        Map<String, Object> lookup = new HashMap<>(operation.key().address());
+        if (operation.deletes()) {
+            lookup.put("_source", List.copyOf(marker.orElseThrow().keySet()));
+        }
+        return lookup;
+    }
+
+    private boolean isDeletedAt(long version, Object found) {
+        return found instanceof Map<?, ?> document
                 && marker.orElseThrow().equals(document.get("_source"))
-                && document.get("_version") instanceof Number version
-                && version.longValue() == write.version()) {
-            queued.stopByDelete(BulkOperation.repeatedSoftDelete(write.key(), write.version(), marker.orElseThrow())
-                    .winningTie());
+                && document.get("_version") instanceof Number stored
+                && stored.longValue() == version;
+    }
+
+    private void repeatDelete(QueuedOperation queued) {
+        BulkOperation operation = queued.operation();
+        if (operation.deletes()) {
+            queued.setRepeatsDelete();
+        } else {
+            queued.stopByDelete(
+                    BulkOperation.repeatedSoftDelete(operation.key(), operation.version(), marker.orElseThrow())
+                            .winningTie());
         }
     }
 }

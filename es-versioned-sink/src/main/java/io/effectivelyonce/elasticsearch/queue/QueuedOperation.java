@@ -81,9 +81,7 @@ public final class QueuedOperation {
         return hasDeleteEntry;
     }
 
-    /**
-     * Records that another record, or an earlier delivery of this one, has stored an entry with this delete's version.
-     */
+    /** Records that another record, or an earlier delivery of this one, has deleted the document at this version. */
     public void setRepeatsDelete() {
         repeatsDelete = true;
     }

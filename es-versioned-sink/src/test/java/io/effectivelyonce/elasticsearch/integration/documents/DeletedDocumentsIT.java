@@ -179,6 +179,23 @@ class DeletedDocumentsIT {
     }
 
     @Test
+    void countsOnlySecondSoftDeleteOfVersionAsDuplicate() {
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of("delete.mode", "soft"))) {
+            task.write(topic.product("p1", 1));
+            task.write(topic.tombstone("p1", 1L));
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(2);
+
+            task.write(topic.tombstone("p1", 1L), topic.tombstone("p2", 1L));
+            task.write(topic.tombstone("p1", 2L));
+
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(4);
+            assertThat(task.count(Outcome.DUPLICATE)).isOne();
+            assertThat(task.deadLetters()).isEmpty();
+        }
+        assertThat(server.versionOf(index, "p1")).isEqualTo(2);
+    }
+
+    @Test
     void countsSecondDeleteAsDuplicateAndRejectsReusedVersion() {
         try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
             task.write(topic.product("p1", 1));
