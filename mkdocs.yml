@@ -25,7 +25,11 @@ theme:
 markdown_extensions:
   - tables
   - pymdownx.highlight
-  - pymdownx.superfences
+  - pymdownx.superfences:
+      custom_fences:
+        - name: mermaid
+          class: mermaid
+          format: !!python/name:pymdownx.superfences.fence_code_format
   # The pages are read on GitHub too, so lists are indented and anchors named as there.
   - mdx_truly_sane_lists:
       nested_indent: 3
@@ -40,7 +44,9 @@ nav:
       - getting-started/container.md
       - getting-started/install.md
       - getting-started/concepts.md
+      - getting-started/how-it-works.md
       - getting-started/guarantees.md
+      - getting-started/limitations.md
   - Build:
       - Publish events:
           - guides/spring.md
@@ -73,7 +79,7 @@ nav:
       - operating/monitoring.md
       - operating/troubleshooting.md
       - operating/cli.md
-      - Runbook:
+      - Runbooks:
           - runbook/dead-letters.md
           - runbook/replay.md
           - runbook/failover.md
@@ -91,7 +97,7 @@ nav:
           - idempotent-http-sink: reference/idempotent-http-sink.md
           - smtp-sink: reference/smtp-sink.md
           - Shared options: reference/shared-options.md
-      - Rules for rare cases:
+      - Detailed behaviour:
           - reference/ids-and-versions.md
           - reference/outbox-rules.md
           - reference/jdbc-rules.md

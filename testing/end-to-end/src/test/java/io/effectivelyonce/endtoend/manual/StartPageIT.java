@@ -113,7 +113,7 @@ class StartPageIT {
         Matcher event = Pattern.compile("The record `(.*?)`")
                 .matcher(Files.readString(CHECKOUT.root().resolve("README.md")));
         assertThat(event.find()).isTrue();
-        List<Block> blocks = blocks("README.md", "A configuration", "A repair");
+        List<Block> blocks = blocks("README.md", "Example", "Repairing a rejected record");
         assertThat(blocks).extracting(Block::language).containsExactly("sql", "json");
         typed("psql -c 'create database shop'\npsql shop -c '" + blocks.get(0).text() + "'\n"
                 + "kafka-topics.sh --bootstrap-server $KAFKA --create --topic readme-payments\n"
@@ -155,7 +155,7 @@ class StartPageIT {
         new RawTopic(kafka, "readme-payments").awaitReadBy("payments");
 
         String shown =
-                blocks("README.md", "A repair", "The plugins").get(0).text().replace("payments:0", "readme-payments:0");
+                blocks("README.md", "Repairing a rejected record", "How it works").get(0).text().replace("payments:0", "readme-payments:0");
         StringBuilder printed = new StringBuilder();
         for (String line : shown.lines().filter(line -> line.startsWith("$ ")).toList()) {
             // The CLI exits with 1 while a dead letter is open.
