@@ -154,8 +154,10 @@ class StartPageIT {
         Files.writeString(folder.resolve("fixed.json"), payment.replace("42.50", "12.50"));
         new RawTopic(kafka, "readme-payments").awaitReadBy("payments");
 
-        String shown =
-                blocks("README.md", "Repairing a rejected record", "How it works").get(0).text().replace("payments:0", "readme-payments:0");
+        String shown = blocks("README.md", "Repairing a rejected record", "How it works")
+                .get(0)
+                .text()
+                .replace("payments:0", "readme-payments:0");
         StringBuilder printed = new StringBuilder();
         for (String line : shown.lines().filter(line -> line.startsWith("$ ")).toList()) {
             // The CLI exits with 1 while a dead letter is open.
