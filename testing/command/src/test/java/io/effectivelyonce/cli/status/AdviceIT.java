@@ -71,15 +71,19 @@ class AdviceIT extends AbstractOffsetsIT {
     void keepsClaimsAndSkipsAbortedRecord() throws Exception {
         jdbcSink();
         useQueue();
+        set("connection.password=" + stack.servers.postgres().password());
         pay(1);
         deploy();
         awaitOffset(1);
         assertThat(run("status NAME").exits(0).hides("advice:").out()).containsOnlyOnce("There is advice");
         run("status NAME --prometheus").exits(0).hides("advice");
         assertThat(run("status NAME --json").json().at("/connectors/0/advice").asText())
-                .contains("digits");
+                .contains("use a reference");
+        run("preview " + configFile()).exits(0).prints("use a reference");
+        run("status NAME --verbose").exits(0).prints("use a reference");
 
-        followAdvice("digits");
+        set("connection.password=" + stack.secret("database"));
+        deploy();
         readAgain();
         abortPayment();
         pay(2, 700);
@@ -122,7 +126,8 @@ class AdviceIT extends AbstractOffsetsIT {
             config.remove("accept.risks");
             useDatabase("delivery.connection.");
             set("event.id.from=topic,partition,offset", "delivery.table=deliveries", "delivery.consumer=NAME");
-            set("behavior.on.unknown=fail");
+            // The sink starts mid-topic, and the shared delivery table may still be missing.
+            set("behavior.on.unknown=fail", "delivery.table.create=true");
             connect().stop(name);
             deploy();
             connect().resume(name);
