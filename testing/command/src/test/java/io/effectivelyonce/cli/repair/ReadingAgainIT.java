@@ -67,6 +67,8 @@ class ReadingAgainIT extends AbstractCommandIT {
         awaitOffset(1);
         connect().stop(name);
         httpSink(service);
+        // Without this option, the sink takes an empty table for a lost one.
+        set("delivery.table.create=true");
         deploy();
         connect().resume(name);
         pay(2);
