@@ -112,9 +112,10 @@ final class SampleShop implements AutoCloseable {
         return demo;
     }
 
-    /** Sends an event of the type OrderPaid to the topic, without the outbox. */
+    /** Sends an OrderPaid event without the outbox. It has a new key, and always goes to the same task. */
     void sendOrder(String value) throws ExecutionException, InterruptedException {
-        ProducerRecord<String, String> record = new ProducerRecord<>("outbox.event.order", "order-" + UUID.randomUUID(), value);
+        ProducerRecord<String, String> record =
+                new ProducerRecord<>("outbox.event.order", 0, "order-" + UUID.randomUUID(), value);
         record.headers()
                 .add("id", UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8))
                 .add("eventType", "OrderPaid".getBytes(StandardCharsets.UTF_8));

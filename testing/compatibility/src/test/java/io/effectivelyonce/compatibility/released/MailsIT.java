@@ -69,6 +69,8 @@ class MailsIT {
         released.path("config").forEachEntry((name, value) -> config.put(name, value.asText()));
         config.putIfAbsent("delivery.consumer", "released");
         config.putIfAbsent("template.timezone", "UTC");
+        // The sink starts mid-topic with a new table, because a recorded Message-ID depends on the offset.
+        config.put("delivery.table.create", "true");
         SchemaAndValue value = Plugin.SMTP
                 .exactJsonConverter(Map.of("schemas.enable", "false"))
                 .toConnectData("", released.get("value").toString().getBytes(StandardCharsets.UTF_8));

@@ -18,6 +18,9 @@ import java.util.Map;
 record RecordedEvent(String outcome, String key, Map<String, String> headers, String value) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /** The outcomes whose change the changelog names as a break, by event ID. */
+    private static final Map<String, String> CHANGED_OUTCOMES = Map.of("desk:4 again", "rejected");
+
     static List<RecordedEvent> in(ReleasedFile file) throws IOException {
         return file.lines().stream().map(RecordedEvent::of).toList();
     }
@@ -25,8 +28,9 @@ record RecordedEvent(String outcome, String key, Map<String, String> headers, St
     private static RecordedEvent of(String line) {
         try {
             JsonNode event = JSON.readTree(line);
+            String id = event.at("/headers/id").asText();
             return new RecordedEvent(
-                    event.path("outcome").asText(),
+                    CHANGED_OUTCOMES.getOrDefault(id, event.path("outcome").asText()),
                     event.path("key").asText(),
                     JSON.convertValue(event.path("headers"), new TypeReference<>() {}),
                     event.path("value").isNull() ? null : event.path("value").toString());

@@ -3,6 +3,7 @@ package io.effectivelyonce.compatibility.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.effectivelyonce.compatibility.EventFlow;
 import io.effectivelyonce.compatibility.Servers;
 import io.effectivelyonce.compatibility.SharedServers;
@@ -83,7 +84,13 @@ class StoredIndexIT {
         List<JsonNode> documents = new ArrayList<>();
         for (JsonNode document :
                 ReleasedFile.stored("0.1.0-first/index/documents.json").json()) {
-            documents.add(search.get(INDEX + "/_doc/" + document.path("_id").asText()));
+            ObjectNode current = (ObjectNode)
+                    search.get(INDEX + "/_doc/" + document.path("_id").asText());
+            if (document.at("/_source/deleted").asBoolean()) {
+                // A delete wins a tie, so a repeated one writes the same marker with the same version again.
+                current.remove("_seq_no");
+            }
+            documents.add(current);
         }
         return documents;
     }
