@@ -328,7 +328,7 @@ abstract class AbstractUnknownOutcomesIT {
             lookups.incrementAndGet();
             return Reply.ok().saying("{\"ok\":false}");
         });
-        Map<String, String> options = Map.of("reconcile.url", receiver.url() + "/${header.id}");
+        Map<String, String> options = Map.of("reconcile.url", receiver.url() + "?text=${value}");
 
         try (SinkTaskHarness task = start("reconcile", options)) {
             task.put(mails.mails(1));

@@ -220,10 +220,10 @@ public abstract class AbstractPoisonIT extends SuitePart {
             assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(3);
             SinkRecord[] withNewInvalid = {keyed(6, id(6), "fee"), keyed(7, id(7), "name"), keyed(8, id(8), "fee")};
             if (tolerance.equals("none")) {
-                assertThatThrownBy(() -> task.write(withNewInvalid)).hasMessageContainingAll("offset 7", "has no fee");
+                assertThatThrownBy(() -> task.write(withNewInvalid)).hasMessageContainingAll("offset 7", "has no value.fee");
             } else {
                 assertThat(task.write(withNewInvalid).deadLetters().get(0).reason())
-                        .contains("has no fee");
+                        .contains("has no value.fee");
             }
         }
         assertThat(db.count("orders")).isEqualTo(tolerance.equals("all") && keepsOrder.equals("false") ? 5 : 4);

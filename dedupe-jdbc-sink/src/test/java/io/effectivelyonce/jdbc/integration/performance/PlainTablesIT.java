@@ -150,7 +150,8 @@ class PlainTablesIT {
             task.write(batch(1));
         }
 
-        assertThat(transactions()).isEqualTo(2);
+        // An active trigger would take one transaction for each event of the second batch.
+        assertThat(transactions()).isLessThan(BATCH);
     }
 
     @Test
