@@ -80,6 +80,7 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
         if (limits.isUnlimited() && sizeOf(columns) > roomForColumns) {
             // The user hasn't chosen to lose columns, so the record must grow, or the task must stop.
             roomForColumns = sizeOf(columns);
+            room = roomForColumns;
             if (size + roomForColumns > ProducerLimits.LARGE) {
                 throw error;
             }

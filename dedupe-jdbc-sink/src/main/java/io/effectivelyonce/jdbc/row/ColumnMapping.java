@@ -97,7 +97,7 @@ record ColumnMapping(
     /** Fails the task if the list matches nothing in a complete row. A partial record may lack all listed fields. */
     void requireListedField(TableConfig config) {
         if (!config.fields().isEmpty()
-                && !fieldNames.isEmpty()
+                && !fieldNames.stream().map(config.tables()::column).allMatch(keyNames::contains)
                 && Collections.disjoint(config.fields(), fieldNames)
                 && Collections.disjoint(config.fields(), keyNames)) {
             throw new RecordException(

@@ -176,7 +176,10 @@ final class IndexInitializer {
      */
     private Optional<NotReady> refuseIfLost(String index) throws InterruptedException {
         NodeResponse reply = server.ask("PUT", "/" + IndexState.encoded(index), INVALID_INDEX);
-        if (!(reply instanceof Response response) || response.status() != 400) {
+        // A role without create_index can't make this probe, and the refusal must not hide the loss.
+        if (!(reply instanceof Response response)
+                || response.isOutage()
+                || (response.status() != 400 && response.status() != 403)) {
             return unlessCreated(index, reply);
         }
         if (saysMissing(server.ask("GET", IndexState.path(index), ""))) {

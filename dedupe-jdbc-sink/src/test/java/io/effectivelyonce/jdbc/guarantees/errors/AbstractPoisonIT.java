@@ -220,7 +220,8 @@ public abstract class AbstractPoisonIT extends SuitePart {
             assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(3);
             SinkRecord[] withNewInvalid = {keyed(6, id(6), "fee"), keyed(7, id(7), "name"), keyed(8, id(8), "fee")};
             if (tolerance.equals("none")) {
-                assertThatThrownBy(() -> task.write(withNewInvalid)).hasMessageContainingAll("offset 7", "has no value.fee");
+                assertThatThrownBy(() -> task.write(withNewInvalid))
+                        .hasMessageContainingAll("offset 7", "has no value.fee");
             } else {
                 assertThat(task.write(withNewInvalid).deadLetters().get(0).reason())
                         .contains("has no value.fee");

@@ -241,7 +241,8 @@ class ValuesIT {
             }
         }
 
-        JdbcSinkProperties ofEnvelope = setup("INSERT INTO held VALUES (:value.after.id, :value.after.at, :value.after.ats)")
+        JdbcSinkProperties ofEnvelope = setup(
+                        "INSERT INTO held VALUES (:value.after.id, :value.after.at, :value.after.ats)")
                 .set("offsets.mode", "none");
         try (SinkTaskHarness task = (zone == null ? ofEnvelope : ofEnvelope.set("db.timezone", zone)).start()) {
             task.write(SinkRecords.topic("shifts").key(Map.of("id", noon)).value(Map.of("after", value)));

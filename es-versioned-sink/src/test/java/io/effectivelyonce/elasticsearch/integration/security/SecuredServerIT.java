@@ -215,6 +215,7 @@ class SecuredServerIT {
     void reportsAllMissingPrivilegesAsEntriesOfRole() throws Exception {
         user("newcomer", "\"read\"");
         Map<String, String> login = trusting(credentials("newcomer"));
+        login.put("behavior.on.null.values", "delete");
         Map<String, String> mistaken = new HashMap<>(login);
         mistaken.put("batch.size", "many");
 
