@@ -137,8 +137,13 @@ class MultiRowInsertTableIT {
         try (SinkTaskHarness task = JdbcSinkProperties.oneStatement(postgres)
                 .set("statements.one.sql", "INSERT INTO t (id, n) VALUES (:event.id, :n)")
                 .start()) {
+            // A recurring key would end the transaction, because of the column with now().
             task.write(IntStream.range(0, many)
-                    .mapToObj(i -> SinkRecords.event(i, SinkRecords.id(i), "Held", Map.of("n", i)))
+                    .mapToObj(i -> SinkRecords.topic("orders")
+                            .offset(i)
+                            .key("order-" + i)
+                            .id(SinkRecords.id(i))
+                            .value(Map.of("n", i)))
                     .toList());
         }
         assertThat(postgres.rows("SELECT array_agg(n ORDER BY ctid) = array_agg(n ORDER BY "
