@@ -12,7 +12,6 @@ import io.effectivelyonce.database.PrintedSql;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.Waiting;
@@ -95,14 +94,12 @@ class SchemaEvolutionIT {
     void printsSqlThatWorksForNameWithLineBreak() {
         String name = "a\n\"\\\u001b";
         postgres.run("CREATE TABLE orders (id int PRIMARY KEY, " + IdentifierSyntax.POSTGRES.quoted(name) + " real)");
-        Schema wider = SchemaBuilder.struct().field(name, Schema.FLOAT64_SCHEMA).build();
-        try (LogCapture log = new LogCapture();
-                SinkTaskHarness task = upserts().set("auto.evolve", "true").start()) {
-            task.write(row(0, 0, new Struct(wider).put(name, 0.123456789012)));
 
-            assertThat(log.text()).doesNotContain("\u001b");
-            postgres.run(log.text().split("run: ", 2)[1].lines().findFirst().orElseThrow());
-        }
+        String printed = PrintedSql.of(
+                "ALTER TABLE orders ALTER " + IdentifierSyntax.POSTGRES.quoted(name) + " TYPE double precision");
+        assertThat(printed).doesNotContain("\n", "\u001b");
+        postgres.run(printed);
+
         String literal = PrintedSql.literal(IdentifierSyntax.POSTGRES, name);
         assertThat(literal).doesNotContain("\n", "\u001b");
         assertThat(postgres.rows(

@@ -26,6 +26,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,12 @@ class ValuesIT {
         postgres = new PostgresExtension().start();
         postgres.newDatabase();
         postgres.run("CREATE EXTENSION hstore");
+    }
+
+    /** The tests share a database and a consumer name, so each would look like an edit of the previous one's sink. */
+    @BeforeEach
+    void forgetStoredOptions() {
+        postgres.run("DROP TABLE IF EXISTS processed_offsets");
     }
 
     @AfterAll
