@@ -125,12 +125,22 @@ public final class Advice {
                 .map(advice ->
                         "The event IDs of " + table.name() + " can repeat. To keep them anyway, name their column in "
                                 + config.router().orElseThrow().prefix() + RouterOptions.ID + ". " + advice);
-        Optional<String> cachedNumbers = outbox.advice()
-                .onCachedNumbers(connection)
+        Optional<String> cachedNumbers = onCachedNumbersIfReadable(connection)
                 .map(advice -> "The sequence of " + table.name()
                         + " caches numbers. If only one session writes the table, or" + " the order doesn't matter, "
                         + Risk.EXISTING_OUTBOX_TABLE.howToAccept() + ". " + advice);
         return serialIds.or(() -> cachedNumbers).map(PrintedSql::of);
+    }
+
+    /** The catalog of sequences may be forbidden, which is no reason to refuse. */
+    private Optional<String> onCachedNumbersIfReadable(Connection connection) throws SQLException {
+        Savepoint before = connection.setSavepoint();
+        try {
+            return outbox.advice().onCachedNumbers(connection);
+        } catch (SQLException e) {
+            connection.rollback(before);
+            return Optional.empty();
+        }
     }
 
     private boolean acceptsSerialIds() {
