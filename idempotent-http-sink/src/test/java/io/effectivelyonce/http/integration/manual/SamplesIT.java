@@ -92,7 +92,7 @@ class SamplesIT {
         }
         assertThat(receiver.arrivals()).hasSize(11 + 3);
         receiver.forgetKeys();
-        try (SinkTaskHarness task = start(sample, "renamed")) {
+        try (SinkTaskHarness task = start(sample, Map.of("name", "renamed", "previous.name", "first"))) {
             task.write(orders);
             SinkRecord history = SinkRecords.timestamped(
                     Instant.now().minus(Duration.ofDays(30)).toEpochMilli(), order(12));
