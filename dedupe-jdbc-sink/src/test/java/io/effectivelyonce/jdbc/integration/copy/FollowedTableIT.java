@@ -290,6 +290,7 @@ class FollowedTableIT {
         }
         postgres.run("CREATE TABLE log (before jsonb, after jsonb, source jsonb, op text, id int)");
         JdbcSinkProperties wanted = JdbcSinkProperties.rows(postgres)
+                .set("previous.version.from", "offset")
                 .set("dedupe.mode", "none")
                 .set("insert.mode", "insert")
                 .set("table.name.format", "log");
