@@ -24,7 +24,7 @@ public final class SteppedClock implements Scheduler {
      * A shorter wait is a pause between two retries. It may end early, because the writer then looks at the clock
      * again.
      */
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
     private static final Duration SHORTENED_PAUSE = Duration.ofMillis(10);
 
@@ -79,7 +79,7 @@ public final class SteppedClock implements Scheduler {
 
     @Override
     public boolean await(Object monitor, BooleanSupplier condition, Duration atMost) throws InterruptedException {
-        boolean isPause = atMost.compareTo(SHORTENED_PAUSE) > 0 && atMost.compareTo(LONGEST_PAUSE) < 0;
+        boolean isPause = atMost.compareTo(SHORTENED_PAUSE) > 0 && atMost.compareTo(MAX_PAUSE) < 0;
         boolean holds = system.await(monitor, condition, isPause ? SHORTENED_PAUSE : atMost);
         if (!holds) {
             paused.set(true);

@@ -109,7 +109,7 @@ final class ProducerLimits {
     private boolean isShortText(Object value) {
         return maxBytes == OutboxOptions.UNLIMITED
                 && value instanceof String text
-                && ValueSize.MOST_PER_CHAR * text.length() <= LARGE;
+                && ValueSize.MAX_PER_CHAR * text.length() <= LARGE;
     }
 
     /** Logs each new highest partition, so that the last such line names the row for which the producer waits. */

@@ -34,7 +34,7 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
     private static final String OMITTED = "outbox.fault.omitted.columns";
 
     private static final String REASON = "outbox.fault.reason";
-    private static final String SHORTEST_REASON = "See the log";
+    private static final String FALLBACK_REASON = "See the log";
 
     /** Kafka needs no more for the lengths of a header's name and value. */
     private static final int HEADER_OVERHEAD = 6;
@@ -60,7 +60,7 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
         // The bytes that may still be added. If this becomes negative, the reason is shortened by that much.
         long room = limits.roomBeside(size);
         long reasonSize = ValueSize.of(error.getMessage());
-        long savedByShortestReason = reasonSize - SHORTEST_REASON.length();
+        long savedByShortestReason = reasonSize - FALLBACK_REASON.length();
 
         OutboxColumns names = rows.names().standard();
         // A binary key becomes text as in an event, but only if that text fits.
@@ -129,7 +129,7 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
     /** The reason without the table, the event id and the column, which have headers of their own. */
     private static String shortReason(InvalidRowException error, long room) {
         String reason = "should be " + error.expected() + ", found " + error.found();
-        return ValueSize.of(reason) <= room ? reason : SHORTEST_REASON;
+        return ValueSize.of(reason) <= room ? reason : FALLBACK_REASON;
     }
 
     private static long sizeOf(Map<String, String> columns) {

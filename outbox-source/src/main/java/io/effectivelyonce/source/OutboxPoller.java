@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class OutboxPoller {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxPoller.class);
-    private static final int SMALLEST_LIMIT = 128;
+    private static final int MIN_LIMIT = 128;
 
     /** The limit while the size of the rows is unknown. */
     private static final int FIRST_LIMIT = 16;
@@ -106,8 +106,8 @@ final class OutboxPoller {
         long began = System.nanoTime();
         BooleanSupplier staleCredentials = connections.staleCredentialsCheck();
         // The server converts every row that is asked for, also those for which the batch has no bytes left.
-        int limit = (int)
-                Math.min(Math.min(config.batchSize(), rowsThatFit), Math.max(SMALLEST_LIMIT, 2 * confirmed.size()));
+        int limit =
+                (int) Math.min(Math.min(config.batchSize(), rowsThatFit), Math.max(MIN_LIMIT, 2 * confirmed.size()));
         try {
             OutboxSession.Poll poll = session().poll(confirmed, limit);
             outage.endAndLogRecovery();

@@ -13,10 +13,10 @@ final class PollPause {
     private static final int TIMES_THE_SEARCH = 4;
 
     /** Well below the time after which {@link StallWatcher} takes a task without a poll for stalled. */
-    private static final Duration LONGEST = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
     /** A user who has shortened the interval gets shorter pauses too. */
-    private static final int MOST_INTERVALS = 80;
+    private static final int MAX_INTERVALS = 80;
 
     private final Duration interval;
     private final Duration longest;
@@ -24,7 +24,7 @@ final class PollPause {
 
     PollPause(Duration interval) {
         this.interval = interval;
-        this.longest = shorter(interval.multipliedBy(MOST_INTERVALS), LONGEST);
+        this.longest = shorter(interval.multipliedBy(MAX_INTERVALS), MAX_PAUSE);
     }
 
     /**

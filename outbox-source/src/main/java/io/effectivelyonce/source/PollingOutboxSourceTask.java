@@ -33,7 +33,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private static final Logger LOG = LoggerFactory.getLogger(PollingOutboxSourceTask.class);
 
     /** Connect can stop a task only between two polls. */
-    private static final Duration LONGEST_WAIT = Duration.ofMillis(200);
+    private static final Duration MAX_WAIT = Duration.ofMillis(200);
 
     private static final Duration STOP_WAIT = Duration.ofSeconds(1);
     private static final Duration LATE = Duration.ofSeconds(30);
@@ -95,7 +95,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
     public List<SourceRecord> poll() throws InterruptedException {
         pollingThread = Thread.currentThread();
         metrics.registerWaiting();
-        if (!awaitConfirmed() || !poller.awaitDue(LONGEST_WAIT)) {
+        if (!awaitConfirmed() || !poller.awaitDue(MAX_WAIT)) {
             return null;
         }
         connections.refreshIfRefused(() -> SourceConfig.of(context.configs()).connection());
@@ -127,7 +127,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
             silence.transactionEnded(batch.hasSentAny());
             transactionEnded = false;
         }
-        return batch.awaitConfirmed(LONGEST_WAIT);
+        return batch.awaitConfirmed(MAX_WAIT);
     }
 
     /**

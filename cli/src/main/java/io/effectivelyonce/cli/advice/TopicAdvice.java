@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 public final class TopicAdvice {
     /** This is the highest value of {@code dedupe.retention.ms}, which can be raised but not removed. */
-    private static final Duration LONGEST_CLAIMS = Duration.ofDays(36_500);
+    private static final Duration MAX_CLAIM_RETENTION = Duration.ofDays(36_500);
 
     /** A dead letter is larger than its record by the context headers, which include a stack trace. */
     private static final long HEADER_BYTES = 100_000;
@@ -126,7 +126,7 @@ public final class TopicAdvice {
         boolean claims = sink.connector().kind() == JDBC_SINK;
         String option = sink.traits().idTable().map(IdTable::retentionOption).orElse("");
         Duration ids = Duration.ofMillis(sink.has(option) ? sink.number(option) : -1);
-        if (ids.toDays() < 1 || ids.compareTo(LONGEST_CLAIMS) >= 0 || sink.is("redrive.dead.letters", "true")) {
+        if (ids.toDays() < 1 || ids.compareTo(MAX_CLAIM_RETENTION) >= 0 || sink.is("redrive.dead.letters", "true")) {
             return Optional.empty();
         }
         // Kafka removes whole segments, so a record outlives a retention that only equals that of the ids.
@@ -135,8 +135,8 @@ public final class TopicAdvice {
                 .max(Comparator.comparing(TopicAdvice::lifetime))
                 .map(topic -> {
                     Duration records = lifetime(topic);
-                    boolean forever = records.equals(LONGEST_CLAIMS);
-                    long enough = Math.min(2 * records.toMillis(), LONGEST_CLAIMS.toMillis());
+                    boolean forever = records.equals(MAX_CLAIM_RETENTION);
+                    long enough = Math.min(2 * records.toMillis(), MAX_CLAIM_RETENTION.toMillis());
                     return topic.name() + " keeps records "
                             + (forever ? "of any age" : "for " + records.toDays() + " d")
                             + ", but the sink forgets their ids after " + ids.toDays() + " d, so a replay meets events"
@@ -148,8 +148,8 @@ public final class TopicAdvice {
     private static Duration lifetime(TopicSettings topic) {
         return topic.retention()
                 .time()
-                .filter(time -> time.compareTo(LONGEST_CLAIMS) < 0)
-                .orElse(LONGEST_CLAIMS);
+                .filter(time -> time.compareTo(MAX_CLAIM_RETENTION) < 0)
+                .orElse(MAX_CLAIM_RETENTION);
     }
 
     private Optional<String> queueTimestamps() {

@@ -37,7 +37,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  */
 record SinkTrace(Sink sink, EventSearch search, boolean values) {
     /** This bounds the memory if a wrong event.id.from gives very many records one id. */
-    private static final int MOST_RELATED = 5 * EventSearch.MOST;
+    private static final int MAX_RELATED = 5 * EventSearch.MAX_RESULTS;
 
     /** The order in which {@code verify} reads records, so that both subcommands take the same one for the first. */
     private static final Comparator<RecordPosition> READING_ORDER = Comparator.comparing(
@@ -148,7 +148,7 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
         Map<RecordPosition, ConsumerRecord<byte[], byte[]>> related = new TreeMap<>(READING_ORDER);
         if (!areAllRelatedSelected) {
             sink.reader().forEach(sink.reader().ranges(sink.topics(), since), record -> {
-                if (related.size() < MOST_RELATED
+                if (related.size() < MAX_RELATED
                         && sink.records().id(record).filter(ids::contains).isPresent()) {
                     search.countInMemory(RecordPosition.bytesOf(record));
                     related.put(RecordPosition.of(record), record);

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Reads the configuration and password files that the operator names on the command line. */
 public final class ConfigFiles {
-    public static final int MOST_BYTES = 4 << 20;
+    public static final int MAX_BYTES = 4 << 20;
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
@@ -46,9 +46,9 @@ public final class ConfigFiles {
 
     public static byte[] bytes(Path file) {
         try (InputStream content = Files.newInputStream(file)) {
-            byte[] bytes = content.readNBytes(MOST_BYTES + 1);
-            if (bytes.length > MOST_BYTES) {
-                throw CommandException.usage(file + " is larger than the " + (MOST_BYTES >> 20)
+            byte[] bytes = content.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw CommandException.usage(file + " is larger than the " + (MAX_BYTES >> 20)
                         + " MB that the CLI reads of a file; check that it is the right one");
             }
             return bytes;

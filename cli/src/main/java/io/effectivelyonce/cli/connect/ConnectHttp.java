@@ -46,7 +46,7 @@ public final class ConnectHttp {
             + " brokers, and see docs/reference/deployment.md#when-a-worker-is-killed";
 
     /** A parsed response takes several times the memory of its text. */
-    private static final int MOST_BYTES = (int) Math.min(Runtime.getRuntime().maxMemory() / 16, 256 << 20);
+    private static final int MAX_BYTES = (int) Math.min(Runtime.getRuntime().maxMemory() / 16, 256 << 20);
 
     @SuppressWarnings("ArrayRecordComponent") // Replies are never compared.
     private record Reply(int statusCode, byte[] body) {}
@@ -112,9 +112,9 @@ public final class ConnectHttp {
         try {
             HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
             try (InputStream content = response.body()) {
-                byte[] body = content.readNBytes(MOST_BYTES + 1);
-                if (body.length > MOST_BYTES) {
-                    throw failure("responds with more than " + (MOST_BYTES >> 20)
+                byte[] body = content.readNBytes(MAX_BYTES + 1);
+                if (body.length > MAX_BYTES) {
+                    throw failure("responds with more than " + (MAX_BYTES >> 20)
                             + " MB; check --connect, or raise the CLI's heap with -Xmx in JAVA_OPTS");
                 }
                 return new Reply(response.statusCode(), body);

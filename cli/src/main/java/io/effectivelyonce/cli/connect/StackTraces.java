@@ -12,7 +12,7 @@ public final class StackTraces {
             Pattern.compile("(?m)^\t.*\\RCaused by: [\\w.$]*[.$](\\w+(?:Exception|Error))\\b");
 
     /** A chain of causes can be a cycle. */
-    private static final int MOST_CAUSES = 100;
+    private static final int MAX_CAUSES = 100;
 
     private StackTraces() {}
 
@@ -24,7 +24,7 @@ public final class StackTraces {
     /** Returns what {@link #rootCause(String)} would find in the trace of a task that this failure has ended. */
     public static String rootCause(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MOST_CAUSES)
+                .limit(MAX_CAUSES)
                 .map(cause -> cause.getClass().getSimpleName())
                 .filter(name -> name.endsWith("Exception") || name.endsWith("Error"))
                 .reduce(failure.getClass().getSimpleName(), (outer, inner) -> inner);

@@ -147,7 +147,7 @@ public final class DecisionTopic implements AutoCloseable {
             admin().createCompacted(topic);
             Map<String, Object> settings = new HashMap<>(login().properties());
             settings.put("linger.ms", 0);
-            settings.put("max.request.size", 2 * ConfigFiles.MOST_BYTES);
+            settings.put("max.request.size", 2 * ConfigFiles.MAX_BYTES);
             producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
         }
     }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>A finished one has stored the exact time of its claim.
- *   <li>An interrupted one may have written its claim up to {@link #LONGEST_DISMISSAL} after its decision.
+ *   <li>An interrupted one may have written its claim up to {@link #MAX_DISMISSAL_TIME} after its decision.
  *   <li>A finished one of version 0.2.0 {@code lacksDetails}, and has only the time of its decision. If that is
  *       12:00:00, a claim is certainly its own up to 12:00:02, and possibly up to 12:01:00.
  * </ul>
@@ -22,7 +22,7 @@ final class ClaimDismissal {
     static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     private static final Duration SAME_MOMENT = Duration.ofSeconds(2);
-    private static final Duration LONGEST_DISMISSAL = CLOCK_SKEW.multipliedBy(10);
+    private static final Duration MAX_DISMISSAL_TIME = CLOCK_SKEW.multipliedBy(10);
 
     private ClaimDismissal() {}
 
@@ -50,7 +50,7 @@ final class ClaimDismissal {
         if (dismissal.finished() && !dismissal.lacksDetails()) {
             return dismissal.claimedAt().equals(timeOfClaim);
         }
-        Instant latest = dismissal.at().plus(dismissal.finished() ? toleranceWithoutDetails : LONGEST_DISMISSAL);
+        Instant latest = dismissal.at().plus(dismissal.finished() ? toleranceWithoutDetails : MAX_DISMISSAL_TIME);
         return timeOfClaim.filter(latest::isBefore).isEmpty();
     }
 }

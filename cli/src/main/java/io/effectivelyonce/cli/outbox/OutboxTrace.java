@@ -120,9 +120,9 @@ public final class OutboxTrace {
                 if (hasKey(((Struct) entry.record().value()).getStruct("after"), key, wanted)) {
                     states.put(EventSearch.canonical(entry.id()), entry.state());
                 }
-                if (states.size() > EventSearch.MOST) {
-                    throw new CommandException(
-                            "more than " + EventSearch.MOST + " rows of the outbox match; choose events with --id");
+                if (states.size() > EventSearch.MAX_RESULTS) {
+                    throw new CommandException("more than " + EventSearch.MAX_RESULTS
+                            + " rows of the outbox match; choose events with --id");
                 }
             });
         }

@@ -5,7 +5,7 @@ package io.effectivelyonce.cli.output;
  * has taken half of the heap. Running out of memory would end the JVM without an explanation.
  */
 public final class MemoryLimit {
-    private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 2;
+    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 2;
 
     private final String what;
     private final String remedy;
@@ -22,7 +22,7 @@ public final class MemoryLimit {
 
     /** Counts the bytes and returns true, unless they exceed the limit. */
     public boolean tryAdd(long more) {
-        boolean fits = bytes + more <= MOST_BYTES;
+        boolean fits = bytes + more <= MAX_BYTES;
         bytes += fits ? more : 0;
         return fits;
     }
@@ -34,8 +34,8 @@ public final class MemoryLimit {
     }
 
     public CommandException exceeded() {
-        long gigabytes = 4 * MOST_BYTES / (1 << 30) + 1;
-        return new CommandException(what + " need more than " + (MOST_BYTES >> 20)
+        long gigabytes = 4 * MAX_BYTES / (1 << 30) + 1;
+        return new CommandException(what + " need more than " + (MAX_BYTES >> 20)
                 + " MB, which is half of the CLI's heap; " + (remedy.isEmpty() ? "" : remedy + ", or ")
                 + "raise the heap, as with JAVA_OPTS=-Xmx" + gigabytes + "g");
     }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 /** The options that select events by key, id or position, and the search of a topic for those events. */
 public final class EventSearch {
     /** A search fails if more records than this match. */
-    public static final int MOST = 1_000;
+    public static final int MAX_RESULTS = 1_000;
 
     @Option(
             names = "--key",
@@ -134,8 +134,8 @@ public final class EventSearch {
                 countInMemory(RecordPosition.bytesOf(record));
                 found.add(record);
             }
-            if (found.size() > MOST) {
-                throw new CommandException("more than " + MOST + " records of " + String.join(", ", topics)
+            if (found.size() > MAX_RESULTS) {
+                throw new CommandException("more than " + MAX_RESULTS + " records of " + String.join(", ", topics)
                         + " match; narrow the search with --since");
             }
         });

@@ -45,7 +45,7 @@ final class RecordDecoder {
     /** A registry's converter for JSON Schema usually reads bytes that begin with the id of the schema. */
     private static final Pattern TEXT_CONVERTER = Pattern.compile("(?i)json(?!schema)|string|bytearray");
 
-    private static final int MOST_CAUSES = 20;
+    private static final int MAX_CAUSES = 20;
 
     private final Map<String, String> config;
     private final WorkerConfig worker;
@@ -194,7 +194,7 @@ final class RecordDecoder {
     /** Converters wrap every failure in the same exception, so only its cause tells a bad record from a bad login. */
     private static String rootCauseOf(Throwable failure) {
         Throwable root = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MOST_CAUSES)
+                .limit(MAX_CAUSES)
                 .reduce(failure, (outer, inner) -> inner);
         return root.getClass().equals(failure.getClass())
                 ? ""

@@ -21,7 +21,7 @@ final class QuarantinedRows {
     private static final Duration PERIOD = Duration.ofHours(24);
 
     /** The count ends here, because monitoring repeats it every minute. */
-    private static final int MOST = 10_000;
+    private static final int MAX_ROWS = 10_000;
 
     private QuarantinedRows() {}
 
@@ -33,10 +33,10 @@ final class QuarantinedRows {
         try {
             long rows = count(status.connector, List.of(cluster.worker().resolve(OPTION, configured)), cluster);
             // Beyond the limit the count depends on the sizes of the batches, and could rise without a new row.
-            status.gauges.put(ConnectorStatus.Gauge.QUARANTINED_ROWS, Math.min(rows, MOST));
+            status.gauges.put(ConnectorStatus.Gauge.QUARANTINED_ROWS, Math.min(rows, MAX_ROWS));
             if (rows > 0) {
                 String text = "rows sent to " + configured + " in the last " + PERIOD.toHours() + " hours: "
-                        + (rows > MOST ? "more than " + MOST : rows) + "; see " + OutboxTopics.QUARANTINE_PAGE;
+                        + (rows > MAX_ROWS ? "more than " + MAX_ROWS : rows) + "; see " + OutboxTopics.QUARANTINE_PAGE;
                 status.addUrgent(Notice.Kind.QUARANTINED, text);
             }
         } catch (CommandException | KafkaException e) {
@@ -57,7 +57,7 @@ final class QuarantinedRows {
             long found = batch.stream()
                     .filter(record -> OutboxTopics.faultOf(record).isPresent())
                     .count();
-            return rows.addAndGet(found) <= MOST;
+            return rows.addAndGet(found) <= MAX_ROWS;
         });
         return rows.get();
     }

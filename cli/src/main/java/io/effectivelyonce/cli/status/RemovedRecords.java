@@ -35,7 +35,7 @@ public final class RemovedRecords {
     public static final String OTHER_CAUSE =
             ", or the sink's offset is from another Kafka cluster (see " + ReusedOffsets.PAGE + ")";
 
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     private enum Certainty {
         /** The records are lost, so the loss is also stored in the decisions topic. */
@@ -178,7 +178,7 @@ public final class RemovedRecords {
     }
 
     private static String describe(List<OffsetRange> gaps) {
-        return gaps.stream().limit(MOST_NAMED).map(OffsetRange::text).collect(Collectors.joining(", "))
-                + (gaps.size() > MOST_NAMED ? " and " + (gaps.size() - MOST_NAMED) + " more ranges" : "");
+        return gaps.stream().limit(MAX_NAMED).map(OffsetRange::text).collect(Collectors.joining(", "))
+                + (gaps.size() > MAX_NAMED ? " and " + (gaps.size() - MAX_NAMED) + " more ranges" : "");
     }
 }

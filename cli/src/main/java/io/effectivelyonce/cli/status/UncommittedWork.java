@@ -14,7 +14,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  */
 final class UncommittedWork {
     /** No restart explains why a record that was written stays uncommitted for longer. */
-    private static final Duration LONGEST_RESTART = Duration.ofHours(1);
+    private static final Duration MAX_RESTART = Duration.ofHours(1);
 
     /** A task that has reached the last overdue records isn't held up, so only this many are looked up. */
     private static final int LAST_RECORDS = 100;
@@ -23,7 +23,7 @@ final class UncommittedWork {
 
     /** Returns whether the target has the overdue records of the partition that this record is the first of. */
     static boolean isWritten(Sink sink, ConsumerRecord<byte[], byte[]> first, Instant overdueBefore) {
-        return first.timestamp() > overdueBefore.minus(LONGEST_RESTART).toEpochMilli()
+        return first.timestamp() > overdueBefore.minus(MAX_RESTART).toEpochMilli()
                 && sink.check("the uncommitted records", () -> lookUp(sink, first, overdueBefore), false);
     }
 

@@ -14,7 +14,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  */
 final class CopiedTables {
     /** Once this many keys are kept of all tables, the next table with a new key is compared whole instead. */
-    private static final int MOST_KEYS = 100_000;
+    private static final int MAX_KEYS = 100_000;
 
     private final Verification verification;
     private final Sink sink;
@@ -63,7 +63,7 @@ final class CopiedTables {
         Set<Map<String, String>> keys = changedKeys.computeIfAbsent(raw.topic(), absent -> new HashSet<>());
         if (!comparedWhole.contains(raw.topic())
                 && keys.add(Map.copyOf(sink.records().keyFields(raw)))
-                && ++keptKeys >= MOST_KEYS) {
+                && ++keptKeys >= MAX_KEYS) {
             comparedWhole.add(raw.topic());
             keptKeys -= keys.size();
             keys.clear();

@@ -28,7 +28,7 @@ final class FallingVersionCheck {
      * A key takes about 100 bytes, so this many take a tenth of the heap. An application swaps two events of a key
      * within moments, so a key that was quiet for longer can be forgotten.
      */
-    private static final long MOST_KEYS = Runtime.getRuntime().maxMemory() / 1_000;
+    private static final long MAX_KEYS = Runtime.getRuntime().maxMemory() / 1_000;
 
     private static final int BYTES_OF_FALL = 300;
 
@@ -100,7 +100,7 @@ final class FallingVersionCheck {
         }
         long highestOfKey = highest.merge(
                 new Key(RecordPosition.of(record).partition(), Fingerprint.of(record.key())), version, Math::max);
-        if (highest.size() > MOST_KEYS) {
+        if (highest.size() > MAX_KEYS) {
             highest.remove(highest.keySet().iterator().next());
         }
         if (version < highestOfKey && !falls.containsKey(id.get())) {

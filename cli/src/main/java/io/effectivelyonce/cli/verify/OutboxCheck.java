@@ -221,9 +221,9 @@ final class OutboxCheck {
             OutboxStatus status = outbox.status();
             tally.add(Grade.PENDING, RowOutcome.WAITING, status.unpublished());
             status.leftAlone().ifPresent(this::countNeitherWaitingNorPublished);
-            Optional<Duration> longestWait = status.oldest();
+            Optional<Duration> maxWait = status.oldest();
             Duration period = Duration.between(since, Instant.now());
-            if (longestWait.isPresent() && longestWait.get().compareTo(period) > 0) {
+            if (maxWait.isPresent() && maxWait.get().compareTo(period) > 0) {
                 String why = status.line() + "; see: " + PrintedCommand.of("status", connector.name());
                 tally.fail("rows that have waited for longer than the period", why);
             }

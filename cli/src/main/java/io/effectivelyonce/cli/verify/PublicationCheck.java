@@ -25,7 +25,7 @@ import java.util.Set;
  */
 final class PublicationCheck {
     /** At most this many rows are held in memory for one search of the topics. */
-    private static final int MOST_SOUGHT = 200_000;
+    private static final int MAX_SOUGHT = 200_000;
 
     private final Verification run;
     private final Connector connector;
@@ -66,7 +66,7 @@ final class PublicationCheck {
             }
         }
         run.report.progress("Reading " + outbox.table, tally.total() + search.sought.size(), Long.MAX_VALUE);
-        if (search.sought.size() >= MOST_SOUGHT) {
+        if (search.sought.size() >= MAX_SOUGHT) {
             checkAddedRows(outbox);
         }
     }

@@ -32,7 +32,7 @@ import org.apache.kafka.common.KafkaException;
  */
 final class RowCheck {
     /** At most this many differing rows are held in memory before they are compared again. */
-    private static final int MOST_SUSPECTS = 100_000;
+    private static final int MAX_SUSPECTS = 100_000;
 
     /** Differing rows are compared again up to this many times, each after a wait for Debezium and the sink. */
     private static final int ROUNDS = 3;
@@ -222,7 +222,7 @@ final class RowCheck {
     private void finishPage(String activity, long done, int rows) {
         run.rate.acquire(rows);
         run.report.progress(activity, done, Long.MAX_VALUE);
-        if (suspects.size() >= MOST_SUSPECTS) {
+        if (suspects.size() >= MAX_SUSPECTS) {
             recheckSuspects();
         }
     }

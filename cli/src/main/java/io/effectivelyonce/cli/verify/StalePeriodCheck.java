@@ -31,7 +31,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  */
 final class StalePeriodCheck {
     /** This bounds the memory. Further changes are not kept as suspects. */
-    private static final int MOST_CHANGES = 100_000;
+    private static final int MAX_CHANGES = 100_000;
 
     private static final int ROWS_PER_LOOKUP = 100;
 
@@ -80,7 +80,7 @@ final class StalePeriodCheck {
             return;
         }
         VersionedWrite write = found.get();
-        if (possiblyStale.size() < MOST_CHANGES) {
+        if (possiblyStale.size() < MAX_CHANGES) {
             possiblyStale.put(
                     write.rowAndVersionHash(),
                     new Change(write.rowHash(), write.version(), WrittenContents.of(raw, write)));

@@ -22,7 +22,7 @@ import org.apache.kafka.common.TopicPartition;
  * explains that version, which a manual edit raises too.
  */
 final class SupersededRecords {
-    private static final int MOST_DOCUMENTS = 100_000;
+    private static final int MAX_DOCUMENTS = 100_000;
 
     /** A superseded record that is not counted yet, because its newer record is still sought. */
     private record Held(RecordPosition position, long version, boolean deletes, String why) {}
@@ -58,7 +58,7 @@ final class SupersededRecords {
     private void hold(Assessment record, WriteSet writes) {
         if (held.containsKey(writes.touches())) {
             tally.add(Grade.CORRECT, RecordState.SUPERSEDED, 1);
-        } else if (held.size() < MOST_DOCUMENTS) {
+        } else if (held.size() < MAX_DOCUMENTS) {
             held.put(
                     writes.touches(),
                     new Held(record.position(), writes.version().orElseThrow(), writes.deletes(), record.why()));

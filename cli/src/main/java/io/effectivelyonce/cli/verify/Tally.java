@@ -95,7 +95,7 @@ final class Tally {
 
     private final String name;
     private final String connector;
-    private final int mostExamples;
+    private final int maxExamples;
     private final MemoryLimit memoryOfExamples;
     private final boolean withValues;
     private final Map<Outcome, Long> counts = new LinkedHashMap<>();
@@ -110,11 +110,11 @@ final class Tally {
     private boolean isWhollyLeftOut;
 
     /** @param connector for a table, the name of the sink that copies it; otherwise the same as the name */
-    Tally(String name, String connector, int mostExamples, MemoryLimit memoryOfExamples, boolean withValues) {
+    Tally(String name, String connector, int maxExamples, MemoryLimit memoryOfExamples, boolean withValues) {
         this.memoryOfExamples = memoryOfExamples;
         this.name = name;
         this.connector = connector;
-        this.mostExamples = mostExamples;
+        this.maxExamples = maxExamples;
         this.withValues = withValues;
     }
 
@@ -133,7 +133,7 @@ final class Tally {
         add(grade, outcome, count);
         List<Example> known =
                 examples.computeIfAbsent(new Outcome(grade, Texts.word(outcome)), key -> new ArrayList<>());
-        if (known.size() < mostExamples && !isMemoryFull) {
+        if (known.size() < maxExamples && !isMemoryFull) {
             Example kept = withValues ? example.get() : example.get().withoutValues();
             // The checks need most of the memory themselves, so an example counts four times.
             isMemoryFull = !memoryOfExamples.tryAdd(4L * (300 + kept.toString().length()));

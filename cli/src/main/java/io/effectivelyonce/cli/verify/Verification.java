@@ -55,7 +55,7 @@ public final class Verification {
     final Set<RecordPosition> acknowledgedFalls = new HashSet<>();
 
     private final boolean withValues;
-    private final int mostExamples;
+    private final int maxExamples;
     private final MemoryLimit memoryOfExamples = new MemoryLimit("the examples", "");
     private final List<Tally> connectors = new ArrayList<>();
     private final List<Tally> tables = new ArrayList<>();
@@ -64,14 +64,14 @@ public final class Verification {
     /** True if an outbox could be read, or a checked sink's topic has a record or a known source. */
     private boolean hasFoundInput;
 
-    /** @param mostExamples how many records or rows to list for each outcome of a connector or table */
+    /** @param maxExamples how many records or rows to list for each outcome of a connector or table */
     public Verification(
-            Cluster cluster, Report report, Optional<Integer> perSecond, boolean withValues, int mostExamples) {
+            Cluster cluster, Report report, Optional<Integer> perSecond, boolean withValues, int maxExamples) {
         this.cluster = cluster;
         this.report = report;
         this.rate = new RateLimit(perSecond);
         this.withValues = withValues;
-        this.mostExamples = mostExamples;
+        this.maxExamples = maxExamples;
     }
 
     /**
@@ -223,7 +223,7 @@ public final class Verification {
      * connectors' results.
      */
     private Tally tally(String name, String connector, Consumer<Tally> check) {
-        Tally tally = new Tally(name, connector, mostExamples, memoryOfExamples, withValues);
+        Tally tally = new Tally(name, connector, maxExamples, memoryOfExamples, withValues);
         report.nameInProgress(connector);
         try {
             check.accept(tally);

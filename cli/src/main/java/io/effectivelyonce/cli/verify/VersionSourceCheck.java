@@ -28,7 +28,7 @@ final class VersionSourceCheck {
     private static final String OPTION = "version.from";
     private static final String GUIDE = "docs/guides/changes.md#change-the-version";
     private static final int ROWS_PER_LOOKUP = 100;
-    private static final int MOST_ROWS = 100_000;
+    private static final int MAX_ROWS = 100_000;
 
     private record Change(RecordPosition position, long timestamp, long version, SinkRecord record) {}
 
@@ -94,7 +94,7 @@ final class VersionSourceCheck {
                     .rowVersions(unchecked.values().stream().map(Change::record).toList())
                     .iterator();
             unchecked.forEach((row, change) -> compare(row, change, versions.next()));
-            isComplete &= unexplained.size() <= MOST_ROWS;
+            isComplete &= unexplained.size() <= MAX_ROWS;
         } catch (ConnectException e) {
             isComplete = false;
         }
@@ -141,7 +141,7 @@ final class VersionSourceCheck {
             tally.fail(
                     what,
                     change + ", and the versions of its rows could not all be compared. Use a login that may read"
-                            + " the tables, and a period that changes at most " + MOST_ROWS + " rows");
+                            + " the tables, and a period that changes at most " + MAX_ROWS + " rows");
         }
     }
 

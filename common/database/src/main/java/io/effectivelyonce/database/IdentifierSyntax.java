@@ -9,12 +9,12 @@ public enum IdentifierSyntax {
 
     private final String quote;
     private final boolean foldsCase;
-    final int longestBytes;
+    final int maxBytes;
 
-    IdentifierSyntax(String quote, boolean foldsCase, int longestBytes) {
+    IdentifierSyntax(String quote, boolean foldsCase, int maxBytes) {
         this.quote = quote;
         this.foldsCase = foldsCase;
-        this.longestBytes = longestBytes;
+        this.maxBytes = maxBytes;
     }
 
     /** Returns the name in quotes, so that it keeps its case and may contain any character. */

@@ -82,17 +82,14 @@ public record TableName(List<String> parts, IdentifierSyntax syntax) {
     /** Returns the name as the server stores it. PostgreSQL silently truncates names to 63 bytes. */
     public TableName asStored() {
         return new TableName(
-                parts.stream()
-                        .map(part -> shortenedTo(syntax.longestBytes, part))
-                        .toList(),
-                syntax);
+                parts.stream().map(part -> shortenedTo(syntax.maxBytes, part)).toList(), syntax);
     }
 
     /** Returns this name with a suffix, in the same schema. A long name is shortened so that the suffix fits. */
     public TableName with(String suffix) {
         List<String> others = new ArrayList<>(parts);
         String last = others.remove(others.size() - 1);
-        others.add(shortenedTo(syntax.longestBytes - suffix.length(), last) + suffix);
+        others.add(shortenedTo(syntax.maxBytes - suffix.length(), last) + suffix);
         return new TableName(List.copyOf(others), syntax);
     }
 

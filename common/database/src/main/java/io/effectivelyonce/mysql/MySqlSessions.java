@@ -23,7 +23,7 @@ public final class MySqlSessions {
     private static final Duration IDLE = Duration.ofSeconds(60);
 
     /** The longest timeout that MySQL and MariaDB accept for all the settings that this class changes. */
-    private static final Duration LONGEST = Duration.ofDays(24);
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(24);
 
     /**
      * Without these SQL modes, the server stores an adjusted value or uses another storage engine, and only issues a
@@ -101,7 +101,7 @@ public final class MySqlSessions {
     }
 
     private static long seconds(Duration limit) {
-        return (limit.isZero() || limit.compareTo(LONGEST) > 0 ? LONGEST : limit.plusMillis(999)).toSeconds();
+        return (limit.isZero() || limit.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : limit.plusMillis(999)).toSeconds();
     }
 
     /** Asks the server for the size that a statement with its values must stay below. */

@@ -113,7 +113,7 @@ final class Deliveries<R extends Request> {
         this.policy = new RetryPolicy(config, sender.statuses(), random);
         this.health = new ReceiverHealth(
                 policy.newBackoff(),
-                config.longestRequestedPause(),
+                config.maxRequestedPause(),
                 !policy.limitsAttempts(),
                 sender.statuses(),
                 random,

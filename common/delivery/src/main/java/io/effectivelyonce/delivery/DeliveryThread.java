@@ -26,7 +26,7 @@ final class DeliveryThread<R extends Request> implements Executor {
     private static final long REPORT_INTERVAL = Duration.ofMillis(100).toNanos();
 
     /** Keeps the end of a wait from overflowing. */
-    private static final long LONGEST_WAIT = Duration.ofDays(1).toNanos();
+    private static final long MAX_WAIT = Duration.ofDays(1).toNanos();
 
     private final Scheduler scheduler;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
@@ -96,7 +96,7 @@ final class DeliveryThread<R extends Request> implements Executor {
             return over;
         });
         Runnable task = scheduler
-                .poll(tasks, Duration.ofNanos(Math.min(pause, LONGEST_WAIT)))
+                .poll(tasks, Duration.ofNanos(Math.min(pause, MAX_WAIT)))
                 .orElse(null);
         while (task != null) {
             task.run();

@@ -33,7 +33,7 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
     private static final Duration STORE_CHECK_INTERVAL = Duration.ofMillis(500);
 
     private final String name;
-    private final Duration longestAttempt;
+    private final Duration maxAttempt;
 
     private final DeliveryThread<R> thread;
     private final Deliveries<R> deliveries;
@@ -57,7 +57,7 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
             DeliveryMetrics metrics) {
         super(scheduler);
         this.name = config.name();
-        this.longestAttempt = config.longestAttempt();
+        this.maxAttempt = config.maxAttempt();
         boolean hasTable = database.isPresent();
         this.thread = new DeliveryThread<>(scheduler);
 
@@ -143,7 +143,7 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
 
     /** A stopped task doesn't wait out a long outage or a refused login, because its retries could lock the account. */
     private void awaitResultsWhileWritable() {
-        long deadline = scheduler().nanoTime() + longestAttempt.toNanos();
+        long deadline = scheduler().nanoTime() + maxAttempt.toNanos();
         boolean finished = false;
         while (!finished && store.isWritable() && scheduler().nanoTime() - deadline < 0) {
             finished =

@@ -24,7 +24,7 @@ final class ReceiverHealth {
     private final Backoff pauses;
     private final Statuses statuses;
     private final RandomGenerator random;
-    private final Duration longestRequested;
+    private final Duration maxRequested;
     private final boolean waitsOutOutages;
     private final RepeatedWarning refusalWarning = new RepeatedWarning(InstantSource.system());
     private final RepeatedWarning limitWarning = new RepeatedWarning(InstantSource.system());
@@ -46,13 +46,13 @@ final class ReceiverHealth {
     private long lastSuccess;
 
     /**
-     * @param longestRequested the longest pause that the receiver can request
+     * @param maxRequested the longest pause that the receiver can request
      * @param waitsOutOutages false if records are rejected after some attempts in any case, so that all of them wait
      *     only at the receiver's request
      */
     ReceiverHealth(
             Backoff pauses,
-            Duration longestRequested,
+            Duration maxRequested,
             boolean waitsOutOutages,
             Statuses statuses,
             RandomGenerator random,
@@ -62,7 +62,7 @@ final class ReceiverHealth {
         this.random = random;
 
         this.pauses = pauses;
-        this.longestRequested = longestRequested;
+        this.maxRequested = maxRequested;
         this.pauseBegan = now;
         this.pausedUntil = now;
         this.lastSuccess = now;
@@ -184,7 +184,7 @@ final class ReceiverHealth {
      */
     void pause(Optional<Duration> requested, long sent, long now) {
         if (requested.isPresent()) {
-            Duration kept = requested.get().compareTo(longestRequested) < 0 ? requested.get() : longestRequested;
+            Duration kept = requested.get().compareTo(maxRequested) < 0 ? requested.get() : maxRequested;
             probing = true;
             begin(kept.toNanos() + random.nextLong(kept.toNanos() / 10 + 1), now, "the receiver has asked for a pause");
         } else if (sent - pauseBegan >= 0) {

@@ -56,7 +56,7 @@ final class RetryPolicy {
     private final Statuses statuses;
     private final RandomGenerator random;
     private final Optional<Duration> recordTimeout;
-    private final Duration longestRequested;
+    private final Duration maxRequested;
     private final Duration keyWindow;
 
     /** Whether the receiver recognises a repeated request by its idempotency key, for as long as {@link #keyWindow}. */
@@ -83,7 +83,7 @@ final class RetryPolicy {
         this.random = random;
         this.retry = config.retry();
         this.recordTimeout = config.recordTimeout();
-        this.longestRequested = config.longestRequestedPause();
+        this.maxRequested = config.maxRequestedPause();
         this.keyWindow = config.keyWindow();
         this.keyed = config.reliesOnKeys();
         this.maxAttempts = config.maxAttempts();
@@ -100,7 +100,7 @@ final class RetryPolicy {
 
     /** The nanoseconds for which the receiver asks the record to wait, as far as the options allow. */
     long requestedPause(AttemptResult result) {
-        return Math.min(result.pause().orElse(Duration.ZERO).toNanos(), longestRequested.toNanos());
+        return Math.min(result.pause().orElse(Duration.ZERO).toNanos(), maxRequested.toNanos());
     }
 
     /**

@@ -13,7 +13,7 @@ public final class BatchOptions {
     public static final String BATCH_SIZE = "batch.size";
     static final String BATCH_ORDER = "batch.order";
     public static final String ON_LOCK = "behavior.on.lock";
-    static final String GIVE_WAY = "give-way";
+    static final String BACK_OFF = "give-way";
     static final String WRITERS = "writers";
     static final String LINGER = "linger.ms";
     public static final String REFERENCE_WAIT = "foreign.key.wait.ms";
@@ -54,7 +54,7 @@ public final class BatchOptions {
                         + " rows, and a batch can deadlock with your application.");
         group.choice(
                 ON_LOCK,
-                List.of(GIVE_WAY, "wait"),
+                List.of(BACK_OFF, "wait"),
                 Importance.LOW,
                 "What a batch on PostgreSQL does when another session has locked one of its rows. give-way: it rolls"
                         + " back after 100 ms and is written again, so your application may lock rows in any order."

@@ -55,7 +55,7 @@ import org.apache.kafka.common.config.ConfigException;
  * @param batchSize the maximum number of events in one transaction
  * @param runOrder the order in which the statements of a transaction run
  * @param transactionPerEvent when an event gets a transaction of its own
- * @param givesWay whether a batch on PostgreSQL may have the short lock timeout
+ * @param backsOff whether a batch on PostgreSQL may have the short lock timeout
  * @param writers how many connections write at the same time
  * @param linger how long an incomplete batch waits for more records
  * @param retry how long to retry, and at which intervals
@@ -84,7 +84,7 @@ public record JdbcSinkConfig(
         int batchSize,
         BatchOrder runOrder,
         TransactionPerEvent transactionPerEvent,
-        boolean givesWay,
+        boolean backsOff,
         int writers,
         Duration linger,
         RetryConfig retry,
@@ -140,7 +140,7 @@ public record JdbcSinkConfig(
                 options.getInt(BatchOptions.BATCH_SIZE),
                 options.getChoice(BatchOptions.BATCH_ORDER, BatchOrder.class),
                 options.getChoice(TransactionPerEvent.OPTION, TransactionPerEvent.class),
-                options.is(BatchOptions.ON_LOCK, BatchOptions.GIVE_WAY),
+                options.is(BatchOptions.ON_LOCK, BatchOptions.BACK_OFF),
                 options.getInt(BatchOptions.WRITERS),
                 options.getDuration(BatchOptions.LINGER),
                 RetryConfig.of(options),

@@ -15,7 +15,7 @@ public final class RetentionOptions {
     public static final String KEEP = "dedupe.retention.ms";
 
     private static final long DAY = 86_400_000;
-    private static final long MOST = 36_500 * DAY;
+    private static final long MAX_RETENTION_MS = 36_500 * DAY;
 
     private RetentionOptions() {}
 
@@ -54,8 +54,8 @@ public final class RetentionOptions {
     }
 
     private static void validateDays(String key, Object value) {
-        if (value instanceof Long millis && millis != -1 && (millis < DAY || millis > MOST)) {
-            throw new ConfigException(key, value, "must be -1, or between " + DAY + " (a day) and " + MOST);
+        if (value instanceof Long millis && millis != -1 && (millis < DAY || millis > MAX_RETENTION_MS)) {
+            throw new ConfigException(key, value, "must be -1, or between " + DAY + " (a day) and " + MAX_RETENTION_MS);
         }
     }
 }

@@ -156,13 +156,13 @@ public final class TableNameFormat {
     private TableName mapNewTopic(String topic) {
         // Only the format may name a MySQL database. The database in a topic of Debezium is the source, which
         // may be on the same server.
-        int mostParts = syntax.qualifiesByDatabase()
+        int maxParts = syntax.qualifiesByDatabase()
                 ? Math.min(SCHEMA_AND_TABLE, partsOfFormat(topic).size())
                 : SCHEMA_AND_TABLE;
         String topicTail = topic;
         List<String> parts = fillAndSplit(topic, topicTail);
         // The topic loses its leading parts until the name fits.
-        while (parts.size() > mostParts) {
+        while (parts.size() > maxParts) {
             int dot = topicTail.indexOf('.');
             if (dot < 0 || constant()) {
                 throw new IllegalArgumentException(problem(topic, parts.size() + " names separated by dots"));

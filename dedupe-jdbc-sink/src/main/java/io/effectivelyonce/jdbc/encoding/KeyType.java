@@ -13,7 +13,7 @@ public enum KeyType {
     OTHER;
 
     /** A longer number is sorted as text, because the time to parse it grows with the square of its length. */
-    private static final int LONGEST_NUMBER = 1_000;
+    private static final int MAX_NUMBER_LENGTH = 1_000;
 
     /** Returns the number or the text by which a value is sorted, or null for null. */
     public Comparable<?> sortable(String text) {
@@ -28,7 +28,7 @@ public enum KeyType {
     }
 
     private static Comparable<?> number(String text) {
-        if (text.length() > LONGEST_NUMBER) {
+        if (text.length() > MAX_NUMBER_LENGTH) {
             return text;
         }
         try {

@@ -19,7 +19,7 @@ public final class KeyRows {
     /** A lookup that has found released rows is repeated for this many times as many rows. */
     private static final int GROWTH = 8;
 
-    private static final int MOST_FIRST_ROWS = 10_000;
+    private static final int MAX_FIRST_ROWS = 10_000;
 
     private final HeldKey key;
     private final Map<Long, List<HeldRow>> byOffset;
@@ -69,7 +69,7 @@ public final class KeyRows {
     }
 
     private static Lookup forMoreRows(Lookup lookup) {
-        int first = Math.max(lookup.first(), Math.min(MOST_FIRST_ROWS, lookup.first() * GROWTH));
+        int first = Math.max(lookup.first(), Math.min(MAX_FIRST_ROWS, lookup.first() * GROWTH));
         return new Lookup(lookup.key(), first, lookup.fromOffset(), lookup.toOffset());
     }
 

@@ -37,10 +37,10 @@ final class UnsupportedOptions {
                 .map(ClaimsConfig::consumer)
                 .or(() -> config.offsets().map(OffsetsConfig::consumer))
                 .orElse("");
-        if (consumer.getBytes(StandardCharsets.UTF_8).length > MySqlClaimsTable.LONGEST_CONSUMER) {
+        if (consumer.getBytes(StandardCharsets.UTF_8).length > MySqlClaimsTable.MAX_CONSUMER_LENGTH) {
             problems.put(
                     DedupeOptions.CONSUMER,
-                    DedupeOptions.CONSUMER + " is longer than " + MySqlClaimsTable.LONGEST_CONSUMER
+                    DedupeOptions.CONSUMER + " is longer than " + MySqlClaimsTable.MAX_CONSUMER_LENGTH
                             + " bytes; set a shorter one");
         }
         return problems;

@@ -98,7 +98,7 @@ final class PostgresCommitLoop implements CommitLoop {
      * Limits the distinct statements in one block, because the block tries its branches one after the other. Records
      * without a schema may each need a different statement.
      */
-    private static final int MOST_BRANCHES = 100;
+    private static final int MAX_BRANCHES = 100;
 
     private final Connection connection;
     private final JdbcSinkConfig config;
@@ -154,8 +154,8 @@ final class PostgresCommitLoop implements CommitLoop {
         int eventCount = 0;
         try {
             while (eventCount < events.size()
-                    && input.length() < StatementBranch.MOST_CHARACTERS
-                    && labels.size() < MOST_BRANCHES
+                    && input.length() < StatementBranch.MAX_CHARACTERS
+                    && labels.size() < MAX_BRANCHES
                     && fitsMessage(events.get(eventCount))) {
                 appendEvent(executions(events.get(eventCount), rows, takesTurns), input, labels);
                 eventCount++;

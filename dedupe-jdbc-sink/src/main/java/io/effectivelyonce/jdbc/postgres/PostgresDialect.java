@@ -66,7 +66,7 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public Statements describe(Connection connection) throws DatabaseException {
-        return PostgresStatements.describe(connection, config, new LockTimeout(connection, config.givesWay()));
+        return PostgresStatements.describe(connection, config, new LockTimeout(connection, config.backsOff()));
     }
 
     @Override
@@ -75,14 +75,14 @@ public final class PostgresDialect implements Dialect {
                 connection,
                 others,
                 config,
-                new LockTimeout(connection, config.givesWay()),
+                new LockTimeout(connection, config.backsOff()),
                 config.table().orElseThrow().replica());
     }
 
     @Override
     public TransactionStarter claimsOnly(Connection connection) throws SQLException {
         return new PostgresTransactionStarter(
-                connection, config, Map.of(), new LockTimeout(connection, config.givesWay()));
+                connection, config, Map.of(), new LockTimeout(connection, config.backsOff()));
     }
 
     @Override

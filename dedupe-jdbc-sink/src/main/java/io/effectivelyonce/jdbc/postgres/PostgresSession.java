@@ -77,7 +77,7 @@ final class PostgresSession extends JdbcSession {
             throws SQLException, DatabaseException {
         super(DatabaseKind.POSTGRES, connection, offsets, heldRows);
         this.executor = connection.unwrap(BaseConnection.class).getQueryExecutor();
-        LockTimeout lockTimeout = new LockTimeout(connection, config.givesWay());
+        LockTimeout lockTimeout = new LockTimeout(connection, config.backsOff());
         this.statements = PostgresStatements.describe(connection, config, lockTimeout);
         this.commitIfCurrent = statements.commitIfCurrent();
         Map<String, String> settings = new LinkedHashMap<>();

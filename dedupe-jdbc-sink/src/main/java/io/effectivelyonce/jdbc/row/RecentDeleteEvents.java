@@ -8,13 +8,13 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Remembers the Kafka keys of the latest delete events, to recognize the tombstones that only follow them. */
 final class RecentDeleteEvents {
     /** A tombstone follows its event closely, so only this many of the latest events are remembered. */
-    private static final int MOST_KEYS = 10_000;
+    private static final int MAX_KEYS = 10_000;
 
     private final Set<Long> keys = new LinkedHashSet<>();
 
     void add(SinkRecord event) {
         keys.add(keyOf(event));
-        if (keys.size() > MOST_KEYS) {
+        if (keys.size() > MAX_KEYS) {
             keys.remove(keys.iterator().next());
         }
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
 /** Compares the names of fields and columns, to find two that are meant as one. */
 public final class SimilarNames {
     /** Shorter words, such as name and game, often differ in only one letter. */
-    private static final int SHORTEST_MISSPELT = 5;
+    private static final int MIN_MISSPELT_LENGTH = 5;
 
     private SimilarNames() {}
 
@@ -20,7 +20,7 @@ public final class SimilarNames {
         String first = plain(one);
         String second = plain(other);
         return first.equals(second)
-                || (Math.min(first.length(), second.length()) >= SHORTEST_MISSPELT
+                || (Math.min(first.length(), second.length()) >= MIN_MISSPELT_LENGTH
                         && Math.abs(first.length() - second.length()) <= 1
                         && digits(first).equals(digits(second))
                         && Misspellings.distance(first, second) == 1);

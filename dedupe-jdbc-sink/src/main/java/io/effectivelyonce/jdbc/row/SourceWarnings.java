@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SourceWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(SourceWarnings.class);
-    private static final int MOST_WARNINGS = 1_000;
+    private static final int MAX_WARNINGS = 1_000;
 
     /**
      * The last schema is kept per partition, because one partition may still deliver an old schema after another has
@@ -59,7 +59,7 @@ final class SourceWarnings {
     }
 
     private void warn(SinkRecord record, String field, String problem) {
-        if (warned.size() < MOST_WARNINGS && warned.add(List.of(record.topic(), field, problem))) {
+        if (warned.size() < MAX_WARNINGS && warned.add(List.of(record.topic(), field, problem))) {
             LOG.warn("Field {} of topic {} {}.", PrintableText.of(field), record.topic(), PrintedSql.of(problem));
         }
     }

@@ -18,7 +18,7 @@ public final class OptimisticWrites {
     public static final int BACKLOG = 1_000;
 
     private static final int PAUSE_FACTOR = 64;
-    private static final int LONGEST_PAUSE = PAUSE_FACTOR * PAUSE_FACTOR;
+    private static final int MAX_PAUSE = PAUSE_FACTOR * PAUSE_FACTOR;
 
     private final int backlog;
 
@@ -66,7 +66,7 @@ public final class OptimisticWrites {
             attempt.run();
             pause = Math.max(1, pause - 1);
         } catch (SQLException | DatabaseException e) {
-            pause = Math.min(LONGEST_PAUSE, pause * PAUSE_FACTOR);
+            pause = Math.min(MAX_PAUSE, pause * PAUSE_FACTOR);
             batchesToSkip = pause;
             if (e instanceof SQLException error
                     && SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, error) == FailureCause.DUPLICATE_KEY) {

@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /** Orders the statement executions of a batch, as the options {@code batch.order} and {@code order.by} demand. */
 public final class RunOrder {
-    private static final long MOST_REPEATED_BYTES = 4_000_000;
+    private static final long MAX_REPEATED_BYTES = 4_000_000;
 
     private RunOrder() {}
 
@@ -53,7 +53,7 @@ public final class RunOrder {
         int first = 0;
         long bytes = 0;
         for (int next = 0; next < runs.size(); next++) {
-            if (bytes > MOST_REPEATED_BYTES) {
+            if (bytes > MAX_REPEATED_BYTES) {
                 parts.add(runs.subList(first, next));
                 first = next;
                 bytes = 0;

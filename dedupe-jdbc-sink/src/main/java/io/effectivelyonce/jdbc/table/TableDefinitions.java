@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  */
 public final class TableDefinitions {
     /** This is the limit of MySQL, and those of PostgreSQL and InnoDB are lower. */
-    private static final int MOST_COLUMNS = 4_096;
+    private static final int MAX_COLUMNS = 4_096;
 
     private final TableModeContext context;
     private final TableRequirements requirements;
@@ -106,9 +106,9 @@ public final class TableDefinitions {
 
     private void prepare(TableName table, List<RowChange> changes) throws SQLException, DatabaseException {
         if (changes.stream()
-                .anyMatch(change -> change.hasSchema() && change.others().size() > MOST_COLUMNS)) {
+                .anyMatch(change -> change.hasSchema() && change.others().size() > MAX_COLUMNS)) {
             throw DatabaseException.configuration("the records' schema for table " + table + " has more than "
-                    + MOST_COLUMNS + " fields, which no table can have; name the fields to write with "
+                    + MAX_COLUMNS + " fields, which no table can have; name the fields to write with "
                     + TableModeOptions.FIELDS_WHITELIST);
         }
         read(table);

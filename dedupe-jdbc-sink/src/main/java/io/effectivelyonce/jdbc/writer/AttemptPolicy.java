@@ -36,8 +36,8 @@ final class AttemptPolicy {
         }
         boolean needsLoop = (size > 1 || loop.takesSingleRecords())
                 && IntStream.range(0, size).mapToObj(records.commitOf()).anyMatch(CommitKind.LOOP::equals);
-        boolean givesWayInLoop = size > 1 && contention.stage() == Stage.EACH_EVENT;
-        if (needsLoop || givesWayInLoop) {
+        boolean backsOffInLoop = size > 1 && contention.stage() == Stage.EACH_EVENT;
+        if (needsLoop || backsOffInLoop) {
             return new Attempt(Math.min(size, loop.messageSize()), CommitKind.LOOP, takesTurn);
         }
         return size == 1 ? Attempt.ALONE : new Attempt(size, CommitKind.SHARED, takesTurn);

@@ -12,12 +12,12 @@ final class BacklogDetector {
     private static final int FULL_POLL = 400;
 
     /** Fewer records than this may be one large transaction of the source, and not a backlog. */
-    private static final int FEWEST_RECORDS = 2_000;
+    private static final int MIN_RECORDS = 2_000;
 
-    private static final long LONGEST_PAUSE = Duration.ofMillis(250).toNanos();
+    private static final long MAX_PAUSE = Duration.ofMillis(250).toNanos();
 
     /** The next poll is expected within this many times the average interval between the polls so far. */
-    private static final int MOST_INTERVALS = 3;
+    private static final int MAX_INTERVALS = 3;
 
     private long records;
     private long polls;
@@ -31,7 +31,7 @@ final class BacklogDetector {
      */
     void polled(int size, long now) {
         boolean full = size >= FULL_POLL;
-        if (polls == 0 || now - latest > LONGEST_PAUSE || !(full || latestWasFull)) {
+        if (polls == 0 || now - latest > MAX_PAUSE || !(full || latestWasFull)) {
             records = 0;
             polls = 0;
             first = now;
@@ -44,10 +44,10 @@ final class BacklogDetector {
 
     /** Returns how much longer the writer should wait for the next poll, or zero if the task has no backlog. */
     Duration untilNextPoll(long now) {
-        if (records < FEWEST_RECORDS) {
+        if (records < MIN_RECORDS) {
             return Duration.ZERO;
         }
-        long expected = Math.min(LONGEST_PAUSE, MOST_INTERVALS * (latest - first) / polls);
+        long expected = Math.min(MAX_PAUSE, MAX_INTERVALS * (latest - first) / polls);
         return Duration.ofNanos(Math.max(0, latest + expected - now));
     }
 }

@@ -5,13 +5,13 @@ package io.effectivelyonce.jdbc.writer;
  * small, and grow by what has been committed.
  */
 final class BatchSizeLimit {
-    private static final int MOST_AFTER_REJECTION = 100;
+    private static final int MAX_AFTER_REJECTION = 100;
 
     /** Where bad records are dense, a batch after a rejection is only this many times as long as their distance. */
     private static final int DISTANCES_PER_BATCH = 8;
 
     private int limit = Integer.MAX_VALUE;
-    private long committedSinceRejection = MOST_AFTER_REJECTION;
+    private long committedSinceRejection = MAX_AFTER_REJECTION;
 
     /** Returns how many records the next batch may have. */
     int limit() {
@@ -24,7 +24,7 @@ final class BatchSizeLimit {
     }
 
     void rejected() {
-        limit = (int) Math.min(MOST_AFTER_REJECTION, 1 + DISTANCES_PER_BATCH * committedSinceRejection);
+        limit = (int) Math.min(MAX_AFTER_REJECTION, 1 + DISTANCES_PER_BATCH * committedSinceRejection);
         committedSinceRejection = 0;
     }
 }

@@ -52,8 +52,8 @@ import java.util.Optional;
  * committed.
  */
 final class CommitLoopWriter {
-    private static final int MOST_RECORDS = 2_000;
-    private static final int FEWEST_RECORDS = 16;
+    private static final int MAX_RECORDS = 2_000;
+    private static final int MIN_RECORDS = 16;
 
     private final TransactionWriter transactions;
     /** It is present exactly if the sink has no claims. */
@@ -73,7 +73,7 @@ final class CommitLoopWriter {
      * A message has a few more records than the loop reached in the previous message, so that few records have to be
      * sent twice.
      */
-    private int messageSize = MOST_RECORDS;
+    private int messageSize = MAX_RECORDS;
 
     /** @param writer the writer's number in its task */
     CommitLoopWriter(TransactionWriter transactions, WriterContext task, int writer) {
@@ -381,8 +381,8 @@ final class CommitLoopWriter {
      */
     private int nextMessageSize(int confirmed, int sent) {
         return Math.min(
-                MOST_RECORDS,
-                confirmed < sent ? confirmed + confirmed / 4 + FEWEST_RECORDS : Math.max(messageSize, 2 * confirmed));
+                MAX_RECORDS,
+                confirmed < sent ? confirmed + confirmed / 4 + MIN_RECORDS : Math.max(messageSize, 2 * confirmed));
     }
 
     /**

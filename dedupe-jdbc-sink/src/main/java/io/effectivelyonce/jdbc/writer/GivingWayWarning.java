@@ -19,7 +19,7 @@ final class GivingWayWarning {
      * Between two batches of a series, a writer commits single events, of which the last may wait for the usual lock
      * timeout.
      */
-    private static final Duration LONGEST_GAP = Duration.ofSeconds(20);
+    private static final Duration MAX_GAP = Duration.ofSeconds(20);
 
     private OptionalLong latest = OptionalLong.empty();
     private long seriesBegin;
@@ -34,7 +34,7 @@ final class GivingWayWarning {
         if (warned || cause != FailureCause.LOCK_TIMEOUT) {
             return;
         }
-        if (latest.isEmpty() || now - latest.getAsLong() > LONGEST_GAP.toNanos()) {
+        if (latest.isEmpty() || now - latest.getAsLong() > MAX_GAP.toNanos()) {
             seriesBegin = now;
         }
         latest = OptionalLong.of(now);

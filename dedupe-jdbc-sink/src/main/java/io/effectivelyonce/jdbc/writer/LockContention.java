@@ -98,7 +98,7 @@ final class LockContention {
     }
 
     /** Moves to the next stage after an attempt was rolled back. This method must be called between transactions. */
-    void giveWay(WriteSession session, Attempt attempt) {
+    void backOff(WriteSession session, Attempt attempt) {
         // The attempt decides and not the clock, or a batch that takes longer than the turns would be repeated forever.
         failedTurns = attempt.takesTurn() ? failedTurns + 1 : 0;
         if (failedTurns < TRIES_IN_TURNS) {

@@ -60,7 +60,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RowDependencyWait {
     private static final Logger LOG = LoggerFactory.getLogger(RowDependencyWait.class);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(500);
 
     /**
      * The total timeout is this multiple of the idle timeout. It is needed because a waiting record holds back the
@@ -107,8 +107,8 @@ final class RowDependencyWait {
         this.config = task.config();
         this.clock = task.scheduler();
         this.sessions = sessions;
-        this.backoff = new Backoff(
-                config.retry().first(), LONGEST_PAUSE, task.scheduler().random());
+        this.backoff =
+                new Backoff(config.retry().first(), MAX_PAUSE, task.scheduler().random());
         this.records = new WaitingRecords(clock);
         this.tenthOfIdleTimeout = config.referenceWait().dividedBy(10);
         this.readAhead = new ReadAhead(tenthOfIdleTimeout, records, task);

@@ -57,7 +57,7 @@ final class TransactionLog {
         return switch (action) {
             case REPEAT -> "Repeating";
             case SPLIT -> "Splitting";
-            case GIVE_WAY -> "Giving way to another session with";
+            case BACK_OFF -> "Giving way to another session with";
             case FALL_BACK -> "Running the fallback of";
             case REJECT -> "Rejecting";
             case KEEP -> "Setting aside what waits for another row among";

@@ -99,7 +99,7 @@ final class TransactionWriter {
             afterCommit(applied.results(), offsets);
             return applied;
         } catch (DatabaseException e) {
-            if (records.size() > 1 && session.transactionStarter().givesWayAfter(e)) {
+            if (records.size() > 1 && session.transactionStarter().backsOffAfter(e)) {
                 return new Contended(e, attempt);
             }
             DatabaseException cause = actualCause(session, changes(records, fallback), e);

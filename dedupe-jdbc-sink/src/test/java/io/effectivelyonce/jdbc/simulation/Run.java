@@ -35,9 +35,9 @@ final class Run {
     private static final long LONG_OUTAGE = 65 * SECOND;
 
     /** Within this time every fault ends that doesn't keep the sink from finishing. */
-    private static final long LONGEST_FAULT = 12 * SECOND;
+    private static final long MAX_FAULT = 12 * SECOND;
 
-    private static final int MOST_REPAIRS = 200;
+    private static final int MAX_REPAIRS = 200;
 
     final SimulatedScheduler scheduler;
     final History history;
@@ -179,7 +179,7 @@ final class Run {
     private void finishHolds() {
         holds.requireFewReads(partitions.size());
         database.disarm();
-        scheduler.sleep(scenario.faults().isEmpty() ? 0 : LONGEST_FAULT);
+        scheduler.sleep(scenario.faults().isEmpty() ? 0 : MAX_FAULT);
         if (scheduler.random().nextInt(4) == 0) {
             holds.requireRenewedMetrics();
         }
@@ -206,7 +206,7 @@ final class Run {
     }
 
     private void closeDeadLetters() {
-        for (int round = 0; round < MOST_REPAIRS && !holds.open().isEmpty(); round++) {
+        for (int round = 0; round < MAX_REPAIRS && !holds.open().isEmpty(); round++) {
             Fault.Kind repair = scheduler.random().nextBoolean() ? Fault.Kind.CORRECTION : Fault.Kind.DISMISSAL;
             asOperator(client -> operator.repair(client, repair, 0));
         }

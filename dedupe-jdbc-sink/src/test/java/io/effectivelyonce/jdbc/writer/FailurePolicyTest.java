@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * rolled back.
  */
 class FailurePolicyTest {
-    private static final int LONGEST = 18;
+    private static final int MAX_LENGTH = 18;
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(Long.getLong("seed", 22));
     private final List<String> history = new ArrayList<>();
@@ -121,8 +121,8 @@ class FailurePolicyTest {
         context.deadLetters()
                 .forEach(letter ->
                         end.append(", rejects ").append(letter.record().key()));
-        return String.join(" ", history.subList(0, Math.min(LONGEST, history.size())))
-                + (history.size() > LONGEST ? " ..." : "")
+        return String.join(" ", history.subList(0, Math.min(MAX_LENGTH, history.size())))
+                + (history.size() > MAX_LENGTH ? " ..." : "")
                 + end;
     }
 

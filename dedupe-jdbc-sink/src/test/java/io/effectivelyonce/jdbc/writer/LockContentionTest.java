@@ -53,10 +53,10 @@ class LockContentionTest {
         for (String step : steps.split(" ", -1)) {
             Attempt attempt = next(contention, session);
             switch (step) {
-                case "x" -> contention.giveWay(session, attempt);
+                case "x" -> contention.backOff(session, attempt);
                 case "slow" -> {
                     now += Duration.ofMinutes(1).toNanos();
-                    contention.giveWay(session, attempt);
+                    contention.backOff(session, attempt);
                 }
                 case "new" -> session = session(hasLoop);
                 default -> now += Duration.ofSeconds(Long.parseLong(step)).toNanos();

@@ -11,21 +11,21 @@ import java.util.stream.Collectors;
 /** Waits until the replicas of shards have the same operations as the primary. */
 final class GlobalCheckpoints {
     /** Replication takes no longer than this, unless there is a problem. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(4);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(100);
 
     private final ShardClient client;
     private final OperationQueue queue;
-    private final Duration longestWait;
+    private final Duration maxWait;
 
     GlobalCheckpoints(ShardClient client, OperationQueue queue) {
-        this(client, queue, LONGEST_WAIT);
+        this(client, queue, MAX_WAIT);
     }
 
-    GlobalCheckpoints(ShardClient client, OperationQueue queue, Duration longestWait) {
-        this.longestWait = longestWait;
+    GlobalCheckpoints(ShardClient client, OperationQueue queue, Duration maxWait) {
+        this.maxWait = maxWait;
         this.client = client;
         this.queue = queue;
     }
@@ -38,8 +38,8 @@ final class GlobalCheckpoints {
      */
     Set<Shard> await(Map<Shard, Long> sequenceNumbers) throws InterruptedException {
         Set<Shard> behind = new HashSet<>(sequenceNumbers.keySet());
-        Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
-        long until = System.nanoTime() + longestWait.toNanos();
+        Backoff pauses = new Backoff(FIRST_PAUSE, MAX_PAUSE);
+        long until = System.nanoTime() + maxWait.toNanos();
         do {
             for (String index : behind.stream().map(Shard::index).collect(Collectors.toSet())) {
                 Map<Shard, Long> checkpoints = client.globalCheckpoints(index);

@@ -41,7 +41,7 @@ public final class HttpTransport implements ClusterClient {
     private final NodeSelector nodes;
     private final ConnectionConfig connection;
     private final HttpSender sender;
-    private final long shortestTimeoutNanos;
+    private final long minTimeoutNanos;
 
     /**
      * @param connect how long establishing a connection may take
@@ -53,7 +53,7 @@ public final class HttpTransport implements ClusterClient {
 
     HttpTransport(NodeSelector nodes, ConnectionConfig connection, Duration connect, Duration timeout) {
         this.nodes = nodes;
-        this.shortestTimeoutNanos = Math.min(connect.toNanos(), timeout.toNanos());
+        this.minTimeoutNanos = Math.min(connect.toNanos(), timeout.toNanos());
         this.connection = connection;
         this.sender = new HttpSender(connection.http(), connect, timeout);
     }
@@ -119,7 +119,7 @@ public final class HttpTransport implements ClusterClient {
             }
             // The time decides, because a node that hangs in the TLS handshake fails like one that refuses connections.
             // Half of the timeout suffices, so that a timer which rounds down is recognised too.
-            if (System.nanoTime() - start < shortestTimeoutNanos / 2) {
+            if (System.nanoTime() - start < minTimeoutNanos / 2) {
                 nodes.unreachable(node);
             } else if (response instanceof NodeResponse.Response) {
                 nodes.failedSlowly(node);

@@ -39,7 +39,7 @@ class DeleteGuardTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SENTINEL = "{\"found\":true,\"_version\":1}";
     private static final int TASKS = 3;
-    private static final int MOST_VERSIONS = 4;
+    private static final int MAX_VERSIONS = 4;
 
     @Property(tries = 1000, seed = "22", shrinking = ShrinkingMode.OFF)
     void keepsNewestChangeWhileServerForgetsDeletes(@ForAll long seed) throws InterruptedException {
@@ -71,7 +71,7 @@ class DeleteGuardTest {
             indices.ensureReady("products", List.of());
             List<BulkOperation> changes = new ArrayList<>();
             // Each late change repairs the document, so a mistake shows most often among few changes.
-            int versions = 2 + random.nextInt(MOST_VERSIONS - 1);
+            int versions = 2 + random.nextInt(MAX_VERSIONS - 1);
             for (int version = 1; version <= versions; version++) {
                 changes.add(
                         random.nextBoolean()

@@ -212,7 +212,7 @@ public final class HttpSinkConfig extends DeliveryConfig {
     }
 
     @Override
-    public Duration longestRequestedPause() {
+    public Duration maxRequestedPause() {
         return values.getDuration(RetryOptions.RETRY_AFTER_MAX);
     }
 

@@ -39,7 +39,7 @@ final class ReceiverClient {
      * can't be repeated uses no connection that was idle for longer than this. Receivers wait longer; Gunicorn, for
      * instance, for two seconds.
      */
-    private static final Duration LONGEST_IDLE = Duration.ofSeconds(1);
+    private static final Duration MAX_IDLE = Duration.ofSeconds(1);
 
     /**
      * The result of a request.
@@ -158,7 +158,7 @@ final class ReceiverClient {
             Consumer<Exchange> answered,
             Consumer<AttemptResult> notSent) {
         if (!repeatable) {
-            sender.closeIdle(LONGEST_IDLE);
+            sender.closeIdle(MAX_IDLE);
         }
         try {
             List<Map.Entry<String, String>> used = credentials.headersFor(signed);

@@ -25,7 +25,7 @@ final class RequestedPause {
     private static final Pattern SPENT_LIMIT = Pattern.compile(";\\s*r=0\\s*;\\s*t=(\\d{1,18})\\s*(?=[;,]|$)");
 
     /** Longer than any pause that the sink makes. Prevents an overflow when times are added. */
-    private static final long MOST_SECONDS = Duration.ofDays(366).toSeconds();
+    private static final long MAX_SECONDS = Duration.ofDays(366).toSeconds();
 
     private RequestedPause() {}
 
@@ -100,6 +100,6 @@ final class RequestedPause {
     }
 
     private static Duration seconds(long seconds) {
-        return Duration.ofSeconds(Math.min(seconds, MOST_SECONDS));
+        return Duration.ofSeconds(Math.min(seconds, MAX_SECONDS));
     }
 }

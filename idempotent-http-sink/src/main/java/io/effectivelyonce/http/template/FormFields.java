@@ -22,13 +22,13 @@ public final class FormFields {
      * A short document can give a huge form, because each value repeats the names of its parents, and numbers have no
      * exponents.
      */
-    private static final int MOST_ADDED_CHARACTERS = 10_000_000;
+    private static final int MAX_ADDED_CHARACTERS = 10_000_000;
 
     private final StringJoiner form = new StringJoiner("&");
     private long remainingCharacters;
 
     private FormFields(String json) {
-        remainingCharacters = (long) json.length() + MOST_ADDED_CHARACTERS;
+        remainingCharacters = (long) json.length() + MAX_ADDED_CHARACTERS;
     }
 
     /**
@@ -84,7 +84,7 @@ public final class FormFields {
     private void reserve(long characters) {
         remainingCharacters -= characters;
         if (remainingCharacters < 0) {
-            throw new RecordException("the form would be more than " + MOST_ADDED_CHARACTERS
+            throw new RecordException("the form would be more than " + MAX_ADDED_CHARACTERS
                     + " characters longer than the value's JSON, because of a large exponent or of long names"
                     + " around many values; correct the record");
         }

@@ -195,7 +195,7 @@ public final class SimulatedDatabase {
         }
 
         @Override
-        void forgetIfDue() {
+        void purgeExpired() {
             // The simulated table has no retention.
         }
 

@@ -44,7 +44,7 @@ public final class Receiver implements AutoCloseable {
     private volatile UnaryOperator<Reply> questions = usual -> usual;
     private volatile Map<String, List<String>> lookUpHeaders = Map.of();
     private int inParallel;
-    private int mostInParallel;
+    private int maxInParallel;
 
     private Receiver(int port) {
         try {
@@ -139,7 +139,7 @@ public final class Receiver implements AutoCloseable {
     private synchronized Reply begin(Arrival arrival) {
         arrivals.add(arrival);
         inParallel++;
-        mostInParallel = Math.max(mostInParallel, inParallel);
+        maxInParallel = Math.max(maxInParallel, inParallel);
         if (arrival.key().equals("null")) {
             return habit.apply(arrival);
         }
@@ -203,8 +203,8 @@ public final class Receiver implements AutoCloseable {
     }
 
     /** The maximum number of requests that were in progress at once. */
-    public synchronized int mostInParallel() {
-        return mostInParallel;
+    public synchronized int maxInParallel() {
+        return maxInParallel;
     }
 
     @Override

@@ -101,7 +101,7 @@ final class LateClaimTask extends AbstractSinkTask<DeliveryRequest> {
         }
 
         @Override
-        public Duration longestRequestedPause() {
+        public Duration maxRequestedPause() {
             return Duration.ZERO;
         }
 

@@ -174,11 +174,11 @@ class ProgressTest {
         run.failingStatus = status;
         run.retryAfter = retryAfter;
         run.addFailing(throttled, FOREVER);
-        int mostPauses = 2 * throttled + 2 * (throttled - 1);
+        int maxPauses = 2 * throttled + 2 * (throttled - 1);
         run.run(() -> {
             for (int start = 0; start < 2; start++) {
                 run.addGood(300);
-                run.requireGoodSentWithin(Duration.ofSeconds(35L * mostPauses));
+                run.requireGoodSentWithin(Duration.ofSeconds(35L * maxPauses));
                 int delayed = 0;
                 for (int n = 0; n < 5; n++) {
                     run.pass(Duration.ofSeconds(100));

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** Checks the broker's rules for topic names. */
 public final class TopicNameValidator {
-    private static final int LONGEST = 249;
+    private static final int MAX_LENGTH = 249;
 
     private TopicNameValidator() {}
 
@@ -17,8 +17,8 @@ public final class TopicNameValidator {
         if (name.equals(".") || name.equals("..")) {
             return Optional.of("a name that consists only of dots");
         }
-        if (name.length() > LONGEST) {
-            return Optional.of("a name of " + name.length() + " characters, of which " + LONGEST + " are allowed");
+        if (name.length() > MAX_LENGTH) {
+            return Optional.of("a name of " + name.length() + " characters, of which " + MAX_LENGTH + " are allowed");
         }
         return name.chars()
                 .filter(c -> !isLegal(c))

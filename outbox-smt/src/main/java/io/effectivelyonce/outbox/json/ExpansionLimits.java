@@ -10,17 +10,17 @@ import org.apache.kafka.connect.data.Schema;
  */
 final class ExpansionLimits {
     /** Even at one byte for each field, such an event has twice the size that Kafka takes by default. */
-    private static final long MOST_ADDED_FIELDS = 2_000_000;
+    private static final long MAX_ADDED_FIELDS = 2_000_000;
 
-    private static final long MOST_PATH_CHARACTERS = 20_000_000;
+    private static final long MAX_PATH_CHARACTERS = 20_000_000;
 
     private ExpansionLimits() {}
 
     /** Each object in an array gets the fields of all the others. */
     static void checkAddedFields(JsonNode document, Schema schema, FieldNameAdjuster names) {
-        if (addedFields(document, schema, names) > MOST_ADDED_FIELDS) {
+        if (addedFields(document, schema, names) > MAX_ADDED_FIELDS) {
             throw new OversizedExpansionException(
-                    "arrays whose objects lack more than " + MOST_ADDED_FIELDS + " of each other's fields");
+                    "arrays whose objects lack more than " + MAX_ADDED_FIELDS + " of each other's fields");
         }
     }
 
@@ -42,9 +42,9 @@ final class ExpansionLimits {
 
     /** The name of a struct's schema repeats the names of all its parents. */
     static void checkPaths(JsonShape document) {
-        if (pathCharacters(document, 0) > MOST_PATH_CHARACTERS) {
+        if (pathCharacters(document, 0) > MAX_PATH_CHARACTERS) {
             throw new OversizedExpansionException(
-                    "fields whose paths have more than " + MOST_PATH_CHARACTERS + " characters in all");
+                    "fields whose paths have more than " + MAX_PATH_CHARACTERS + " characters in all");
         }
     }
 

@@ -10,7 +10,7 @@ import org.apache.kafka.connect.data.Struct;
 /** The size of a value in bytes, without anything that a converter may add, such as quotation marks and schemas. */
 public final class ValueSize {
     /** The maximum number of bytes per {@code char} in UTF-8. */
-    public static final long MOST_PER_CHAR = 3;
+    public static final long MAX_PER_CHAR = 3;
 
     private static final int OF_NUMBER = 8;
 
@@ -22,7 +22,7 @@ public final class ValueSize {
         List<Field> fields = row.schema().fields();
         for (int i = 0; i < fields.size(); i++) {
             Object value = row.get(fields.get(i));
-            size += value instanceof String text ? MOST_PER_CHAR * text.length() : of(value);
+            size += value instanceof String text ? MAX_PER_CHAR * text.length() : of(value);
         }
         return size;
     }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * their columns.
  */
 public record SqlFragment(String text) {
-    private static final int LONGEST = 10_000;
+    private static final int MAX_LENGTH = 10_000;
 
     /** The words that may stand in the condition of an index, because their result depends on the row alone. */
     private static final Set<String> CONSTANT_WORDS =
@@ -22,8 +22,8 @@ public record SqlFragment(String text) {
 
     /** Throws {@link IllegalArgumentException} for text that could change the statement around it. */
     static SqlFragment parse(String text) {
-        if (text.length() > LONGEST) {
-            throw new IllegalArgumentException("is longer than " + LONGEST + " characters");
+        if (text.length() > MAX_LENGTH) {
+            throw new IllegalArgumentException("is longer than " + MAX_LENGTH + " characters");
         }
         if (text.contains("\\'") || text.contains("\\\"")) {
             throw new IllegalArgumentException("has a backslash before a quote; write the quote twice instead");

@@ -119,7 +119,7 @@ public final class SmtpSinkConfig extends DeliveryConfig {
     }
 
     @Override
-    public Duration longestAttempt() {
+    public Duration maxAttempt() {
         return requestTimeout().plus(SEND_WITHIN).plus(finalReplyTimeout());
     }
 
@@ -151,7 +151,7 @@ public final class SmtpSinkConfig extends DeliveryConfig {
 
     /** SMTP has no way to ask for a pause of some length. */
     @Override
-    public Duration longestRequestedPause() {
+    public Duration maxRequestedPause() {
         return Duration.ZERO;
     }
 

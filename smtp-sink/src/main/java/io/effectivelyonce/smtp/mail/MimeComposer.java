@@ -39,7 +39,7 @@ final class MimeComposer {
             DateTimeFormatter.ofPattern("EEE, d MMM uuuu HH:mm:ss Z", Locale.US).withZone(ZoneOffset.UTC);
 
     /** A longer file name outside of ASCII may not fit into a line, and the library folds only names in ASCII. */
-    private static final int LONGEST_UNFOLDED_NAME = 100;
+    private static final int MAX_UNFOLDED_NAME_LENGTH = 100;
 
     private static final Pattern NAME_SEGMENT = Pattern.compile("(?s).{1,6}");
 
@@ -162,7 +162,7 @@ final class MimeComposer {
 
     private static String disposition(String kind, String fileName) {
         ParameterList parameters = new ParameterList();
-        if (fileName.length() <= LONGEST_UNFOLDED_NAME || HeaderText.isAscii(fileName)) {
+        if (fileName.length() <= MAX_UNFOLDED_NAME_LENGTH || HeaderText.isAscii(fileName)) {
             parameters.set("filename", fileName, "UTF-8");
         } else {
             Matcher segments = NAME_SEGMENT.matcher(fileName);

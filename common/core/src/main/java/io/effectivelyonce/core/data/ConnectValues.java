@@ -18,7 +18,7 @@ public final class ConnectValues {
      * A short number can have a huge exponent: 1E+999999999 would need a gigabyte if it were written without the
      * exponent.
      */
-    private static final int MOST_ZEROS = 1_000;
+    private static final int MAX_ZEROS = 1_000;
 
     private ConnectValues() {}
 
@@ -58,7 +58,7 @@ public final class ConnectValues {
 
     /** Formats the number without an exponent, unless that would add too many zeros. */
     public static String plain(BigDecimal number) {
-        return Math.abs((long) number.scale()) > MOST_ZEROS ? number.toString() : number.toPlainString();
+        return Math.abs((long) number.scale()) > MAX_ZEROS ? number.toString() : number.toPlainString();
     }
 
     /** Returns the value of a field; null if the struct has no such field. */

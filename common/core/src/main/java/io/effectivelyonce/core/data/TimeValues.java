@@ -53,9 +53,9 @@ public final class TimeValues {
             TimeUnit.NANOSECONDS);
 
     /** As seconds, these are the years 2001 and 5138. As milliseconds, both would be before 1974. */
-    private static final BigDecimal FEWEST_SECONDS = BigDecimal.TEN.pow(9);
+    private static final BigDecimal MIN_SECONDS = BigDecimal.TEN.pow(9);
 
-    private static final BigDecimal MOST_SECONDS = BigDecimal.TEN.pow(11);
+    private static final BigDecimal MAX_SECONDS = BigDecimal.TEN.pow(11);
     private static final Pattern SECONDS_TEXT = Pattern.compile("\\d{10,12}\\.\\d{1,30}");
 
     private TimeValues() {}
@@ -66,7 +66,7 @@ public final class TimeValues {
      */
     public static Optional<Instant> epochSeconds(Object value) {
         return withDecimalPlaces(value)
-                .filter(seconds -> seconds.compareTo(FEWEST_SECONDS) >= 0 && seconds.compareTo(MOST_SECONDS) <= 0)
+                .filter(seconds -> seconds.compareTo(MIN_SECONDS) >= 0 && seconds.compareTo(MAX_SECONDS) <= 0)
                 .map(seconds -> {
                     long whole = seconds.longValue();
                     return Instant.ofEpochSecond(

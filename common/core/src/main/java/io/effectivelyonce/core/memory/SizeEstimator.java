@@ -41,7 +41,7 @@ public final class SizeEstimator {
 
     private static final int REMEMBERED_SCHEMAS = 64;
     private static final int REMEMBERED_NAMES = 1024;
-    private static final int LONGEST_REMEMBERED_NAME = 100;
+    private static final int MAX_CACHED_NAME_LENGTH = 100;
 
     /** The recent field names, each in the slot of its hash. */
     private final String[] names = new String[REMEMBERED_NAMES];
@@ -169,7 +169,7 @@ public final class SizeEstimator {
     private boolean isShared(String name) {
         int slot = name.hashCode() & (REMEMBERED_NAMES - 1);
         boolean shared = names[slot] == name;
-        if (!shared && name.length() <= LONGEST_REMEMBERED_NAME) {
+        if (!shared && name.length() <= MAX_CACHED_NAME_LENGTH) {
             names[slot] = name;
         }
         return shared;

@@ -63,7 +63,7 @@ public abstract class DeliveryConfig {
     }
 
     /** How long an attempt may take with all its steps. */
-    public Duration longestAttempt() {
+    public Duration maxAttempt() {
         return requestTimeout();
     }
 
@@ -71,7 +71,7 @@ public abstract class DeliveryConfig {
     public abstract Duration lease();
 
     /** The longest pause that the receiver can request. */
-    public abstract Duration longestRequestedPause();
+    public abstract Duration maxRequestedPause();
 
     public abstract AgeLimits ageLimits();
 

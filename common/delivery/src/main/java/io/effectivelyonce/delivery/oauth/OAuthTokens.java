@@ -25,7 +25,7 @@ public final class OAuthTokens {
     private static final Logger LOG = LoggerFactory.getLogger(OAuthTokens.class);
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
     /** A token is replaced this long before it expires, or a tenth of its lifetime if that is shorter. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
@@ -173,10 +173,10 @@ public final class OAuthTokens {
 
     /** Doubles the pause, or starts with the shortest one again if there was no problem for a while. */
     private void pause(long now) {
-        boolean quiet = now - notBefore > LONGEST_PAUSE.toNanos();
+        boolean quiet = now - notBefore > MAX_PAUSE.toNanos();
         pause = quiet ? FIRST_PAUSE : pause.multipliedBy(2);
-        if (pause.compareTo(LONGEST_PAUSE) > 0) {
-            pause = LONGEST_PAUSE;
+        if (pause.compareTo(MAX_PAUSE) > 0) {
+            pause = MAX_PAUSE;
         }
         notBefore = now + pause.toNanos();
     }

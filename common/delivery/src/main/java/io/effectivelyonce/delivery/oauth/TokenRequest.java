@@ -57,7 +57,7 @@ final class TokenRequest implements OAuthTokens.Server {
             "unsupported_grant_type", ALLOW_GRANT);
 
     /** A month, in seconds. A token that is valid for longer is replaced anyway. */
-    private static final BigDecimal LONGEST_LIFE = BigDecimal.valueOf(30L * 86_400);
+    private static final BigDecimal MAX_LIFE = BigDecimal.valueOf(30L * 86_400);
 
     private final OAuthConfig config;
     private final Secrets secrets;
@@ -185,7 +185,7 @@ final class TokenRequest implements OAuthTokens.Server {
         try {
             BigDecimal life = new BigDecimal(String.valueOf(seconds));
             return life.signum() > 0
-                    ? Optional.of(Duration.ofSeconds(life.min(LONGEST_LIFE).longValue()))
+                    ? Optional.of(Duration.ofSeconds(life.min(MAX_LIFE).longValue()))
                     : Optional.empty();
         } catch (NumberFormatException e) {
             return Optional.empty();

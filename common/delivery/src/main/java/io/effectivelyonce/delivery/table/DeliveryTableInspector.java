@@ -33,13 +33,13 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
             "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6) - interval '%2$s' second))";
 
     /** The driver and the CLI need up to 500 bytes for each listed request, so this many take half of the heap. */
-    private static final long MOST_IN_DOUBT = Runtime.getRuntime().maxMemory() / 1_000;
+    private static final long MAX_IN_DOUBT = Runtime.getRuntime().maxMemory() / 1_000;
 
     private static final String FIND = "SELECT event_id, status, updated_at FROM %s WHERE ";
     private static final String ANY_ROW = "SELECT 1 FROM %s WHERE consumer = ? LIMIT 1";
     private static final String LIST_IN_DOUBT =
             "SELECT event_id, attempt, coalesce(in_doubt_since, updated_at) FROM %s WHERE consumer = ? AND " + IN_DOUBT
-                    + " ORDER BY 3, 1 LIMIT " + (MOST_IN_DOUBT + 1);
+                    + " ORDER BY 3, 1 LIMIT " + (MAX_IN_DOUBT + 1);
     private static final String BODY = "SELECT coalesce(request, '') FROM %s WHERE consumer = ? AND event_id = ?";
 
     /** Ends an UPDATE so that it changes nothing if a task has made another attempt since the request was listed. */
@@ -174,8 +174,8 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
                         DeliveryTableSql.text(row, 1),
                         row.getInt(2),
                         DeliveryTableSql.time(row, 3).orElseThrow()));
-        if (requests.size() > MOST_IN_DOUBT) {
-            throw new ConnectException("more than " + MOST_IN_DOUBT + " rows of " + config.tableName()
+        if (requests.size() > MAX_IN_DOUBT) {
+            throw new ConnectException("more than " + MAX_IN_DOUBT + " rows of " + config.tableName()
                     + " are in doubt, which is too many for the CLI's heap; raise it with -Xmx in JAVA_OPTS");
         }
         return requests;

@@ -114,7 +114,7 @@ public final class DeliveryTableThread implements RequestStore {
                     writeUntilDone(work);
                 }
                 transactionSince = System.currentTimeMillis();
-                connection.forgetIfDue();
+                connection.purgeExpired();
                 transactionSince = 0;
             }
         } finally {

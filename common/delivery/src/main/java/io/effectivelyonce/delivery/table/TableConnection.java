@@ -36,7 +36,7 @@ public abstract class TableConnection {
     abstract Duration untilCleanup();
 
     /** Deletes old results if it is time. A failure is only logged, because the results are then just kept longer. */
-    abstract void forgetIfDue();
+    abstract void purgeExpired();
 
     abstract void close();
 

@@ -196,7 +196,7 @@ final class TableSession extends TableConnection {
     }
 
     @Override
-    void forgetIfDue() {
+    void purgeExpired() {
         if (retention.keepsAll() || connection == null || System.nanoTime() - nextCleanup < 0) {
             return;
         }

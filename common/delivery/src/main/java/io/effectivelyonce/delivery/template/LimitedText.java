@@ -15,20 +15,20 @@ public final class LimitedText extends Writer {
     /** Percent-encoding can make a section's content several times as large. */
     private static final long MAX_BYTES_TO_FORMAT = MAX_BYTES / 6;
 
-    private static final int MOST_UNMEASURED_CHARACTERS = 1 << 20;
+    private static final int MAX_UNMEASURED_CHARACTERS = 1 << 20;
     private static final char LAST_OF_ASCII = 0x7F;
 
     private final StringBuilder text;
-    private final long mostKept;
+    private final long maxKept;
     private final long maxBytes;
     private long length;
 
     /** Java needs at least two bytes for each character to encode a text that isn't all ASCII. */
     private int bytesPerCharacter = 1;
 
-    private LimitedText(StringBuilder text, long mostKept, long maxBytes) {
+    private LimitedText(StringBuilder text, long maxKept, long maxBytes) {
         this.text = text;
-        this.mostKept = mostKept;
+        this.maxKept = maxKept;
         this.maxBytes = maxBytes;
     }
 
@@ -64,9 +64,9 @@ public final class LimitedText extends Writer {
     }
 
     private static String collect(Consumer<Writer> template, long maxBytes) {
-        LimitedText first = new LimitedText(new StringBuilder(), MOST_UNMEASURED_CHARACTERS, maxBytes);
+        LimitedText first = new LimitedText(new StringBuilder(), MAX_UNMEASURED_CHARACTERS, maxBytes);
         template.accept(first);
-        if (first.length <= first.mostKept) {
+        if (first.length <= first.maxKept) {
             return first.text.toString();
         }
         LimitedText whole = new LimitedText(new StringBuilder((int) first.length), Long.MAX_VALUE, maxBytes);
@@ -88,7 +88,7 @@ public final class LimitedText extends Writer {
         }
         length += count;
         check(length * bytesPerCharacter, maxBytes);
-        if (length <= mostKept) {
+        if (length <= maxKept) {
             text.append(part, offset, offset + count);
         }
     }

@@ -19,12 +19,12 @@ public final class PercentEncoding {
         if (!Surrogates.arePaired(value)) {
             throw new RecordException("a string in it has half of a surrogate pair, which can't be sent as UTF-8");
         }
-        LimitedText.check(value.chars().mapToLong(PercentEncoding::mostBytes).sum());
+        LimitedText.check(value.chars().mapToLong(PercentEncoding::maxBytes).sum());
         return URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
     /** Each byte of UTF-8 can become three characters. */
-    private static int mostBytes(int character) {
+    private static int maxBytes(int character) {
         if (character >= 0x80) {
             return character < 0x800 ? 6 : 9;
         }

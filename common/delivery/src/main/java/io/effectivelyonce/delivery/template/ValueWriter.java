@@ -43,7 +43,7 @@ public final class ValueWriter {
     private static final JsonFactory JSON = new JsonFactory();
 
     /** A longer number keeps its spelling, because the time to parse it grows with the square of its length. */
-    private static final int LONGEST_PARSED_NUMBER = 20_000;
+    private static final int MAX_PARSED_NUMBER_LENGTH = 20_000;
 
     /** Writes JSON with a generator. */
     public interface Content {
@@ -248,7 +248,7 @@ public final class ValueWriter {
 
     private static String number(Supplier<String> placeholder, String json) {
         try {
-            return json.length() > LONGEST_PARSED_NUMBER ? json : ConnectValues.plain(new BigDecimal(json));
+            return json.length() > MAX_PARSED_NUMBER_LENGTH ? json : ConnectValues.plain(new BigDecimal(json));
         } catch (NumberFormatException e) {
             throw new RecordException(
                     placeholder.get() + " is a number whose exponent exceeds 32 bits; correct the record");

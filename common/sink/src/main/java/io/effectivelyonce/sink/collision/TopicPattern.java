@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 record TopicPattern(String regex) {
     private static final Pattern INNERMOST_GROUP = Pattern.compile("\\((?:\\?:)?([^()]*)\\)");
     private static final Pattern WILDCARD = Pattern.compile("[*+]|\\\\[dw]|\\[\\w-?\\w");
-    private static final int MOST_ALTERNATIVES = 1_000;
+    private static final int MAX_ALTERNATIVES = 1_000;
 
     /** Returns whether the pattern has a wildcard, and so takes further topics as soon as somebody creates them. */
     boolean hasWildcard() {
@@ -21,7 +21,7 @@ record TopicPattern(String regex) {
     List<String> spelledOut() {
         try {
             return alternatives(regex)
-                    .limit(MOST_ALTERNATIVES)
+                    .limit(MAX_ALTERNATIVES)
                     .map(text -> text.replaceAll("[\\\\\\[\\]^$]", ""))
                     .filter(name -> name.matches("[\\w.-]+"))
                     .filter(Pattern.compile(regex).asMatchPredicate())

@@ -28,9 +28,9 @@ public enum EventIdType {
         @Override
         public EventId parse(String text) {
             TextValidator.requireValid("the event id", text);
-            if (text.getBytes(StandardCharsets.UTF_8).length > LONGEST) {
+            if (text.getBytes(StandardCharsets.UTF_8).length > MAX_LENGTH) {
                 throw new RecordException(
-                        "the event id is longer than " + LONGEST + " bytes and would not fit into the index of the"
+                        "the event id is longer than " + MAX_LENGTH + " bytes and would not fit into the index of the"
                                 + " claims table; choose a shorter one with event.id.from");
             }
             return new EventId.OfText(text);
@@ -40,7 +40,7 @@ public enum EventIdType {
     /**
      * An index entry of PostgreSQL holds about 2,700 bytes, and the entry contains the consumer name as well as the id.
      */
-    private static final int LONGEST = 1_024;
+    private static final int MAX_LENGTH = 1_024;
 
     private final String columnType;
 

@@ -18,7 +18,7 @@ public final class Fingerprint {
     private static final long ODD_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     /** A longer number is hashed by its bytes, because printing its digits can take seconds. */
-    private static final int MOST_PRINTED_DIGITS = 1_000;
+    private static final int MAX_PRINTED_DIGITS = 1_000;
 
     private Fingerprint() {}
 
@@ -62,7 +62,7 @@ public final class Fingerprint {
             for (byte each : ConnectValues.bytes(value)) {
                 hash = combine(hash, each);
             }
-        } else if (value instanceof BigDecimal number && number.precision() > MOST_PRINTED_DIGITS) {
+        } else if (value instanceof BigDecimal number && number.precision() > MAX_PRINTED_DIGITS) {
             hash = combine(of(number.unscaledValue().toByteArray(), depth), number.scale());
         } else {
             hash = of(textOf(value), depth);

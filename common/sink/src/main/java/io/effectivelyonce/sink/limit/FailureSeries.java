@@ -6,7 +6,7 @@ package io.effectivelyonce.sink.limit;
  */
 final class FailureSeries {
     /** Earlier series never make a longer series than this tolerable. */
-    private static final int MOST_TOLERATED = 16;
+    private static final int MAX_TOLERATED = 16;
 
     private int length;
     private int tolerated;
@@ -32,7 +32,7 @@ final class FailureSeries {
     }
 
     void tolerateTwiceThisLength() {
-        tolerated = Math.min(MOST_TOLERATED, Math.max(tolerated, 2 * length + 1));
+        tolerated = Math.min(MAX_TOLERATED, Math.max(tolerated, 2 * length + 1));
     }
 
     void tolerateOneLess() {

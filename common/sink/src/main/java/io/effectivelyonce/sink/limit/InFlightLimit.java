@@ -25,7 +25,7 @@ public final class InFlightLimit {
     private static final Logger LOG = LoggerFactory.getLogger(InFlightLimit.class);
 
     /** No proxy has a shorter timeout than this, so a connection that is lost sooner does not count as a timeout. */
-    private static final long SHORTEST_TIMEOUT = Duration.ofSeconds(1).toNanos();
+    private static final long MIN_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
     private final InFlightLimitRules rules;
     private final LongSupplier nanos;
@@ -186,7 +186,7 @@ public final class InFlightLimit {
          * counts as a timeout unless it happened within a second.
          */
         public void cut() {
-            end(this, nanos.getAsLong() - began >= SHORTEST_TIMEOUT ? End.TIMEOUT : End.OTHER);
+            end(this, nanos.getAsLong() - began >= MIN_TIMEOUT ? End.TIMEOUT : End.OTHER);
         }
 
         /** Ends a request that the server has refused as a whole because it is too busy. */

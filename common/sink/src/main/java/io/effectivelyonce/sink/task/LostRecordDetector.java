@@ -65,7 +65,7 @@ public final class LostRecordDetector {
      */
     private static final int MAX_SHORT_POLLS = 30_000;
 
-    private static final int MOST_GAPS_KEPT = 3;
+    private static final int MAX_GAPS_KEPT = 3;
 
     private enum Phase {
         BEFORE_FIRST_BATCH,
@@ -236,7 +236,7 @@ public final class LostRecordDetector {
                 Stream.concat(gaps(partition).stream(), Stream.of(gap))
                         .sorted(Comparator.comparingLong(CommitMetadata.Gap::size)
                                 .reversed())
-                        .limit(MOST_GAPS_KEPT)
+                        .limit(MAX_GAPS_KEPT)
                         .toList());
         if (gap.size() == 1) {
             LOG.info(

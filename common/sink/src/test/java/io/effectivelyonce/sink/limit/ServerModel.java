@@ -86,12 +86,12 @@ interface ServerModel {
     }
 
     /** Refuses a request with which it would work on more than so many records. */
-    default ServerModel limitingLoad(int mostRecords) {
+    default ServerModel limitingLoad(int maxRecords) {
         record Running(double until, int records) {}
         PriorityQueue<Running> running = new PriorityQueue<>((a, b) -> Double.compare(a.until(), b.until()));
         return (now, records, random) -> {
             running.removeIf(request -> request.until() <= now);
-            if (running.stream().mapToInt(Running::records).sum() + records > mostRecords) {
+            if (running.stream().mapToInt(Running::records).sum() + records > maxRecords) {
                 return REFUSED;
             }
             double seconds = respond(now, records, random);

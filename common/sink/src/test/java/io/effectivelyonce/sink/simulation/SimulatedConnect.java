@@ -27,7 +27,7 @@ public final class SimulatedConnect {
     final ConsumerGroup group;
     final SimulatedDeadLetterQueue deadLetters;
 
-    int mostInPoll = 12;
+    int maxInPoll = 12;
     boolean renamesTopics;
     boolean failsNextCommit;
     long slowCommitsUntil;
@@ -67,7 +67,7 @@ public final class SimulatedConnect {
 
     /** Sets the most records that one poll returns. */
     public void pollAtMost(int records) {
-        mostInPoll = records;
+        maxInPoll = records;
     }
 
     /** Adds a transform that puts {@code renamed.} in front of each topic. */

@@ -94,7 +94,7 @@ final class SimulatedConsumer extends ClusterConsumer {
         }
         boolean single = assignment().size() == 1;
         List<ConsumerRecord<byte[], byte[]>> records = fetch(
-                scheduler.random().nextInt(1, connect.mostInPoll + 1),
+                scheduler.random().nextInt(1, connect.maxInPoll + 1),
                 partition -> single || scheduler.random().nextInt(4) > 0);
         if (!records.isEmpty()) {
             step(SECOND / 200);

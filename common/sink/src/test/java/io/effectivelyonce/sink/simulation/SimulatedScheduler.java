@@ -29,7 +29,7 @@ public final class SimulatedScheduler implements Scheduler {
     private static final long TICK = 100;
 
     /** A run that reads the clock or waits more often than this is taken for an endless loop. */
-    private static final int MOST_STEPS = 3_000_000;
+    private static final int MAX_STEPS = 3_000_000;
 
     public static final Executor POOL = Executors.newCachedThreadPool(TaskThread.factory("simulated"));
 
@@ -211,7 +211,7 @@ public final class SimulatedScheduler implements Scheduler {
     }
 
     private void countStep() {
-        if (++steps == MOST_STEPS) {
+        if (++steps == MAX_STEPS) {
             throw new AssertionError("a loop doesn't end");
         }
     }

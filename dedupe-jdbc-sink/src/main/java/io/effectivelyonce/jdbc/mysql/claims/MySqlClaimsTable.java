@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
 /** Defines and queries the claims table and the table of retention cutoffs in MySQL. */
 public final class MySqlClaimsTable extends ClaimsTable {
     /** This is the maximum length of a consumer's name, in bytes. */
-    public static final int LONGEST_CONSUMER = 255;
+    public static final int MAX_CONSUMER_LENGTH = 255;
 
-    static final String CONSUMER = "consumer varbinary(" + LONGEST_CONSUMER + ")";
+    static final String CONSUMER = "consumer varbinary(" + MAX_CONSUMER_LENGTH + ")";
     private static final List<String> CUTOFF_COLUMNS = List.of(CONSUMER, "forgotten_before date");
 
     private final List<String> columns = new ArrayList<>(List.of(CONSUMER));

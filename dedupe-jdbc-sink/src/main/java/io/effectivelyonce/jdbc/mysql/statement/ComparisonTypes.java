@@ -45,7 +45,7 @@ final class ComparisonTypes {
     /** Returns the type for the operands of an equality test. */
     MySqlParameter forEquality(List<Expression> operands) throws SQLException {
         MySqlParameter shown = shownTypes.forComparison(operands);
-        Optional<OtherSide> other = shown.isUnknown() ? askServer(operands) : Optional.empty();
+        Optional<OtherSide> other = shown.isUnknown() ? queryServer(operands) : Optional.empty();
         return other.isPresent() ? other.get().matchingValue() : shown;
     }
 
@@ -56,7 +56,7 @@ final class ComparisonTypes {
     MySqlParameter forOrder(Expression operand, List<Expression> operands) throws SQLException {
         boolean asksServer = operand.bareParameter().isPresent()
                 && shownTypes.forComparison(operands).isUnknown();
-        Optional<OtherSide> other = asksServer ? askServer(operands) : Optional.empty();
+        Optional<OtherSide> other = asksServer ? queryServer(operands) : Optional.empty();
         if (other.isEmpty()) {
             return forOrderAsShown(operands);
         }
@@ -80,7 +80,7 @@ final class ComparisonTypes {
     }
 
     /** Returns nothing if no operand has a fixed type, or if the other side is neither a text nor a number. */
-    private Optional<OtherSide> askServer(List<Expression> operands) throws SQLException {
+    private Optional<OtherSide> queryServer(List<Expression> operands) throws SQLException {
         List<Expression> others =
                 operands.stream().filter(ComparisonTypes::hasFixedType).toList();
         if (others.isEmpty()) {

@@ -26,9 +26,9 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     /** InnoDB's limit for the columns of one index. A character of utf8mb4 counts as 4 bytes. */
     private static final int KEY_BYTES = 3072;
 
-    private static final int LONGEST_NAME = 64;
-    private static final int MOST_DIGITS = 65;
-    private static final int MOST_PLACES = 30;
+    private static final int MAX_NAME_LENGTH = 64;
+    private static final int MAX_DIGITS = 65;
+    private static final int MAX_PLACES = 30;
 
     /** InnoDB keeps these names for columns of its own. */
     private static final Set<String> SYSTEM_COLUMNS = Set.of("DB_ROW_ID", "DB_TRX_ID", "DB_ROLL_PTR", "FTS_DOC_ID");
@@ -36,7 +36,7 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     @Override
     public String typeOf(Schema field) {
         return switch (LogicalType.of(field)) {
-            case DECIMAL -> decimal(Math.min(MOST_PLACES, parameter(field, "scale", MOST_PLACES)));
+            case DECIMAL -> decimal(Math.min(MAX_PLACES, parameter(field, "scale", MAX_PLACES)));
             case DATE -> "date";
             case TIME -> "time(6)";
             // MySQL's type timestamp isn't used, because its range ends in 2038.
@@ -68,7 +68,7 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     }
 
     private static String decimal(int places) {
-        return "decimal(" + MOST_DIGITS + "," + places + ")";
+        return "decimal(" + MAX_DIGITS + "," + places + ")";
     }
 
     @Override
@@ -119,7 +119,7 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     @Override
     public boolean growsWith(Schema field, ColumnShape column) {
         return column.type().name().equals("decimal")
-                && ((MySqlType) column.type()).length() == MOST_DIGITS
+                && ((MySqlType) column.type()).length() == MAX_DIGITS
                 && LogicalType.of(field) == LogicalType.DECIMAL;
     }
 
@@ -167,9 +167,9 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
      * Returns decimal types with rising scales. They begin at the source field's scale, because each change of the type
      * copies the table.
      */
-    private static Stream<String> decimals(int fewestPlaces, Schema field) {
+    private static Stream<String> decimals(int minPlaces, Schema field) {
         return IntStream.rangeClosed(
-                        Math.max(fewestPlaces, Math.min(MOST_PLACES, parameter(field, "scale", 0))), MOST_PLACES)
+                        Math.max(minPlaces, Math.min(MAX_PLACES, parameter(field, "scale", 0))), MAX_PLACES)
                 .mapToObj(MySqlColumnTypeRules::decimal);
     }
 
@@ -204,13 +204,13 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     public Optional<String> nameProblem(String column) {
         boolean valid = !column.isEmpty()
                 && !SYSTEM_COLUMNS.contains(column.toUpperCase(Locale.ROOT))
-                && column.length() <= LONGEST_NAME
+                && column.length() <= MAX_NAME_LENGTH
                 && column.equals(column.stripTrailing())
                 && column.chars().noneMatch(c -> c == 0 || Character.isSurrogate((char) c));
         return valid
                 ? Optional.empty()
                 : Optional.of("the server can't have a column named " + ColumnValue.quoted(column)
-                        + ": names have up to " + LONGEST_NAME
+                        + ": names have up to " + MAX_NAME_LENGTH
                         + " characters, no emoji, and no space at their end, and some are reserved");
     }
 }

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  */
 final class MySqlDeletedRowsTable extends DeletedRowsTable {
     /** A statement has at most this many hashes or rows. {@code runner.split} also limits its size in bytes. */
-    private static final int MOST_ROWS = 500;
+    private static final int MAX_ROWS = 500;
 
     private final SqlRunner runner;
 
@@ -111,7 +111,7 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
         List<List<String>> hashes = hashes(rows);
         Map<String, Long> stored = new HashMap<>();
         for (List<String> part :
-                runner.split(hashes.stream().flatMap(List::stream).distinct().toList(), MOST_ROWS, MySqlValues::size)) {
+                runner.split(hashes.stream().flatMap(List::stream).distinct().toList(), MAX_ROWS, MySqlValues::size)) {
             runner.query(
                     selectWhereKeyHash(rows.get(0).definition()).add("IN (x'" + String.join("',x'", part) + "')"),
                     row -> stored.put(HexFormat.of().formatHex(row.getBytes(1)), row.getLong(2)));
@@ -150,7 +150,7 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
                                 row.version().orElseThrow()));
             }
         }
-        for (List<List<Object>> part : runner.split(List.copyOf(rows.values()), MOST_ROWS, RowStatementBuilder::size)) {
+        for (List<List<Object>> part : runner.split(List.copyOf(rows.values()), MAX_ROWS, RowStatementBuilder::size)) {
             BoundSql sql = insertUpToValues();
             sql.list(
                     part.size(),

@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
  * the one exception to that order.
  */
 final class MySqlRowStore implements RowStore {
-    private static final int MOST_INSERTS = 5_000;
+    private static final int MAX_INSERTS = 5_000;
 
     private final SqlRunner runner;
     private final MySqlTableCatalog catalog;
@@ -157,8 +157,8 @@ final class MySqlRowStore implements RowStore {
         }
         String hint = form.kind() == RowWrite.Kind.UPDATE ? hints.of(form.definition(), keyNames(form)) : "";
         List<List<List<Object>>> parts = switch (form.kind()) {
-            case INSERT, UPSERT -> runner.split(rows, MOST_INSERTS, RowStatementBuilder::size);
-            case UPDATE, DELETE -> runner.split(rows, RowStatementBuilder.MOST_KEYS, statements::sizeWithKeys);
+            case INSERT, UPSERT -> runner.split(rows, MAX_INSERTS, RowStatementBuilder::size);
+            case UPDATE, DELETE -> runner.split(rows, RowStatementBuilder.MAX_KEYS, statements::sizeWithKeys);
         };
         for (List<List<Object>> part : parts) {
             try {
@@ -187,7 +187,7 @@ final class MySqlRowStore implements RowStore {
         int updated = 0;
         try {
             for (List<List<Object>> part :
-                    runner.split(rows, MOST_INSERTS, row -> RowStatementBuilder.size(row) + ",0".length())) {
+                    runner.split(rows, MAX_INSERTS, row -> RowStatementBuilder.size(row) + ",0".length())) {
                 runner.update(statements.upsertExisting(part));
                 updated += part.size();
             }

@@ -25,7 +25,7 @@ final class RowStatementBuilder {
      * The row limit for a statement that finds rows by key. It is low because the server compares each row with each
      * key of the statement.
      */
-    static final int MOST_KEYS = 64;
+    static final int MAX_KEYS = 64;
 
     private static final String MAX_UNSIGNED_BIGINT = "18446744073709551615";
 
@@ -83,8 +83,8 @@ final class RowStatementBuilder {
     long sizeWithKeys(List<Object> row) {
         long keyConditionSize = size(row.subList(0, keyColumns)) + (long) BYTES_PER_COMPARISON * keyColumns;
         // The key appears once for each column outside the key, and in WHERE and ORDER BY.
-        int mostKeyConditions = row.size() + 1;
-        return size(row) + mostKeyConditions * keyConditionSize;
+        int maxKeyConditions = row.size() + 1;
+        return size(row) + maxKeyConditions * keyConditionSize;
     }
 
     /** Builds {@code INSERT INTO t (id, name, v) VALUES (?,?,?),(?,?,?)}. */

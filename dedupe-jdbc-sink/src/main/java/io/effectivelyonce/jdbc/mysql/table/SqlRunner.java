@@ -33,8 +33,8 @@ final class SqlRunner {
     }
 
     /** Splits rows into consecutive groups, each of which fits into one statement. */
-    <T> List<List<T>> split(List<T> rows, int mostRows, ToLongFunction<T> size) throws SQLException {
-        return packets().split(rows, mostRows, size);
+    <T> List<List<T>> split(List<T> rows, int maxRows, ToLongFunction<T> size) throws SQLException {
+        return packets().split(rows, maxRows, size);
     }
 
     Collations collations() throws SQLException {

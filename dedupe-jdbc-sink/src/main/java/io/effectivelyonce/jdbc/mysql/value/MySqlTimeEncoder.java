@@ -35,7 +35,7 @@ final class MySqlTimeEncoder {
     private static final Pattern SHORT_FIRST_PART = Pattern.compile(" *\\d\\d?[./-]\\d\\d?[./-]");
 
     /** The type time holds up to 838:59:59. */
-    private static final Duration LONGEST = Duration.ofHours(839).minusSeconds(1);
+    private static final Duration MAX_TIME = Duration.ofHours(839).minusSeconds(1);
 
     private static final int NANOS_PER_SECOND = 1_000_000_000;
 
@@ -166,7 +166,7 @@ final class MySqlTimeEncoder {
 
     private static String time(Duration signed, MySqlType type, Consumer<ValueLoss> losses) {
         Duration time = signed.abs();
-        require(time.compareTo(LONGEST) <= 0);
+        require(time.compareTo(MAX_TIME) <= 0);
         StringBuilder text = new StringBuilder(signed.isNegative() ? "-" : "");
         twoDigits(time.toHours(), text).append(':');
         twoDigits(time.toMinutesPart(), text).append(':');

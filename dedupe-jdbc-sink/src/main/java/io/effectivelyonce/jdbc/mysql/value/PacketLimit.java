@@ -26,18 +26,18 @@ public record PacketLimit(long bytes) {
     }
 
     /**
-     * Divides rows, in their order, into parts that each fit into one statement and have at most {@code mostRows} rows.
+     * Divides rows, in their order, into parts that each fit into one statement and have at most {@code maxRows} rows.
      *
      * @throws RecordException if a single row doesn't fit into a statement
      */
-    public <T> List<List<T>> split(List<T> rows, int mostRows, ToLongFunction<T> size) {
+    public <T> List<List<T>> split(List<T> rows, int maxRows, ToLongFunction<T> size) {
         List<List<T>> parts = new ArrayList<>();
         long used = 0;
         for (T row : rows) {
             long needed = size.applyAsLong(row);
             check(needed);
             if (parts.isEmpty()
-                    || parts.get(parts.size() - 1).size() == mostRows
+                    || parts.get(parts.size() - 1).size() == maxRows
                     || used + needed > Math.min(room(), PREFERRED)) {
                 parts.add(new ArrayList<>());
                 used = 0;

@@ -27,7 +27,7 @@ final class LogicalTypeEncoder {
     private static final int HAS_SRID = 0x20000000;
 
     /** Bit strings are padded to the length in their schema up to this many bits. */
-    private static final int MOST_BITS = 4_096;
+    private static final int MAX_BITS = 4_096;
 
     private LogicalTypeEncoder() {}
 
@@ -81,7 +81,7 @@ final class LogicalTypeEncoder {
         BitSet set = BitSet.valueOf(littleEndian);
         String length = schema.parameters() == null ? null : schema.parameters().get("length");
         int columnLength = length == null ? littleEndian.length * 8 : Integer.parseInt(length);
-        boolean padded = columnLength >= set.length() && columnLength <= Math.max(MOST_BITS, littleEndian.length * 8);
+        boolean padded = columnLength >= set.length() && columnLength <= Math.max(MAX_BITS, littleEndian.length * 8);
         int bitCount = padded ? columnLength : set.length();
         StringBuilder bits = new StringBuilder(bitCount);
         for (int bit = bitCount - 1; bit >= 0; bit--) {

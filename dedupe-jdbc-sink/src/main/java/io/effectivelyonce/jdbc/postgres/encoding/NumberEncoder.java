@@ -28,11 +28,11 @@ final class NumberEncoder {
      */
     static String of(Schema schema, Number number, PostgresType type) {
         if (number instanceof BigDecimal decimal
-                && decimal.precision() > PostgresType.MOST_WHOLE_DIGITS
-                && Decimals.wholeDigits(decimal) > PostgresType.MOST_WHOLE_DIGITS
+                && decimal.precision() > PostgresType.MAX_WHOLE_DIGITS
+                && Decimals.wholeDigits(decimal) > PostgresType.MAX_WHOLE_DIGITS
                 && type.isNumber()) {
             // The server would refuse the number too, but printing its digits can take seconds.
-            throw new RecordException("a number has more than " + PostgresType.MOST_WHOLE_DIGITS
+            throw new RecordException("a number has more than " + PostgresType.MAX_WHOLE_DIGITS
                     + " digits, which is out of range for " + type.name() + "; correct the record");
         }
         return switch (type.name()) {

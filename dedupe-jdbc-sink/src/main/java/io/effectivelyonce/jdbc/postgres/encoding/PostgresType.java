@@ -25,10 +25,10 @@ import java.util.function.Consumer;
  */
 public record PostgresType(String name, char decimalSeparator) implements ColumnType {
     /** The widest type, numeric, has this many digits before its point. */
-    public static final int MOST_WHOLE_DIGITS = 131_072;
+    public static final int MAX_WHOLE_DIGITS = 131_072;
 
     /** The type numeric has this many digits after its point. */
-    public static final int MOST_PLACES = 16_383;
+    public static final int MAX_PLACES = 16_383;
 
     private static final Set<String> TEXTS = Set.of("text", "varchar", "bpchar", "citext", "name");
 

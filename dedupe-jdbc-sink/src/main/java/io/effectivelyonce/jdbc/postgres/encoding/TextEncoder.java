@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
  * Encodes strings for the PostgreSQL types that would misread them. For all other types, a string is sent unchanged.
  */
 final class TextEncoder {
-    private static final int LONGEST_NAME = 63;
+    private static final int MAX_NAME_LENGTH = 63;
     private static final PostgresType DATE = new PostgresType("date");
     private static final PostgresType TIMESTAMP = new PostgresType("timestamp");
     private static final PostgresType TIMESTAMPTZ = new PostgresType("timestamptz");
@@ -31,7 +31,7 @@ final class TextEncoder {
             case "tstzrange", "tstzmultirange", "_tstzrange", "_tstzmultirange" ->
                 TimeTextEncoder.ofLiteral(text, TIMESTAMPTZ);
             case "hstore" -> text.startsWith("{") ? HstoreEncoder.ofJson(text) : text;
-            case "name" -> requireLength(text, LONGEST_NAME, type);
+            case "name" -> requireLength(text, MAX_NAME_LENGTH, type);
             // The type "char" also reads one byte as an octal escape, such as \351.
             case "char" -> text.matches("\\\\[0-7]{3}") ? text : requireLength(text, 1, type);
             default -> text;

@@ -25,20 +25,20 @@ public final class LockTimeout {
                 least(nullif(usual::interval, '0'), %s)))::text, true)
             FROM current_setting('lock_timeout') AS usual""";
 
-    private static final String TO_GIVE_WAY =
+    private static final String TO_BACK_OFF =
             SHORTEN.formatted("'100 ms', current_setting('deadlock_timeout')::interval / 2");
     private static final String TO_WAIT = SHORTEN.formatted("'10 s'");
 
     private final Connection connection;
-    private final boolean givesWay;
+    private final boolean backsOff;
 
     /** Holds the timeout to restore while the sink's own applies. */
     private Optional<String> usual = Optional.empty();
 
-    /** @param givesWay false if {@link #shorten} is to let a batch wait for ten seconds */
-    public LockTimeout(Connection connection, boolean givesWay) {
+    /** @param backsOff false if {@link #shorten} is to let a batch wait for ten seconds */
+    public LockTimeout(Connection connection, boolean backsOff) {
         this.connection = connection;
-        this.givesWay = givesWay;
+        this.backsOff = backsOff;
     }
 
     /** Records that a transaction begins, which has the usual timeout. */
@@ -48,12 +48,12 @@ public final class LockTimeout {
 
     /** Returns whether the transaction has the timeout after which a batch gives way. */
     public boolean isShort() {
-        return givesWay && usual.isPresent();
+        return backsOff && usual.isPresent();
     }
 
     public void shorten() throws SQLException {
         if (usual.isEmpty()) {
-            usual = Sql.text(connection, givesWay ? TO_GIVE_WAY : TO_WAIT);
+            usual = Sql.text(connection, backsOff ? TO_BACK_OFF : TO_WAIT);
         }
     }
 

@@ -93,8 +93,8 @@ final class CombinedExecution {
         if (arrays.isPresent() && !ambiguousKeys) {
             int affected = runArrays(arrays.get(), batches(executions, mayReorder));
             // Each execution affects at most one row, so a smaller total means that some execution affected none.
-            int fewestAffected = affected == executions.size() ? 1 : 0;
-            executor.checkRows(fewestAffected);
+            int minAffected = affected == executions.size() ? 1 : 0;
+            executor.checkRows(minAffected);
         } else if (usesSums) {
             runSums(plan.sums().orElseThrow().text(), executions);
         } else {

@@ -48,7 +48,7 @@ final class StatementBlock {
      * Limits the executions in one block, because each block plans its statements anew. A sequential scan that was
      * planned for a small table gets slow, as each update leaves a dead row in the table.
      */
-    private static final int MOST_EXECUTIONS = 2_000;
+    private static final int MAX_EXECUTIONS = 2_000;
 
     /**
      * The slot takes one branch for each statement. The block ends after a tenth of a second, because
@@ -115,7 +115,7 @@ final class StatementBlock {
     void run(List<Execution> executions) throws SQLException {
         int done = 0;
         while (done < executions.size()) {
-            for (int affected : send(executions.subList(done, Math.min(executions.size(), done + MOST_EXECUTIONS)))) {
+            for (int affected : send(executions.subList(done, Math.min(executions.size(), done + MAX_EXECUTIONS)))) {
                 executions.get(done++).statement().checkRows(affected);
             }
         }
@@ -127,7 +127,7 @@ final class StatementBlock {
      */
     private Integer[] send(List<Execution> executions) throws SQLException {
         StringBuilder input = new StringBuilder("{");
-        for (int i = 0; i < executions.size() && input.length() < StatementBranch.MOST_CHARACTERS; i++) {
+        for (int i = 0; i < executions.size() && input.length() < StatementBranch.MAX_CHARACTERS; i++) {
             StatementExecutor statement = executions.get(i).statement();
             statement.branch().with(executions.get(i).arguments()).appendTo(input, statement.position());
         }

@@ -35,7 +35,7 @@ public final class StatementBranch {
             """;
 
     /** Once the DO block's input has this many characters, further executions go into the next message. */
-    public static final int MOST_CHARACTERS = 1_000_000;
+    public static final int MAX_CHARACTERS = 1_000_000;
 
     /** The PL/pgSQL command that runs the statement, without a semicolon. */
     private final String command;

@@ -34,7 +34,7 @@ import org.apache.kafka.connect.data.Timestamp;
  * {@code _int4}. A column's modifier encodes its length or precision, and is negative if it has none.
  */
 final class PostgresColumnTypeRules implements ColumnTypeRules {
-    private static final int LONGEST_NAME = 63;
+    private static final int MAX_NAME_LENGTH = 63;
     private static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax", "tableoid");
 
     private static final Set<String> NUMERIC_FIELD_TYPES =
@@ -108,9 +108,9 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
             return Optional.of(
                     "PostgreSQL can't have a column whose name is empty, or contains U+0000 or half of a surrogate pair");
         }
-        return column.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME || SYSTEM_COLUMNS.contains(column)
+        return column.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_LENGTH || SYSTEM_COLUMNS.contains(column)
                 ? Optional.of("PostgreSQL can't have a column named " + POSTGRES.quoted(column) + ": names have up to "
-                        + LONGEST_NAME + " bytes, and some are reserved")
+                        + MAX_NAME_LENGTH + " bytes, and some are reserved")
                 : Optional.empty();
     }
 
@@ -218,9 +218,9 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
         if (value instanceof BigDecimal || value instanceof Struct) {
             // No wider column would help a decimal that is invalid or fits no type. The write rejects its record.
             return ConnectValues.decimal(value)
-                    .filter(number -> Decimals.wholeDigits(number) <= PostgresType.MOST_WHOLE_DIGITS)
+                    .filter(number -> Decimals.wholeDigits(number) <= PostgresType.MAX_WHOLE_DIGITS)
                     .map(Decimals::withoutTrailingZeros)
-                    .filter(number -> number.scale() <= PostgresType.MOST_PLACES)
+                    .filter(number -> number.scale() <= PostgresType.MAX_PLACES)
                     .map(number -> holdsDecimal(type, modifier, number))
                     .orElse(true);
         }

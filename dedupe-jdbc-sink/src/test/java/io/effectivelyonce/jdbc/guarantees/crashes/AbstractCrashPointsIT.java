@@ -55,7 +55,7 @@ public abstract class AbstractCrashPointsIT extends SuitePart {
 
     private static final int SAMPLED_POINTS = 6;
     private static final int THREADS = Cases.count(3, 6);
-    private static final int MOST_RUNS = 1_000;
+    private static final int MAX_RUNS = 1_000;
     private static final int HOPELESS = 5_000;
     private static final String TABLES = """
             CREATE TABLE payments (run int NOT NULL, amount int NOT NULL, CONSTRAINT affordable CHECK (amount < 1000));
@@ -78,7 +78,7 @@ public abstract class AbstractCrashPointsIT extends SuitePart {
     void tables() {
         RUNS.set(0);
         db.run("DROP TABLE payments, accounts; " + TABLES
-                + IntStream.range(0, MOST_RUNS)
+                + IntStream.range(0, MAX_RUNS)
                         .mapToObj(run -> "(" + run + ", 0, '')")
                         .collect(Collectors.joining(",")));
     }

@@ -120,7 +120,7 @@ class HotKeysIT {
             table     | dedupe.mode           | none  | 2
             table     | transaction.per.event | auto  | 4
             """)
-    void givesWayToApplication(String mode, String option, String value, int transactions) throws SQLException {
+    void backsOffToApplication(String mode, String option, String value, int transactions) throws SQLException {
         // The sink can't sort rows if it may change a second unique key.
         postgres.run("ALTER TABLE stock ADD code int UNIQUE");
         JdbcSinkProperties sink = mode.equals("table")

@@ -241,7 +241,7 @@ class LockTimeoutIT {
             never | upsert
             auto  | update
             """)
-    void givesWayToApplicationThatDoesNotSort(String transactionPerEvent, String work) throws SQLException {
+    void backsOffToApplicationThatDoesNotSort(String transactionPerEvent, String work) throws SQLException {
         postgres.run("""
                 CREATE TABLE lines (sku int REFERENCES stock);
                 ALTER TABLE stock ADD at timestamptz;
@@ -266,7 +266,7 @@ class LockTimeoutIT {
     /** The batch has inserted row 0 when it waits to learn whether the application's row 3 is committed. */
     @ParameterizedTest
     @ValueSource(strings = {"statement", "table"})
-    void givesWayWhileInserting(String mode) throws SQLException {
+    void backsOffWhileInserting(String mode) throws SQLException {
         postgres.run("DELETE FROM stock");
         JdbcSinkProperties sink = mode.equals("table")
                 ? table().set("insert.mode", "insert").without("pk.mode").without("pk.fields")
@@ -286,7 +286,7 @@ class LockTimeoutIT {
     }
 
     @Test
-    void givesWayUnlessBatchRunsStatementWithTrigger() throws SQLException {
+    void backsOffUnlessBatchRunsStatementWithTrigger() throws SQLException {
         postgres.run("CREATE TABLE audited (n int); " + ROW_TRIGGER.formatted("audited"));
         JdbcSinkProperties sink = statement(UPSERT)
                 .set("statements", "one,two")

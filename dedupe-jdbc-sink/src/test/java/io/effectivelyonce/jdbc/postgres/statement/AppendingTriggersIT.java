@@ -140,7 +140,7 @@ class AppendingTriggersIT {
                 assertThat(run(tables, sink, "never", work)).as("seed %d", SEED).isEqualTo(single));
     }
 
-    private static long mostRowsOfOneStatement() {
+    private static long maxRowsOfOneStatement() {
         return Long.parseLong(
                 postgres.rows("SELECT count(*) FROM orders GROUP BY xmin::text, cmin::text ORDER BY 1 DESC")
                         .get(0));
@@ -197,7 +197,7 @@ class AppendingTriggersIT {
             assertThat(task.deadLetters()).isNotEmpty();
         });
 
-        assertThat(mostRowsOfOneStatement()).isGreaterThan(1);
+        assertThat(maxRowsOfOneStatement()).isGreaterThan(1);
         assertThat(log).contains("because the table's triggers only append rows to other tables");
     }
 
@@ -244,7 +244,7 @@ class AppendingTriggersIT {
     void sendsOtherTriggersRowByRow(String reason, String migration, Sink sink) {
         String log = assertSameAsSingleEvents(TABLE + AUDIT + migration, sink, task -> task.write(newRows(0)));
 
-        assertThat(mostRowsOfOneStatement()).isOne();
+        assertThat(maxRowsOfOneStatement()).isOne();
         assertThat(log).contains("row by row", "orders has trigger audit, which may do more than append rows", reason);
     }
 
@@ -263,7 +263,7 @@ class AppendingTriggersIT {
             task.write(newRows(1));
         });
 
-        assertThat(mostRowsOfOneStatement()).isEqualTo(BATCH);
+        assertThat(maxRowsOfOneStatement()).isEqualTo(BATCH);
         assertThat(log).contains(reason);
     }
 

@@ -17,7 +17,7 @@ final class Explanations {
     static List<StatementExplanation> of(PostgresExtension postgres, JdbcSinkProperties setup) {
         JdbcSinkConfig config = JdbcSinkConfig.of(setup.config());
         try (Connection connection = postgres.connection()) {
-            return PostgresStatements.describe(connection, config, new LockTimeout(connection, config.givesWay()))
+            return PostgresStatements.describe(connection, config, new LockTimeout(connection, config.backsOff()))
                     .explain(config.runOrder());
         } catch (SQLException | DatabaseException e) {
             throw new IllegalStateException(e);

@@ -235,7 +235,7 @@ class StatementBlockIT {
             Connection connection = (Connection) Proxy.newProxyInstance(
                     Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, counting);
             JdbcSinkConfig config = JdbcSinkConfig.of(sink.config());
-            assertThat(PostgresStatements.describe(connection, config, new LockTimeout(connection, config.givesWay()))
+            assertThat(PostgresStatements.describe(connection, config, new LockTimeout(connection, config.backsOff()))
                             .explain(config.runOrder()))
                     .hasSize(statements);
         }

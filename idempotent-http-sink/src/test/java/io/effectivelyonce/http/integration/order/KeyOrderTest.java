@@ -41,7 +41,7 @@ class KeyOrderTest {
             task.awaitOutcomes();
 
             assertThat(receiver.done()).hasSize(100).doesNotHaveDuplicates();
-            assertThat(receiver.mostInParallel()).isEqualTo(8);
+            assertThat(receiver.maxInParallel()).isEqualTo(8);
             assertThat(task.count(Outcome.APPLIED)).isEqualTo(100);
         }
     }

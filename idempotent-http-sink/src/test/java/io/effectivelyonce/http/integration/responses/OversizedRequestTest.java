@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 
 /** A server that refuses a long body by its length, and closes the connection without reading it. */
 class OversizedRequestTest {
-    private static final int MOST = 10_000;
+    private static final int MAX_BYTES = 10_000;
 
     private final SinkRecords mails = SinkRecords.newTopic();
 
     private static void serve(Socket client) throws IOException {
         InputStream in = client.getInputStream();
         int length = RawServer.readHeaders(in);
-        if (length > MOST) {
+        if (length > MAX_BYTES) {
             RawServer.answer(client, "413 Content Too Large\r\nConnection: close");
         } else {
             in.readNBytes(length);

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
         name = "bench command",
         description = "Measures four short commands with five connectors, and trace and verify in a million records.")
 public final class CommandBench implements Callable<Integer> {
-    private static final Map<String, Integer> MOST_SECONDS = Map.of(
+    private static final Map<String, Integer> MAX_SECONDS = Map.of(
             "status", 3, "trace-key", 15, "trace-id", 15, "trace-id-in-value", 15, "verify", 60, "verify-rows", 120);
     /** The heap is seen only at full collections, and so differs by this much between equal runs. */
     private static final int NOISE_MB = 12;
@@ -138,7 +138,7 @@ public final class CommandBench implements Callable<Integer> {
     }
 
     private void findMisses(Report report) {
-        MOST_SECONDS.forEach((name, most) -> {
+        MAX_SECONDS.forEach((name, most) -> {
             if (report.measured(name).orElse(0) > most) {
                 misses.add(name + " has taken more than " + most + " s");
             }

@@ -11,7 +11,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** A topic with a backlog of events. */
 record Topic(EventFormat form, int partitions, int events) {
     /** The rate is measured from the first commit on, so it takes a few batches. */
-    private static final int FEWEST = 12_000;
+    private static final int MIN_EVENTS = 12_000;
 
     String name() {
         return form.title() + "-" + partitions + "-" + events;
@@ -19,7 +19,7 @@ record Topic(EventFormat form, int partitions, int events) {
 
     /** A topic with the first of these events. */
     Topic part(int divisor) {
-        return new Topic(form, partitions, Math.min(events, Math.max(FEWEST, events / divisor)));
+        return new Topic(form, partitions, Math.min(events, Math.max(MIN_EVENTS, events / divisor)));
     }
 
     void fill(BenchmarkEnvironment environment) {

@@ -67,7 +67,7 @@ final class PaidOrders implements AutoCloseable {
     }
 
     /** The longest delay in seconds among the invoices that were written after this time. */
-    double longestDelaySince(Instant time) throws SQLException {
+    double maxDelaySince(Instant time) throws SQLException {
         String query = "select extract(epoch from max(written_at - order_id::timestamptz)) from invoices"
                 + " where written_at > '" + time + "'";
         return Double.parseDouble(business.rows(query).get(0));

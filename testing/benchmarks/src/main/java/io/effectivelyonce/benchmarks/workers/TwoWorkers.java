@@ -193,8 +193,8 @@ final class TwoWorkers implements AutoCloseable {
         }
     }
 
-    double longestDelaySince(Instant time) throws SQLException {
-        return orders.longestDelaySince(time);
+    double maxDelaySince(Instant time) throws SQLException {
+        return orders.maxDelaySince(time);
     }
 
     private ConnectRest rest() {

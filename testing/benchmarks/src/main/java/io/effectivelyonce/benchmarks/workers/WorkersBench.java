@@ -50,7 +50,7 @@ public final class WorkersBench implements Callable<Integer> {
             for (int round = 1; round <= options.number(1); round++) {
                 for (Fault fault : Fault.values()) {
                     if (options.takesPart(fault.title())) {
-                        double seconds = longestDelay(pipeline, fault);
+                        double seconds = maxDelay(pipeline, fault);
                         double load =
                                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
                         System.out.printf(
@@ -63,12 +63,12 @@ public final class WorkersBench implements Callable<Integer> {
                 }
             }
         }
-        Report report = new Report("workers", "full", "longestDelaySeconds", delays);
+        Report report = new Report("workers", "full", "maxDelaySeconds", delays);
         report.table("loadAverage", loads);
         return options.tell(report);
     }
 
-    private static double longestDelay(TwoWorkers pipeline, Fault fault) throws Exception {
+    private static double maxDelay(TwoWorkers pipeline, Fault fault) throws Exception {
         Instant began = Instant.now();
         switch (fault) {
             case RESTART -> {
@@ -84,6 +84,6 @@ public final class WorkersBench implements Callable<Integer> {
             }
             case KILL_IN_TRANSACTION -> pipeline.bringBack(pipeline.killInTransaction(TwoWorkers.DEBEZIUM));
         }
-        return pipeline.longestDelaySince(began);
+        return pipeline.maxDelaySince(began);
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 /** The faults of a run in their order, determined by the seed. Every kind occurs once before any occurs again. */
 final class Schedule {
-    private static final int LONGEST_PAUSE_MS = 2_000;
+    private static final int MAX_PAUSE_MS = 2_000;
     /** The number of events that the last fault publishes again. It is large enough that some are about paid orders. */
     private static final int LAST = 50;
 
@@ -69,6 +69,6 @@ final class Schedule {
         }
         Fault fault = round.get(next).draw(random);
         next++;
-        return new Step(Duration.ofMillis(random.nextInt(LONGEST_PAUSE_MS)), fault);
+        return new Step(Duration.ofMillis(random.nextInt(MAX_PAUSE_MS)), fault);
     }
 }

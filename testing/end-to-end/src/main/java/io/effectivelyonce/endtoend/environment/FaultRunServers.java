@@ -29,7 +29,7 @@ final class FaultRunServers {
      * of the topic.
      */
     private static final Map<String, String> LARGE_RECORDS =
-            Map.of("max.message.bytes", Integer.toString(Publisher.LARGEST));
+            Map.of("max.message.bytes", Integer.toString(Publisher.MAX_BYTES));
 
     private FaultRunServers() {}
 

@@ -16,7 +16,7 @@ public final class Publisher implements AutoCloseable {
      * The size of the largest record that it sends. This is above the default, so that only the producers under test
      * reach their limit.
      */
-    static final int LARGEST = 16 << 20;
+    static final int MAX_BYTES = 16 << 20;
 
     private final KafkaProducer<String, String> producer;
 
@@ -27,7 +27,7 @@ public final class Publisher implements AutoCloseable {
                         ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
                         bootstrapServers,
                         ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
-                        LARGEST),
+                        MAX_BYTES),
                 new StringSerializer(),
                 new StringSerializer());
     }

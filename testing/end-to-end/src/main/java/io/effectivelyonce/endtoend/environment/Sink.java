@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /** A sink connector, managed through the REST API of a worker that is running. */
 public final class Sink {
     private static final String TWIN = "-twin";
-    private static final String LARGEST_REQUEST = "producer.override.max.request.size";
+    private static final String MAX_REQUEST_BYTES = "producer.override.max.request.size";
 
     private final ObjectMapper json = new ObjectMapper();
     private final Supplier<ConnectRest> rest;
@@ -66,12 +66,12 @@ public final class Sink {
 
     /** The size of the largest dead letter that it can send. */
     public int largestDeadLetter() {
-        return Integer.parseInt(config.getOrDefault(LARGEST_REQUEST, "1048576"));
+        return Integer.parseInt(config.getOrDefault(MAX_REQUEST_BYTES, "1048576"));
     }
 
     /** Allows larger dead letters. */
     public void raiseLargestDeadLetter(int size) {
-        set(LARGEST_REQUEST, Integer.toString(size));
+        set(MAX_REQUEST_BYTES, Integer.toString(size));
     }
 
     /** Pauses it until {@link #resume}. */

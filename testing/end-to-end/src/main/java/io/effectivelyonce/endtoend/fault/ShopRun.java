@@ -32,7 +32,7 @@ public final class ShopRun implements AutoCloseable {
     /** The demo's orders flow for about this time in all, whatever their number. */
     private static final Duration DEMO = Duration.ofSeconds(20);
     /** The longest time between two actions. With few orders, the demo is therefore shorter. */
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(50);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(50);
 
     private static final double ACTIONS_PER_ORDER = 1.5;
 
@@ -63,7 +63,7 @@ public final class ShopRun implements AutoCloseable {
                 environment,
                 // the shipped sink doesn't delete documents of products
                 WorkloadGenerator.withoutSeasons(random),
-                pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE,
+                pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE,
                 0);
     }
 

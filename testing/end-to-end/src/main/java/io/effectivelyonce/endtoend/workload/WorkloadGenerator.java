@@ -16,8 +16,8 @@ public final class WorkloadGenerator {
     private static final int PRODUCTS = 50;
     private static final String SEASONAL = "seasonal-";
     private static final int SEASONALS = 10;
-    private static final int MOST_LINES = 5;
-    private static final int MOST_PIECES = 4;
+    private static final int MAX_LINES = 5;
+    private static final int MAX_PIECES = 4;
     /** The number of actions of each kind in a hundred. The others are about seasonal products. */
     private static final int PAID = 60;
 
@@ -70,9 +70,9 @@ public final class WorkloadGenerator {
     ShopAction pay() {
         List<String> skus = new ArrayList<>(products.keySet());
         Collections.shuffle(skus, random);
-        List<OrderLine> lines = skus.subList(0, 1 + random.nextInt(MOST_LINES)).stream()
+        List<OrderLine> lines = skus.subList(0, 1 + random.nextInt(MAX_LINES)).stream()
                 .map(sku -> new OrderLine(
-                        sku, 1 + random.nextInt(MOST_PIECES), products.get(sku).priceCents()))
+                        sku, 1 + random.nextInt(MAX_PIECES), products.get(sku).priceCents()))
                 .toList();
         orders++;
         Order order = new Order("order-%06d".formatted(orders), "customer-" + random.nextInt(1000), lines);

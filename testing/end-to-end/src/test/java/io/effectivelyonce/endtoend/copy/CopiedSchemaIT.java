@@ -56,7 +56,7 @@ class CopiedSchemaIT {
     /** Measuring the heap costs a full garbage collection, so only a run with chosen rows does it. */
     private Instant nextSample = System.getProperty("copy.rows") == null ? Instant.MAX : Instant.MIN;
 
-    private long mostHeap;
+    private long maxHeap;
 
     CopiedSchemaIT(Pipeline pipeline) {
         this.pipeline = pipeline;
@@ -198,7 +198,7 @@ class CopiedSchemaIT {
                     Duration.between(begin, Instant.now()).toSeconds(),
                     ProcessorTime.of(worker) - workerBefore,
                     ProcessorTime.of(server.pid()) - serverBefore,
-                    mostHeap >> 20);
+                    maxHeap >> 20);
         }
     }
 
@@ -242,8 +242,8 @@ class CopiedSchemaIT {
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> {
                     if (Instant.now().isAfter(nextSample)) {
-                        mostHeap = Math.max(
-                                mostHeap, pipeline.stack().connect().metrics().liveHeap());
+                        maxHeap = Math.max(
+                                maxHeap, pipeline.stack().connect().metrics().liveHeap());
                         nextSample = Instant.now().plusSeconds(10);
                     }
                     check.run();

@@ -15,7 +15,7 @@ import org.commonmark.node.StrongEmphasis;
  */
 record BarChart(String title, List<Bar> bars) {
     private static final double LABELS = 330;
-    private static final double LONGEST = 400;
+    private static final double MAX_WIDTH = 400;
     private static final double ROW = 26;
 
     /** A row of the table. */
@@ -46,12 +46,12 @@ record BarChart(String title, List<Bar> bars) {
         double longest = bars.stream().mapToDouble(Bar::value).max().orElseThrow();
         double y = 4;
         for (Bar bar : bars) {
-            double width = Math.max(1, LONGEST * bar.value() / longest);
+            double width = Math.max(1, MAX_WIDTH * bar.value() / longest);
             svg.text(bar.own() ? "strong" : "", "end", LABELS, y + 15, bar.name());
             svg.rectangle(bar.own() ? "ownbar" : "bar", LABELS + 10, y + 2, width, ROW - 8);
             svg.text(bar.own() ? "strong" : "", "start", LABELS + 18 + width, y + 15, bar.number());
             y += ROW;
         }
-        return svg.drawn(LABELS + LONGEST + 80, y);
+        return svg.drawn(LABELS + MAX_WIDTH + 80, y);
     }
 }
