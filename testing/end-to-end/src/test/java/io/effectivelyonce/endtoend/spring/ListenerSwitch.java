@@ -31,10 +31,10 @@ final class ListenerSwitch {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String PAGE = "guides/from-listeners.md#";
     private static final String EXAMPLE = "../examples/listeners/README.md#";
-    private static final String TABLES = "1. Prepare the tables of ids";
+    private static final String TABLES = "1. Prepare the dedupe tables";
     private static final String STOP = "4. Stop the relay, and then the listeners";
     private static final String RELAY = "6. Replace the relay";
-    private static final String BACK = EXAMPLE + "Go back";
+    private static final String BACK = EXAMPLE + "Roll back";
     private static final String CORRECT = "Correct a sink";
     private static final String DEBEZIUM_PAGE = "guides/outbox-debezium.md";
     private static final String TAKE_OVER = "#Take over an existing outbox";
@@ -74,7 +74,7 @@ final class ListenerSwitch {
         Database copy = stack.postgres().database("service_test");
         copy.run(shop.schema(), SpringShop.STOCK);
         shell.paste(commands(TABLES).get(0).replace("psql service", "psql service_test"));
-        follow(EXAMPLE + "Rehearse with real records");
+        follow(EXAMPLE + "Test with real records");
         return copy;
     }
 
