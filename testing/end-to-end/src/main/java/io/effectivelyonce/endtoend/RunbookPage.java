@@ -50,7 +50,7 @@ public record RunbookPage(Path docs, String heading) {
         return BLOCK.matcher(text())
                 .results()
                 .filter(block -> block.group(1).equals(language))
-                .map(block -> block.group(2))
+                .map(block -> block.group(2).stripIndent())
                 .toList();
     }
 

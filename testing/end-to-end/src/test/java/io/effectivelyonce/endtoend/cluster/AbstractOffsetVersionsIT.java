@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The samples that copy a table meet another topic of the same name, and the operator follows their advice. */
 abstract class AbstractOffsetVersionsIT {
-    private static final String PROCEDURE = "Fill a copy again";
+    private static final String PROCEDURE = "Repair a CDC replica";
 
     private static final String ROWS = "select id, total from orders order by id";
 
@@ -53,7 +53,7 @@ abstract class AbstractOffsetVersionsIT {
 
         repair();
         for (String sink : sinks) {
-            move.paste(ClusterMove.block(PROCEDURE, "sh", 1).replace("sink-tables", sink));
+            move.paste(ClusterMove.block(PROCEDURE, "sh", 3).replace("sink-tables", sink));
         }
     }
 
@@ -82,7 +82,7 @@ abstract class AbstractOffsetVersionsIT {
 
         // The page leaves out the statement that is only for hard deletes.
         takeSnapshot(clearing().replaceAll("delete from .*", ""));
-        copy.run(ClusterMove.block(PROCEDURE, "sql", 0));
+        copy.run(ClusterMove.block(PROCEDURE, "sql", 1));
 
         assertCopiesChanges();
         assertThat(copy.rows("select id, total from orders where deleted order by id"))
@@ -101,7 +101,7 @@ abstract class AbstractOffsetVersionsIT {
         takeSnapshot(clearing());
         assertThat(PageConfig.text(ClusterMove.PAGE + "#" + PROCEDURE))
                 .containsSubsequence(
-                        "If anything else writes the table", "leave out this step", "remove such rows by hand");
+                        "If anything else writes the table", "skip this step", "remove obsolete rows manually");
         copy.run("delete from orders where id = 2");
 
         assertCopiesChanges();
@@ -159,7 +159,7 @@ abstract class AbstractOffsetVersionsIT {
 
     private void repair() throws Exception {
         takeSnapshot(clearing());
-        copy.run(ClusterMove.block(PROCEDURE, "sql", 1), ClusterMove.block(PROCEDURE, "sql", 2));
+        copy.run(ClusterMove.block(PROCEDURE, "sql", 2), ClusterMove.block(PROCEDURE, "sql", 3));
         assertThat(copy.rows("select id, total from removed_orders")).containsExactly("2 10");
         assertCopiesChanges();
     }
@@ -175,7 +175,7 @@ abstract class AbstractOffsetVersionsIT {
         int beforeSnapshot = move.newTopic(topic).records().size();
         copy.run(clearing);
         move.resumeRepaired(sinks);
-        move.paste(ClusterMove.block(PROCEDURE, "sh", 0).replace("source-tables", name));
+        move.paste(ClusterMove.block(PROCEDURE, "sh", 2).replace("source-tables", name));
         move.newTopic(topic).records(beforeSnapshot + source.rows(ROWS).size());
         sinks.forEach(move.newTopic(topic)::awaitReadBy);
     }

@@ -189,7 +189,7 @@ abstract class AbstractOutboxProceduresIT {
         move.paste("begin_at " + alias + " " + behind);
         move.beginAnew(behind.toString(), List.of(offsets));
         move.resumeRepaired(List.of(offsets));
-        move.followFromColdStart("Start the connectors", 0);
+        move.followFromColdStart(FAILOVER, 2);
 
         outbox.awaitRecorded(ids, "old", "mirrored", "not mirrored", "not published");
         outbox.write("last");
@@ -228,7 +228,7 @@ abstract class AbstractOutboxProceduresIT {
         for (String sql : PageConfig.blocks(ClusterMove.PAGE + "#" + FAILOVER, "sql")) {
             outbox.database.run(sql);
         }
-        move.followFromColdStart("Start the connectors", 0);
+        move.followFromColdStart(FAILOVER, 2);
 
         assertThat(outbox.labelsIn("outbox")).containsExactly("reminder", "mirrored", "not mirrored");
         outbox.awaitRecorded(sink, "mirrored", "not mirrored");

@@ -145,11 +145,11 @@ abstract class AbstractPipelineMoveIT {
             pipeline.shop().run(sql);
         }
         pipeline.business().run(forEmails(ClusterMove.block("An unplanned failover", "sql", 0)));
-        move.followFromColdStart("Start the connectors", 0);
+        move.followFromColdStart("An unplanned failover", 2);
 
         placeOrders(4);
         assertEachEffectOnce();
-        move.followFromColdStart("Start the connectors", 1);
+        move.followFromColdStart("An unplanned failover", 3);
     }
 
     @Test

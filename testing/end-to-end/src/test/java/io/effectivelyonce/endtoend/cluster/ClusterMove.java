@@ -124,7 +124,7 @@ record ClusterMove(LocalStack from, LocalStack to, Path folder, Map<String, Stri
     }
 
     void startConnectors() throws IOException, InterruptedException {
-        follow("Start the connectors", 0);
+        follow("A planned move", 4);
     }
 
     /** Takes the step of the repair that lets these sinks begin at a time, under new names. */

@@ -58,7 +58,7 @@ class RestoreRunbookIT {
             grant all on schema public to connect;
             grant all on all tables in schema public to connect""";
 
-    private static final String PROCEDURE = "A restore or a major upgrade";
+    private static final String PROCEDURE = "Restore a database";
 
     private final Checkout checkout = Checkout.find();
     private final Pipeline pipeline;
@@ -129,11 +129,11 @@ class RestoreRunbookIT {
         sendEvents(old);
 
         follow(waitBlock(), old);
-        List<String> steps = blocks(PROCEDURE);
-        lockOut(steps.get(1));
+        List<String> steps = blocks("Upgrade or move PostgreSQL");
+        lockOut(steps.get(0));
         restoreWhileEventsArrive(old.dump(old.database("shop")));
+        follow(steps.get(1), next);
         follow(steps.get(2), next);
-        follow(blocks("After an upgrade").get(0), next);
         // A new task must take no snapshot, although it has its former mode again.
         pipeline.rest().stop(debezium);
         pipeline.rest().resume(debezium);
