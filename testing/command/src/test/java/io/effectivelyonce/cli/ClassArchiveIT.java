@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,7 @@ class ClassArchiveIT {
 
     /** Java 17 lists a class without an ID. */
     @Test
+    @Tag("slow") // CI makes an archive in archivesClassesOnceARunHasReachedKafka.
     void findsClassThatEndsItsLine() throws Exception {
         run(Map.of());
         addToList(MetadataResponse.class.getName().replace('.', '/'));

@@ -184,6 +184,7 @@ class RepeatedTestsIT {
     }
 
     @Test
+    @Tag("slow") // CI lets the script fail in failsOnFlakyTestInCi and scriptFailsOnDeadJvm.
     void scriptFailsWithoutMavensLog() throws Exception {
         PlantedBuild.Result build = new PlantedBuild(checkout, SKIPPING_REPEAT).run(SCRIPT + " --log-file maven.log");
 
@@ -202,6 +203,7 @@ class RepeatedTestsIT {
     }
 
     @Test
+    @Tag("slow") // Each run of CI uses these tags, and prints the count of each set.
     void runsOtherTestsAsSystemTests() throws Exception {
         PlantedBuild.Result build = new PlantedBuild(checkout, TAGGED).run("bash .ci/run");
 

@@ -135,25 +135,18 @@ class StoppedOutboxIT {
         if (Cases.areAllRun()) {
             startVariants();
         }
-        start("reports a deleted topic", this::reportsDeletedTopic, GUIDE);
         start("reports an unmoved offset", this::reportsUnmovedOffset, GUIDE);
         start("accepts a quiet database", this::acceptsQuiet, SAMPLE);
-        start("accepts a pause", this::acceptsPause, SAMPLE);
-        startOnOwnServer("accepts a late slot", this::acceptsLateSlot, GUIDE);
         start("reports a missing partition", this::reportsMissingPartition, POLLING_SAMPLE);
         start("reports a shared slot", this::reportsSharedSlot, GUIDE);
-        start("accepts no heartbeats", this::acceptsNoHeartbeats, GUIDE);
         start("accepts a login plugin", this::acceptsLoginPlugin, GUIDE);
         start("explains a missing topic", this::explainsMissingTopic, GUIDE_EXACTLY_ONCE);
         start("explains sizes", this::explainsSizes, GUIDE);
-        start("explains keys and names", this::explainsKeysAndNames, POLLING_SAMPLE);
-        start("explains times and partitions", this::explainsTimesAndPartitions, SAMPLE);
-        start("explains a refused operation", this::explainsRefusedOperation, SAMPLE);
         start("counts quarantined rows", this::countsQuarantinedRows, SAMPLE);
         return tests;
     }
 
-    /** CI leaves these cases out, because another case or {@code DebeziumObservationTest} has the same verdict. */
+    /** CI leaves these cases out, because another case or {@code DebeziumObservationTest} is of the same kind. */
     private void startVariants() throws Exception {
         start("reports a missing topic", this::reportsMissingTopic, SAMPLE);
         start("reports a missing partition", this::reportsMissingPartition, SAMPLE);
@@ -162,7 +155,14 @@ class StoppedOutboxIT {
         start("accepts a late start", this::acceptsLateStart, GUIDE);
         startOnOwnServer("reports a blocked snapshot", this::reportsBlockedSnapshot, GUIDE);
         startOnOwnServer("accepts a long snapshot", this::acceptsLongSnapshot, GUIDE);
+        start("accepts a pause", this::acceptsPause, SAMPLE);
+        startOnOwnServer("accepts a late slot", this::acceptsLateSlot, GUIDE);
+        start("accepts no heartbeats", this::acceptsNoHeartbeats, GUIDE);
+        start("reports a deleted topic", this::reportsDeletedTopic, GUIDE);
         start("reports a topic for which it waits", this::reportsAwaitedTopic, POLLING_SAMPLE);
+        start("explains keys and names", this::explainsKeysAndNames, POLLING_SAMPLE);
+        start("explains times and partitions", this::explainsTimesAndPartitions, SAMPLE);
+        start("explains a refused operation", this::explainsRefusedOperation, SAMPLE);
         start("counts quarantined rows", this::countsQuarantinedRows, POLLING_SAMPLE);
     }
 

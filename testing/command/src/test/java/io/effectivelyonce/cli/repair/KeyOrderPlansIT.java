@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * None may apply an event ahead of an open one of its key, and repairing each key's first open event must finish the
  * key.
  */
+@Tag("slow") // HeldKeysIT has the single cases in CI.
 class KeyOrderPlansIT extends AbstractWalletsIT {
     private static final int EVENTS = 4;
 

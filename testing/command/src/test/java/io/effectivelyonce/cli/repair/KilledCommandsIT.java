@@ -91,6 +91,7 @@ class KilledCommandsIT extends AbstractCommandIT {
 
     /** The converter fails before the sink has committed anything, so a stopped connector shows no trace of it. */
     @Test
+    @Tag("slow") // RepairInPlaceIT interrupts a correction in CI.
     void correctsInPlaceOnce() throws Exception {
         jdbcSink();
         set("connection.url=" + killer.databaseUrl(() -> query(CLAIMS_AND_ROWS)));

@@ -3,9 +3,11 @@ package io.effectivelyonce.cli.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A repair that is killed after the head of a held key, and run again, also applies the followers. */
+@Tag("slow") // CI kills repairs in HeldKeysIT and KilledCommandsIT.
 class KilledKeyRepairIT extends AbstractWalletsIT {
     @Test
     void appliesFollowersOfHeadThatKilledRunHasClosed() throws Exception {

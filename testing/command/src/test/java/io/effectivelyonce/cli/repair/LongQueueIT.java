@@ -47,6 +47,7 @@ class LongQueueIT extends AbstractCommandIT {
     }
 
     @Test
+    @Tag("slow") // CI reads a large queue in redrivesMoreBytesThanTheHeapHas.
     void checksSinkWithManyClosedDeadLetters() throws Exception {
         rejectRecords(5_001, "x".repeat(14_000));
         set("statements.pay.sql=insert into NAME values (:n)");

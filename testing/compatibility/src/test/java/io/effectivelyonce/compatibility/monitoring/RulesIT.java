@@ -63,6 +63,7 @@ class RulesIT {
     }
 
     @Test
+    @Tag("slow") // CI has the cases of each alert in everyAlertFiresOnlyWhenItShould.
     void reportsEachIncidentDespiteRestartOfWorker() throws Exception {
         reportsEachIncidentInTime(Disturbance.WORKER_RESTART);
     }

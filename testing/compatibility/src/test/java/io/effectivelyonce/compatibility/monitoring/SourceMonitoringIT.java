@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * postgres_exporter. The rules are those of connect-configs without their waiting times, which {@link RulesIT} tests.
  */
 @ExtendWith(SharedServers.class)
+@Tag("slow") // CI has the alerts in RulesIT, and Debezium's real metrics in ComposeShopIT.
 class SourceMonitoringIT {
     private static final Duration PAUSE = Duration.ofMillis(500);
 

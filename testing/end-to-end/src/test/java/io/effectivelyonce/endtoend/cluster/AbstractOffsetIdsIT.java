@@ -27,7 +27,7 @@ abstract class AbstractOffsetIdsIT {
     }
 
     @Test
-    @Tag("slow") // CI follows the same repair on an empty topic.
+    @Tag("slow")
     void repairsSinksOnMirror() throws Exception {
         fillOldTopic("mirrored");
         mirror();

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * or the manual's table of differences has it. What has arrived is written to {@code target/tests/types/values.txt}.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow") // CI writes each of Debezium's types in ColumnsInTablesIT and ColumnsInIndicesIT.
 class AllTypesIT {
 
     private static final MySqlVersion MYSQL = MySqlVersion.MYSQL_8_4;

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.function.Executable;
  * prints its times and the worker's memory.
  */
 @ExtendWith(SharedPipeline.class)
+@Tag("slow") // ChangeCaptureIT copies tables to tables and indices in CI.
 class CopiedSchemaIT {
     private static final int ROWS = Integer.getInteger("copy.rows", 1_200);
     private static final long SEED = Long.getLong("seed", 22);

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * creates missing topics with four partitions.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow") // CI follows copies in ChangeCaptureIT, and repairs them in VerifyRowsIT.
 class CopiesGuideIT {
     private static final String OLDEST_POSTGRES = "13.23";
     private static final String REPAIR = GUIDE + "#Find and repair missing, wrong or extra rows";

@@ -138,6 +138,7 @@ abstract class AbstractResumeAtSlotIT {
 
     /** These are more starts than the mode allows searches for one offset without streaming. */
     @Test
+    @Tag("slow") // CI restarts the connector in restartsWithoutRepeats.
     void restartsOftenAtOneOffset() throws Exception {
         stopAfterThirdEvent();
 
@@ -190,6 +191,7 @@ abstract class AbstractResumeAtSlotIT {
     }
 
     @Test
+    @Tag("slow") // CI lets a search fail in repeatsIfUndecided.
     void repeatsIfSearchesAreCut() throws Exception {
         stopAfterThirdEvent();
 

@@ -22,11 +22,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Follows the runbook after PostgreSQL has invalidated Debezium's slot. That needs a database server of its own. */
 @ExtendWith(SharedPipeline.class)
+@Tag("slow") // CI follows the runbook's new snapshot in RestoreRunbookIT and SnapshotOrderIT.
 class LostSlotIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String SOURCE = "lost-slot";

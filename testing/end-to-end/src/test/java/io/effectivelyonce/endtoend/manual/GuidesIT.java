@@ -11,6 +11,7 @@ import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.endtoend.support.PageShell;
 import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.reporting.Cases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,10 +22,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,6 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(4)
+@ResourceLock("FaultRun") // The connectors of both use processor time while they wait, so they shouldn't share it.
+@Tag("compatibility")
 class GuidesIT {
     private static final Checkout CHECKOUT = Checkout.find();
     private static final Path FOLDER = CHECKOUT.target().resolve("tests/guides");
@@ -64,6 +69,14 @@ class GuidesIT {
             "recipes/schema-registries.md",
             "guides/sagas.md");
 
+    /**
+     * Only {@code bin/compatibility} pastes these pages. CI has their subjects in {@code ChangeCaptureIT},
+     * {@code EditsIT}, {@link ExistingEventsIT}, {@code MySqlFailoverIT}, {@link JoinedDocumentIT}, and in the guides
+     * to the SMTP sink and to statements.
+     */
+    private static final List<String> NOT_IN_CI = List.of(
+            COPIES, ChangesGuide.PAGE, EXISTING_EVENTS, MYSQL, "recipes/joined-document.md", RECEIPT, TOPIC_TO_TOPIC);
+
     private static ManualStack stack;
 
     @BeforeAll
@@ -79,20 +92,26 @@ class GuidesIT {
         }
     }
 
-    static List<String> pages() throws IOException {
+    static Stream<String> chosenPages() throws IOException {
+        String chosen = System.getProperty("guides");
+        return pages().stream()
+                .filter(page -> chosen == null
+                        ? Cases.areAllRun() || !NOT_IN_CI.contains(page)
+                        : page.matches(".*(" + chosen + ").*"));
+    }
+
+    private static List<String> pages() throws IOException {
         Path docs = CHECKOUT.root().resolve("docs");
         try (Stream<Path> files = Files.walk(docs)) {
             Stream<String> pages = files.map(file -> docs.relativize(file).toString())
                     .filter(page -> page.matches("(guides|recipes)/.*\\.md") && !NOT_PASTED.contains(page))
                     .sorted();
-            return Stream.concat(pages, Stream.of(TOPIC_TO_TOPIC))
-                    .filter(page -> page.matches(".*(" + System.getProperty("guides", "") + ").*"))
-                    .toList();
+            return Stream.concat(pages, Stream.of(TOPIC_TO_TOPIC)).toList();
         }
     }
 
     @ParameterizedTest
-    @MethodSource("pages")
+    @MethodSource("chosenPages")
     @Execution(ExecutionMode.SAME_THREAD)
     void printsWhatThePageShows(String page, @TempDir Path folder) throws Exception {
         String text = PageConfig.text(page);

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Sends the same rows through the samples for Debezium and for polling, and compares their keys, headers and values.
  */
+@Tag("slow") // PollingOutboxIT compares the records of both sources in CI.
 class DebeziumAndPollingIT {
     private static final String MANUAL = "reference/outbox-rules.md#How the records differ from Debezium's";
     private static final String PLACEMENT = "transforms.outbox.table.fields.additional.placement";

@@ -152,6 +152,7 @@ class SpringOrdersIT {
 
     /** Every record still has its expected outcome, so only the comparison of the rows can notice this mistake. */
     @Test
+    @Tag("slow") // ConnectorTesterIT has failing tests in CI.
     void theScriptThatTestsTheConnectorsNoticesAWrongBalance(@TempDir Path copy) throws Exception {
         Files.createDirectory(copy.resolve("test"));
         for (String file : List.of("ledger.sql", "orders-ledger.json", "test/test.sh", "test/ledger.jsonl")) {

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * servers, because it kills the worker and uses the manual's names unchanged.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow") // CI has the switch in GroupSwitchIT and PollingOutboxIT, and a Spring application in SpringOrdersIT.
 class SpringShopIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Checkout CHECKOUT = Checkout.find();
@@ -113,7 +114,7 @@ class SpringShopIT {
         }
     }
 
-    /** CI makes one switch, and {@code bin/compatibility} also makes mistakes, goes back and switches again. */
+    /** Makes one switch. With all cases, it also makes mistakes, goes back and switches again. */
     @Test
     @Order(1)
     @Tag("compatibility")

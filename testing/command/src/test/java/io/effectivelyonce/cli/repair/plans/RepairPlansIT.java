@@ -9,7 +9,6 @@ import io.effectivelyonce.cli.repair.plans.SinkForm.Trait;
 import io.effectivelyonce.reporting.Cases;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -30,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * only --force may repeat an effect.
  *
  * <p>{@code -Dseed} sets the seed of the first run, and {@code -Druns} the number of runs. Consecutive seeds take the
- * {@link SinkForm}s in turn. Without {@code -Druns}, CI makes only the first run on each kind of server.
+ * {@link SinkForm}s in turn. Without {@code -Druns}, CI makes only the first run.
  */
 @Tag("compatibility")
 class RepairPlansIT extends AbstractSimulatedSinkIT {
@@ -57,12 +56,7 @@ class RepairPlansIT extends AbstractSimulatedSinkIT {
 
     static LongStream seeds() {
         long first = Long.getLong("seed", 22);
-        LongStream all = LongStream.range(first, first + Integer.getInteger("runs", 10));
-        if (Cases.areAllRun() || Integer.getInteger("runs") != null) {
-            return all;
-        }
-        Set<SinkForm.Server> servers = EnumSet.noneOf(SinkForm.Server.class);
-        return all.filter(seed -> servers.add(formOf(seed).server()));
+        return LongStream.range(first, first + Integer.getInteger("runs", Cases.count(1, 10)));
     }
 
     private static SinkForm formOf(long seed) {

@@ -109,6 +109,7 @@ class RestoreRunbookIT {
     }
 
     @Test
+    @Tag("slow") // CI replaces the server in appliesEachEventOnceThroughRestore.
     void appliesEachEventOnceThroughUpgrade() throws Exception {
         startPipeline();
         assertExactUpgrade("custom");
