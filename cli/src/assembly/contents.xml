@@ -23,7 +23,7 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>${project.root}/docs/operating/cli.md</source>
+      <source>${project.root}/docs/reference/cli.md</source>
       <outputDirectory>doc</outputDirectory>
       <destName>command.md</destName>
       <fileMode>0644</fileMode>

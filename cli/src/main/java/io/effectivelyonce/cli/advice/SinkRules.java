@@ -48,9 +48,7 @@ final class SinkRules {
         return adviseIf(
                 sink.number("record.retry.timeout.ms") == -1,
                 "no time limit keeps a failing record from holding back its key and the committed offset; "
-                        + (hasQueue
-                                ? ""
-                                : "add a dead letter queue (docs/operating/production-checklist.md#dead-letter-queues), and then ")
+                        + (hasQueue ? "" : "add a dead letter queue (docs/operating/go-live.md#2-deploy), and then ")
                         + "set record.retry.timeout.ms=3600000");
     }
 }

@@ -12,7 +12,7 @@ class EvidencePageTest {
 
     @Test
     void thePageExplainsEveryOutcome() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/operating/cli.md"));
+        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/reference/cli.md"));
 
         assertThat(RecordState.values())
                 .allSatisfy(state -> assertThat(page).contains("| `" + Texts.word(state) + "`"));

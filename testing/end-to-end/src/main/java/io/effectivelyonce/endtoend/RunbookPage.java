@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * A procedure of the manual, whose commands can be pasted into a shell. The runbook or a guide explains a procedure and
- * has its SQL, and the page "Procedures by REST" may have its scripts under the same heading.
+ * has its SQL, and the page "Repairs through the REST API" may have its scripts under the same heading.
  *
  * @param docs the folder of the manual
  * @param heading the heading of the procedure's sections

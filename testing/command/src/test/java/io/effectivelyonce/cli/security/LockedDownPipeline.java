@@ -73,17 +73,17 @@ final class LockedDownPipeline implements AutoCloseable {
         GrantsTable table = new GrantsTable();
         Map<String, String> names = new HashMap<>(Map.of("TOPIC", TOPIC, "SOURCE", SOURCE, "WORKERS", WORKER));
         names.putAll(Map.of("CONFIGS", "acl.config", "OFFSETS", "acl.offset", "STATUS", "acl.status"));
-        Set<AclBinding> acls = new HashSet<>(table.of("worker", WORKER, names));
-        acls.addAll(table.of("source", SOURCE, names));
+        Set<AclBinding> acls = new HashSet<>(table.of("Worker", WORKER, names));
+        acls.addAll(table.of("Source", SOURCE, names));
         for (String sink : SINKS) {
             names.putAll(Map.of("SINK", sink, "QUEUE", queue(sink)));
-            acls.addAll(table.of("sink", sink, names));
-            acls.addAll(table.of("person who looks", LOOKS, names));
-            acls.addAll(table.of("person who repairs", REPAIRS, names));
+            acls.addAll(table.of("Sink", sink, names));
+            acls.addAll(table.of("Viewer", LOOKS, names));
+            acls.addAll(table.of("Operator", REPAIRS, names));
         }
         names.put("TOPIC", QUARANTINE);
-        acls.addAll(table.of("source", SOURCE, names));
-        acls.addAll(table.of("person who looks", LOOKS, names));
+        acls.addAll(table.of("Source", SOURCE, names));
+        acls.addAll(table.of("Viewer", LOOKS, names));
         stack.admin.createAcls(acls).all().get();
     }
 

@@ -137,7 +137,7 @@ final class OperatedSink {
     void redrive(String queue, boolean asDeadLetters) {
         String connector = topic + "-redrive";
         follow(
-                "Re-drive with a second connector",
+                "Redrive with a second connector",
                 block -> block.replace("dead-letters.business", topic + queue)
                         .replace("redrive-business", connector)
                         .replace("\"true\"", "\"" + asDeadLetters + "\""));

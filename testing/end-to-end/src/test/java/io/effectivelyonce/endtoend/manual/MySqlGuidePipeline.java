@@ -106,7 +106,7 @@ final class MySqlGuidePipeline implements AutoCloseable {
             shell.paste("mariadb " + name + " <<'END'\n" + tables + "END");
         }
         shell.paste("mariadb -e 'revoke create on " + name + ".* from connect'");
-        String options = String.join(",", PageConfig.blocks(GoLivePipeline.PAGE, "json"));
+        String options = String.join(",", PageConfig.blocks(GoLivePipeline.PAGE + "#2. Deploy", "json"));
         shell.paste("jq '.config += {%s}' %2$s.json >edited.json; mv edited.json %2$s.json"
                 .formatted(options.replace("NAME", sink), sink));
         shell.paste(GoLivePipeline.command("--create", sink));

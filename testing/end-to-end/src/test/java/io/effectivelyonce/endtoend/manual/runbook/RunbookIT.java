@@ -90,7 +90,7 @@ class RunbookIT extends Runbook {
         applying.put("behavior.on.too.old", "apply");
         pipeline.rest().put("sink-business", applying);
         for (String page :
-                List.of("Replay a topic", "Set the offset of one partition", "Re-drive with a second connector")) {
+                List.of("Replay a topic", "Set the offset of one partition", "Redrive with a second connector")) {
             assertStops(page, 0, "behavior.on.too.old is apply");
         }
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
@@ -99,7 +99,7 @@ class RunbookIT extends Runbook {
         for (String page : List.of(
                 "Replay a topic",
                 "Set the offset of one partition",
-                "Re-drive with a second connector",
+                "Redrive with a second connector",
                 "Rename a connector")) {
             assertStops(page, 0, " failed: ");
         }
@@ -154,7 +154,7 @@ class RunbookIT extends Runbook {
                 .isZero();
         pipeline.business().run("alter table invoices drop constraint repaired_later");
 
-        follow("Re-drive with a second connector");
+        follow("Redrive with a second connector");
 
         awaitInvoices(orders);
         assertThat(number("select count(*) from processed_events where consumer = 'business' and event_id = '" + id
