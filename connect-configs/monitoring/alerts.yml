@@ -77,7 +77,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: The worker {{ $labels.instance }} does not answer
+          summary: The worker {{ $labels.instance }} is not responding
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connectworkerdown
 
       - alert: ConnectTaskFailed
@@ -98,7 +98,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: >-
-            {{ if $value }}{{ $value }} task(s) of {{ $labels.connector }} have failed and do nothing
+            {{ if $value }}{{ $value }} task(s) of {{ $labels.connector }} have failed
             {{- else }}{{ $labels.connector }} has failed, or could not start its tasks{{ end }}
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connecttaskfailed
 
@@ -131,7 +131,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.connector }} has held back the events of a key for {{ $value | humanizeDuration }}'
+          summary: '{{ $labels.connector }} has had a blocked key for {{ $value | humanizeDuration }}'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#keyheldtoolong
 
       - alert: UnknownRequests
@@ -144,7 +144,7 @@ groups:
               unless kafka_connect_plugins_unknown_total offset 10m and on (instance) up offset 10m == 1) > 0
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.connector }} does not know whether requests or mails were accepted ({{ $labels.choice }})'
+          summary: '{{ $labels.connector }} has requests or emails in doubt ({{ $labels.choice }})'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unknownrequests
 
       - alert: TooOldRecords
@@ -157,7 +157,7 @@ groups:
               unless kafka_connect_plugins_too_old_total offset 10m and on (instance) up offset 10m == 1) > 0
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.connector }} got records from before what it remembers'
+          summary: '{{ $labels.connector }} received records outside its deduplication window'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#toooldrecords
 
       - alert: ReusedOffsets
@@ -170,7 +170,7 @@ groups:
               unless kafka_connect_plugins_reused_offsets_total offset 10m and on (instance) up offset 10m == 1) > 0
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.connector }} takes new events of a recreated topic for old ones'
+          summary: '{{ $labels.connector }} is dropping new events because their offsets were reused'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#reusedoffsets
 
       - alert: RecordsLost
@@ -214,7 +214,7 @@ groups:
         for: 72h
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.connector }} has read nothing for three days; by default Kafka forgets its records and offsets in four more'
+          summary: '{{ $labels.connector }} has read nothing for three days; by default its records and offsets expire in four more'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#sinkstoppedtoolong
 
       - alert: SourceStopped
@@ -238,7 +238,7 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: 'The slot {{ $labels.slot_name }} keeps {{ $value | humanize1024 }}B of log on {{ $labels.instance }}'
+          summary: 'The slot {{ $labels.slot_name }} keeps {{ $value | humanize1024 }}B of WAL on {{ $labels.instance }}'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotbehind
 
       - alert: ReplicationSlotInactive
@@ -256,7 +256,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            {{ if $value }}postgres_exporter or its server is gone, so nothing watches{{ else }}Nothing reads{{ end }}
+            {{ if $value }}postgres_exporter or its server is unreachable, so nothing monitors{{ else }}Nothing reads{{ end }}
             the slot {{ $labels.slot_name }} of the database {{ $labels.database }}
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotinactive
 
@@ -266,21 +266,21 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.connector }} can''t read past a transaction that doesn''t end'
+          summary: '{{ $labels.connector }} is blocked by a hanging transaction'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#hangingtransaction
 
       - alert: DeadLettersExpire
         expr: max by (connector) (effectively_once:needs_attention{kind="queue"})
         labels: {severity: warning}
         annotations:
-          summary: 'The queue of {{ $labels.connector }} has lost dead letters, or can lose them'
+          summary: 'The DLQ of {{ $labels.connector }} has lost dead letters, or can lose them'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadlettersexpire
 
       - alert: OffsetsExpired
         expr: max by (connector) (effectively_once:needs_attention{kind="offsets"})
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.connector }} doesn''t run and has no committed offsets'
+          summary: '{{ $labels.connector }} is not running and has no committed offsets'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#offsetsexpired
 
       - alert: RowsQuarantined
@@ -293,7 +293,7 @@ groups:
               > max by (connector) (last_over_time(effectively_once_quarantined_rows[24h] offset 30m))
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.connector }} has sent new outbox rows to its quarantine'
+          summary: '{{ $labels.connector }} has quarantined new outbox rows'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#rowsquarantined
 
       - alert: NeedsAttention
@@ -312,7 +312,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: effectively-once status has given no metrics for ten minutes
+          summary: effectively-once status has produced no metrics for ten minutes
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#statusnotrunning
 
       - alert: SinkStalled
@@ -331,7 +331,7 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.connector }}, task {{ $labels.task }}, can''t write its records'
+          summary: '{{ $labels.connector }}, task {{ $labels.task }}, cannot write its records'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#sinkstalled
 
       - alert: ServerWaiting
@@ -341,7 +341,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.connector }}, task {{ $labels.task }}, waits for its server'
+          summary: '{{ $labels.connector }}, task {{ $labels.task }}, is waiting for its server'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#serverwaiting
 
       - alert: OutboxBacklog
@@ -351,7 +351,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: 'Rows wait more than a minute in the outbox of {{ $labels.connector }}'
+          summary: 'Rows have been waiting for more than a minute in the outbox of {{ $labels.connector }}'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#outboxbacklog
 
       - alert: ConnectRebalancing
@@ -385,7 +385,7 @@ groups:
               / sum by (connector) (increase(kafka_connect_plugins_records_total{outcome!="filtered"}[10m])) > 0.5
         labels: {severity: info}
         annotations:
-          summary: Most of what {{ $labels.connector }} reads has had its effect already; a replay is going on
+          summary: Most records that {{ $labels.connector }} reads are duplicates, as during a replay
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#duplicatesjump
 
       - alert: NearlyEverythingStale
@@ -396,7 +396,7 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: Nearly every record of {{ $labels.connector }} is older than what is there; the target may be frozen
+          summary: Nearly every record of {{ $labels.connector }} is stale; the target may no longer receive updates
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#nearlyeverythingstale
 
       - alert: ConflictingVersions
@@ -409,7 +409,7 @@ groups:
               unless kafka_connect_plugins_conflicting_versions_total offset 10m and on (instance) up offset 10m == 1) > 0
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.connector }} drops changes that have the version of an earlier change'
+          summary: '{{ $labels.connector }} is dropping changes that reuse an earlier version'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#conflictingversions
 
       - alert: ClaimsShorterThanReplay
@@ -420,7 +420,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: A replay can reach further back than the claims of {{ $labels.connector }} remember
+          summary: The replay window is longer than the deduplication window of {{ $labels.connector }}
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#claimsshorterthanreplay
 
       - alert: ExpiredClaimsStay
@@ -432,5 +432,5 @@ groups:
         for: 50h
         labels: {severity: warning}
         annotations:
-          summary: Expired claims of {{ $labels.connector }} have not been dropped for two days
+          summary: Expired event IDs of {{ $labels.connector }} have not been purged for two days
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#expiredclaimsstay

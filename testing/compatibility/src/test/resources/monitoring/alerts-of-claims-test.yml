@@ -12,7 +12,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: "A replay can reach further back than the claims of c remember"
+              summary: "The replay window is longer than the deduplication window of c"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#claimsshorterthanreplay
 
   - name: claims of more than seven days
@@ -41,7 +41,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: "Expired claims of c have not been dropped for two days"
+              summary: "Expired event IDs of c have not been purged for two days"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#expiredclaimsstay
 
   - name: partitions that are all wanted
@@ -71,6 +71,6 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: "c has held back the events of a key for 2h 30m 0s"
+              summary: "c has had a blocked key for 2h 30m 0s"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#keyheldtoolong
       - {eval_time: 3h, alertname: KeyHeldTooLong, exp_alerts: []}

@@ -103,7 +103,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: lost, task: 0}
             exp_annotations:
-              summary: "lost, task 0, waits for its server"
+              summary: "lost, task 0, is waiting for its server"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#serverwaiting
 
   - name: Debezium that starts again and again without a connection; not one that only takes a snapshot
@@ -123,7 +123,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: trying, task: 0}
             exp_annotations:
-              summary: "trying, task 0, waits for its server"
+              summary: "trying, task 0, is waiting for its server"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#serverwaiting
 
   - name: Debezium that lost MySQL before the first scrape
@@ -140,7 +140,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: lost, task: 0}
             exp_annotations:
-              summary: "lost, task 0, waits for its server"
+              summary: "lost, task 0, is waiting for its server"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#serverwaiting
 
   - name: a slot whose exporter ends while Prometheus restarts
@@ -154,7 +154,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, database: shop, slot_name: unseen}
             exp_annotations:
-              summary: "postgres_exporter or its server is gone, so nothing watches the slot unseen of the database shop"
+              summary: "postgres_exporter or its server is unreachable, so nothing monitors the slot unseen of the database shop"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotinactive
 
   - name: a dropped slot whose exporter fails or gets another address, before or afterwards
@@ -187,11 +187,11 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, database: shop, slot_name: unseen}
             exp_annotations:
-              summary: "postgres_exporter or its server is gone, so nothing watches the slot unseen of the database shop"
+              summary: "postgres_exporter or its server is unreachable, so nothing monitors the slot unseen of the database shop"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotinactive
           - exp_labels: {severity: warning, database: shop, slot_name: copied}
             exp_annotations:
-              summary: "postgres_exporter or its server is gone, so nothing watches the slot copied of the database shop"
+              summary: "postgres_exporter or its server is unreachable, so nothing monitors the slot copied of the database shop"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotinactive
 
   - name: a worker that crashes again, and counts as many unknown requests as before
@@ -206,7 +206,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c, choice: skip}
             exp_annotations:
-              summary: "c does not know whether requests or mails were accepted (skip)"
+              summary: "c has requests or emails in doubt (skip)"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unknownrequests
       - {eval_time: 40m, alertname: UnknownRequests, exp_alerts: []}
 
@@ -223,6 +223,6 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c, choice: skip}
             exp_annotations:
-              summary: "c does not know whether requests or mails were accepted (skip)"
+              summary: "c has requests or emails in doubt (skip)"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unknownrequests
       - {eval_time: 80m, alertname: UnknownRequests, exp_alerts: []}

@@ -92,7 +92,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: "c has read nothing for three days; by default Kafka forgets its records and offsets in four more"
+              summary: "c has read nothing for three days; by default its records and offsets expire in four more"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#sinkstoppedtoolong
 
   - name: a hanging transaction
@@ -106,7 +106,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
-              summary: "c can't read past a transaction that doesn't end"
+              summary: "c is blocked by a hanging transaction"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#hangingtransaction
 
   - name: a queue that loses letters
@@ -121,7 +121,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: "The queue of c has lost dead letters, or can lose them"
+              summary: "The DLQ of c has lost dead letters, or can lose them"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadlettersexpire
 
   - name: dead letters that stay open
@@ -151,7 +151,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: c has sent new outbox rows to its quarantine
+              summary: c has quarantined new outbox rows
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#rowsquarantined
       - {eval_time: 55m, alertname: RowsQuarantined, exp_alerts: []}
 
@@ -166,7 +166,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: c has sent new outbox rows to its quarantine
+              summary: c has quarantined new outbox rows
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#rowsquarantined
 
   - name: an expired group
@@ -180,7 +180,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: "c doesn't run and has no committed offsets"
+              summary: "c is not running and has no committed offsets"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#offsetsexpired
 
   - name: status runs for twenty minutes, and then fails
@@ -194,5 +194,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "effectively-once status has given no metrics for ten minutes"
+              summary: "effectively-once status has produced no metrics for ten minutes"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#statusnotrunning

@@ -40,7 +40,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: d, slot_name: late}
             exp_annotations:
-              summary: "The slot late keeps 2GiB of log on d"
+              summary: "The slot late keeps 2GiB of WAL on d"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotbehind
 
   - name: the slot of a deleted connector; not the copy of an active slot on a standby

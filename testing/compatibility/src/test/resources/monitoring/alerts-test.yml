@@ -13,7 +13,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: connect, instance: w}
             exp_annotations:
-              summary: "The worker w does not answer"
+              summary: "The worker w is not responding"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connectworkerdown
 
   - name: a failed task, on the second of two workers
@@ -28,7 +28,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
-              summary: "1 task(s) of c have failed and do nothing"
+              summary: "1 task(s) of c have failed"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connecttaskfailed
 
   - name: a rejected record; ten minutes later it is history
@@ -91,7 +91,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c, choice: skip}
             exp_annotations:
-              summary: "c does not know whether requests or mails were accepted (skip)"
+              summary: "c has requests or emails in doubt (skip)"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unknownrequests
       - {eval_time: 20m, alertname: UnknownRequests, exp_alerts: []}
 
@@ -108,7 +108,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, connector: c, task: 0}
             exp_annotations:
-              summary: "c, task 0, can't write its records"
+              summary: "c, task 0, cannot write its records"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#sinkstalled
 
   - name: records in the task that get no outcome
@@ -124,7 +124,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, connector: c, task: 0}
             exp_annotations:
-              summary: "c, task 0, can't write its records"
+              summary: "c, task 0, cannot write its records"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#sinkstalled
 
   - name: lag that is being worked off
@@ -173,7 +173,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c, task: 1}
             exp_annotations:
-              summary: "c, task 1, waits for its server"
+              summary: "c, task 1, is waiting for its server"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#serverwaiting
 
   - name: a rebalance that doesn't end
@@ -233,7 +233,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, connector: c}
             exp_annotations:
-              summary: "Most of what c reads has had its effect already; a replay is going on"
+              summary: "Most records that c reads are duplicates, as during a replay"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#duplicatesjump
 
   - name: some duplicates after a crash
@@ -256,7 +256,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
-              summary: "Nearly every record of c is older than what is there; the target may be frozen"
+              summary: "Nearly every record of c is stale; the target may no longer receive updates"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#nearlyeverythingstale
 
   - name: some stale versions among new ones
@@ -278,7 +278,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: "c got records from before what it remembers"
+              summary: "c received records outside its deduplication window"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#toooldrecords
       - {eval_time: 20m, alertname: TooOldRecords, exp_alerts: []}
 
@@ -293,7 +293,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
-              summary: "c takes new events of a recreated topic for old ones"
+              summary: "c is dropping new events because their offsets were reused"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#reusedoffsets
       - {eval_time: 20m, alertname: ReusedOffsets, exp_alerts: []}
 
@@ -308,7 +308,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: "c drops changes that have the version of an earlier change"
+              summary: "c is dropping changes that reuse an earlier version"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#conflictingversions
       - {eval_time: 16m, alertname: ConflictingVersions, exp_alerts: []}
       - eval_time: 22m
@@ -316,7 +316,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
-              summary: "c drops changes that have the version of an earlier change"
+              summary: "c is dropping changes that reuse an earlier version"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#conflictingversions
 
   - name: an outbox that keeps up, and then falls behind
@@ -330,5 +330,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
-              summary: "Rows wait more than a minute in the outbox of c"
+              summary: "Rows have been waiting for more than a minute in the outbox of c"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#outboxbacklog
