@@ -57,7 +57,9 @@ class PreviewTest {
 
     @Test
     void aSourceIsWrongUsage() throws IOException {
-        preview("connector.class=PollingOutboxSourceConnector").exits(2).prints("is for the sinks", "use status");
+        preview("connector.class=PollingOutboxSourceConnector")
+                .exits(2)
+                .prints("is for Effectively Once sinks", "use status");
     }
 
     @Test

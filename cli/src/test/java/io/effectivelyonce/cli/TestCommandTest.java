@@ -111,7 +111,7 @@ class TestCommandTest {
     void anIdFromTheOffsetIsNamedAsTheCauseOfASecondEffect() throws IOException {
         String fromOffsets = "--set=event.id.from=topic,partition,offset";
 
-        test(PAID, fromOffsets).exits(1).prints("failed", "the event id comes from the offset");
+        test(PAID, fromOffsets).exits(1).prints("failed", "the event ID comes from the offset");
         test(PAID, fromOffsets, "--no-retry").exits(0).prints("not delivered again");
     }
 
@@ -168,7 +168,7 @@ class TestCommandTest {
 
         test(PAID, "--worker-config=" + worker, "--set=header.converter=${env:CONVERTER}")
                 .exits(3)
-                .prints("EnvVarConfigProvider refuses its options");
+                .prints("EnvVarConfigProvider rejects its options");
     }
 
     @Test
@@ -214,7 +214,7 @@ class TestCommandTest {
             ["secret"]                               | not a JSON object
             {"amount": "secret"}                     | unknown field 'amount'
             {"key": "secret"}                        | no field value
-            {"value": 1, "value-base64": "AQ=="}     | gives the value twice
+            {"value": 1, "value-base64": "AQ=="}     | specifies the value twice
             {"value": 1} {"value": 2}                | continues after the record
             {"value": 1, "expect": "secret"}         | expect must be one of
             {"value": 1, "topic": "secret"}          | reads the topics [orders]

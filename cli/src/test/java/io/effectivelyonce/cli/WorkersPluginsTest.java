@@ -99,7 +99,7 @@ class WorkersPluginsTest {
         String converter = "value.converter=" + HeaderJsonSchemaConverter.class.getName();
 
         preview(converter, "--header=schemaId=7").exits(0);
-        preview(converter).exits(1).prints("give the bytes that a producer would write");
+        preview(converter).exits(1).prints("supply the bytes that a producer would write");
     }
 
     /** Stands in for a registry's converter that finds the id of the schema in a header. */

@@ -43,7 +43,7 @@ public final class RefusedOptions {
         Map<String, Sink.Problem> problems = file.problems(/* withServers= */ false);
         if (file.cluster().usesOperatorsLogin()) {
             // The operator's login has other privileges than the sink's, so it would find problems that the sink lacks.
-            file.skipped("the server", "with --command-config, the login may not be the sink's");
+            file.skipped("the server", "with --command-config, the credentials may not be the sink's");
         } else if (writesToServer(file) && validatesOnServer(file)) {
             file.problems(/* withServers= */ true).forEach((option, problem) -> {
                 if (isInconclusive(option, problem, hiddenByConnect) && !problems.containsKey(option)) {

@@ -25,7 +25,7 @@ final class SecurityRules {
     /** Begins an advice that a remedy completes. FILE stands for the certificate of the authority. */
     private static final String IMPOSTOR_RISK =
             "another server could pose as the database; once the database has a certificate for"
-                    + " its host name and the workers' owner has installed the authority's FILE, ";
+                    + " its host name and the workers' owner has installed the CA certificate as FILE, ";
 
     /** The samples' factory asks the JVM's trust store, and reads no file. It checks nothing if TLS is off. */
     private static final String TRUST_STORE_FACTORY = "org.postgresql.ssl.DefaultJavaSSLFactory";
@@ -82,7 +82,7 @@ final class SecurityRules {
     static Optional<String> tlsOfMailServer(Settings sink) {
         return adviseIf(
                 sink.is("smtp.security", "none") && !sink.is("smtp.host", SAME_MACHINE),
-                "the mails cross the network in clear text; once the mail server offers STARTTLS on its port, with a"
+                "emails cross the network in clear text; once the mail server offers STARTTLS on its port, with a"
                         + " certificate that the workers trust, set smtp.security=starttls");
     }
 

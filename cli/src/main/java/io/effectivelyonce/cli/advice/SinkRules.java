@@ -39,7 +39,7 @@ final class SinkRules {
         boolean lacksName = table.isPresent() && !sink.has(option) && !sink.is("redrive.dead.letters", "true");
         return adviseIf(
                 lacksName && !inUse.isEmpty(),
-                "without its present consumer name the sink can apply events again; set " + option + "=" + inUse);
+                "without its current consumer name the sink can apply events again; set " + option + "=" + inUse);
     }
 
     /** Without a dead letter queue, the time limit would stop the task or drop the record. */

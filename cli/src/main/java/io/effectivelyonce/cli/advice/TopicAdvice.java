@@ -73,9 +73,9 @@ public final class TopicAdvice {
     private Advice check(AdviceList advice) {
         advice.checkDataLoss("the compacted topics", this::compaction);
         advice.checkDataLoss("the leader elections", this::uncleanElections);
-        advice.check("the retention of the ids", this::retentionOfIds);
-        advice.check("the queue's timestamps", any -> queueTimestamps());
-        advice.check("the queue's size limit", any -> queueSize());
+        advice.check("the retention of the IDs", this::retentionOfIds);
+        advice.check("the DLQ's timestamps", any -> queueTimestamps());
+        advice.check("the DLQ's size limit", any -> queueSize());
         advice.check("the producer's size limit", this::requestSize);
         return advice.result();
     }
@@ -139,8 +139,8 @@ public final class TopicAdvice {
                     long enough = Math.min(2 * records.toMillis(), MAX_CLAIM_RETENTION.toMillis());
                     return topic.name() + " keeps records "
                             + (forever ? "of any age" : "for " + records.toDays() + " d")
-                            + ", but the sink forgets their ids after " + ids.toDays() + " d, so a replay meets events"
-                            + " that are too old to recognise; set " + option + "="
+                            + ", but the sink purges their IDs after " + ids.toDays() + " d, so a replay reads events"
+                            + " outside the deduplication window; set " + option + "="
                             + (forever && !claims ? -1 : enough);
                 });
     }
@@ -156,7 +156,7 @@ public final class TopicAdvice {
         String key = "message.timestamp.type";
         List<TopicSettings> replacing = having(queues, queue -> queue.has(key, "LogAppendTime"));
         return alter(replacing, key + "=CreateTime")
-                .map(command -> named(replacing) + " replaces the timestamps of dead letters, which a re-drive may"
+                .map(command -> named(replacing) + " replaces the timestamps of dead letters, which a redrive may"
                         + " need; run " + command);
     }
 
@@ -164,7 +164,7 @@ public final class TopicAdvice {
         List<TopicSettings> small =
                 having(queues, queue -> queue.maxMessageBytes() > 0 && queue.maxMessageBytes() < largestRecord());
         return alter(small, "max.message.bytes=" + largestDeadLetter())
-                .map(command -> named(small) + " refuses large records that the sink's topics accept, and Connect"
+                .map(command -> named(small) + " rejects large records that the sink's topics accept, and Connect"
                         + " drops such a record if it is unreadable; run " + command);
     }
 
@@ -179,7 +179,7 @@ public final class TopicAdvice {
         String remedy = sink.mayOverride(override) ? "set " + override : Rule.ASK_OWNER + "producer.max.request.size";
         return adviseIf(
                 limit + BATCH_OVERHEAD_BYTES < largestRecord(),
-                "the producer of dead letters refuses large records that the sink's topics accept, and Connect drops"
+                "the DLQ producer rejects large records that the sink's topics accept, and Connect drops"
                         + " such a record if it is unreadable; " + remedy + "=" + largestDeadLetter());
     }
 

@@ -56,7 +56,7 @@ public final class TransactionProtocolAdvice {
                 usesTransactions(source)
                         && !source.connector().isFromFile()
                         && isKafka3(cluster.connect().version()),
-                "have the workers' owner upgrade them to Kafka 4");
+                "ask the workers' owner to upgrade them to Kafka 4");
     }
 
     static boolean isKafka3(String workerVersion) {
@@ -71,7 +71,7 @@ public final class TransactionProtocolAdvice {
                 new KafkaTransactions(cluster.admin(cluster.logins().producer(source.connector())));
         return adviseIf(
                 kafka.protocolVersion() < SAFE_PROTOCOL,
-                "have the brokers' owner turn on Kafka 4's feature transaction.version=2");
+                "ask the brokers' owner to enable Kafka 4's feature transaction.version=2");
     }
 
     /** A worker with exactly-once support runs every source in transactions, whether or not the source asks for it. */

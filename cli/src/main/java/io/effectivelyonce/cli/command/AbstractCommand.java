@@ -7,9 +7,9 @@ import picocli.CommandLine.Mixin;
 
 /** A subcommand that works on a running pipeline. It has the options that say where Connect and Kafka are. */
 abstract class AbstractCommand extends ReportingCommand {
-    static final String NAME_OR_FILE = "A connector's name, or its .json or .properties file.";
+    static final String NAME_OR_FILE = "Connector name, or path to its .json or .properties file.";
     static final String ALL_BY_DEFAULT = NAME_OR_FILE + " Default: all.";
-    static final String VALUES = "Also show the records' contents.";
+    static final String VALUES = "Include record contents in the output.";
 
     @Mixin
     ClusterOptions options = new ClusterOptions();

@@ -20,13 +20,16 @@ abstract class AbstractRepairCommand extends AbstractCommand {
     @Parameters(
             index = "0",
             paramLabel = "CONNECTOR",
-            description = NAME_OR_FILE + " replay and skip take only a name.")
+            description = NAME_OR_FILE + " replay and skip accept only a name.")
     String connector;
 
-    @Option(names = "--note", paramLabel = "TEXT", description = "The reason, which is stored with the decision.")
+    @Option(names = "--note", paramLabel = "TEXT", description = "Reason to store with the decision.")
     String note = "";
 
-    @Option(names = "--by", paramLabel = "NAME", description = "Who decides. Default: the login name.")
+    @Option(
+            names = "--by",
+            paramLabel = "NAME",
+            description = "Operator to store with the decision. Default: your user name.")
     String by = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name"));
 
     @Mixin
@@ -44,8 +47,8 @@ abstract class AbstractRepairCommand extends AbstractCommand {
     final int run(Cluster cluster, Report report) {
         Sink sink = stopsConnector() ? cluster.deployedSink(connector) : cluster.sink(connector);
         if (sink.traits().reliesOnOffsets()) {
-            report.message("This sink recognises records by their offsets, and so does this command"
-                    + ReusedOffsets.PRECAUTION + ".");
+            report.message(
+                    "This sink and this command identify records by their offsets" + ReusedOffsets.PRECAUTION + ".");
         }
         return repair(sink, report);
     }

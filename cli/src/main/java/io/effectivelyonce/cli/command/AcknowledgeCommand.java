@@ -11,7 +11,8 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "acknowledge",
-        description = "Stops reporting records that Kafka removed before a sink had processed them.",
+        description = "Acknowledges the loss of records that Kafka removed before a sink processed them, so that status"
+                + " stops reporting it.",
         footer = "  effectively-once acknowledge sink-business --note \"published again\" --execute")
 final class AcknowledgeCommand extends AbstractRepairCommand {
 

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "decide",
         description =
-                "Records whether the server accepted requests or mails in doubt. After the last one, restarts the failed tasks.",
+                "Records whether the server accepted in-doubt requests or emails. Restarts the failed tasks once none"
+                        + " is left in doubt.",
         footer =
                 "  effectively-once unknown decide sink-emails sent \\%n    --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --execute")
 final class DecideCommand extends AbstractRepairCommand {
@@ -24,10 +25,11 @@ final class DecideCommand extends AbstractRepairCommand {
     @Parameters(
             index = "1",
             paramLabel = "DECISION",
-            description = "What the server has told you. sent: it is never sent again. not-done: it may be sent again.")
+            description = "The outcome according to the server: sent (never send it again) or not-done (it may be sent"
+                    + " again).")
     String decision;
 
-    @Option(names = "--id", required = true, paramLabel = "ID", description = "The event id. Repeatable.")
+    @Option(names = "--id", required = true, paramLabel = "ID", description = "Event ID. Repeatable.")
     Set<String> ids;
 
     @Mixin

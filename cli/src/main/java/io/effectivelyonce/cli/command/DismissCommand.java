@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "dismiss",
-        description = "Closes dead letters without applying them, so that no replay applies them either.",
+        description = "Closes dead letters without applying them, and marks them to be skipped in a replay.",
         footer = "  effectively-once dead-letters dismiss sink-business --record orders:2:41 \\%n    --execute")
 final class DismissCommand extends AbstractRepairCommand {
 

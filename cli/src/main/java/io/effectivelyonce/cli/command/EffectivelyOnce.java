@@ -23,13 +23,13 @@ import picocli.CommandLine.TypeConversionException;
 /** The entry point of the CLI {@code effectively-once}. */
 @Command(
         name = "effectively-once",
-        description = "Inspects and repairs the sinks of Effectively Once. Changes no sink without --execute.",
+        description = "Inspects and repairs Effectively Once sinks. Without --execute, a repair is a dry run.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all is well",
-            "1:something needs attention, or was refused as unsafe",
-            "2:wrong usage",
-            "3:the CLI could not do its work"
+            "0:success",
+            "1:something needs attention, or was rejected as unsafe",
+            "2:usage error",
+            "3:the command could not be completed"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -55,7 +55,7 @@ public final class EffectivelyOnce {
 
     @Command(
             name = "dead-letters",
-            description = "Lists, re-drives or dismisses rejected records.",
+            description = "Lists, redrives or dismisses records in the dead letter queue (DLQ).",
             footerHeading = "%nExamples:%n",
             footer = "  effectively-once dead-letters list",
             subcommands = {ListDeadLettersCommand.class, RedriveCommand.class, DismissCommand.class})
@@ -63,7 +63,7 @@ public final class EffectivelyOnce {
 
     @Command(
             name = "unknown",
-            description = "Lists requests and mails with an unknown outcome, or records it.",
+            description = "Lists or resolves HTTP requests and emails that are in doubt.",
             footerHeading = "%nExamples:%n",
             footer = "  effectively-once unknown list",
             subcommands = {ListUnknownCommand.class, DecideCommand.class})
@@ -71,7 +71,7 @@ public final class EffectivelyOnce {
 
     @Command(
             name = "completion",
-            description = "Prints the script that completes commands and options in bash and zsh.",
+            description = "Prints a completion script for bash and zsh.",
             footerHeading = "%nExamples:%n",
             footer = "  source <(effectively-once completion)")
     static final class Completion implements Runnable {
@@ -128,7 +128,7 @@ public final class EffectivelyOnce {
 
     private static RecordPosition position(String text) {
         return RecordPosition.parse(text)
-                .orElseThrow(() -> new TypeConversionException("write a record as TOPIC:PARTITION:OFFSET"));
+                .orElseThrow(() -> new TypeConversionException("specify a record as TOPIC:PARTITION:OFFSET"));
     }
 
     /**

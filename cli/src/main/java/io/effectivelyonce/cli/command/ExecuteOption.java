@@ -6,7 +6,9 @@ import picocli.CommandLine.Option;
 
 /** The option {@code --execute}, without which a subcommand only prints its plan. */
 final class ExecuteOption {
-    @Option(names = "--execute", description = "Carry out the plan. Without this, nothing is changed.")
+    @Option(
+            names = "--execute",
+            description = "Make the changes. The default is a dry run, which only prints the plan.")
     boolean given;
 
     /** Prints the plan, and returns whether the subcommand is to carry it out. */

@@ -72,8 +72,9 @@ record IndexMove(SearchCluster cluster, String from, String to) {
                 || !source.path("includes").isEmpty()
                 || !source.path("excludes").isEmpty()) {
             throw CommandException.refused(
-                    from + " doesn't store its documents whole (_source in its mapping), so a copy would lack"
-                            + " fields. If its topics still have every document, give the sink an empty index, and replay");
+                    from + " doesn't store complete documents (_source in its mapping), so a copy would lack"
+                            + " fields. If its topics still have every document, point the sink at an empty index and"
+                            + " replay");
         }
     }
 
@@ -90,7 +91,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         if (index.path("aliases").path(from).has("index_routing") && mayHaveSeveralShards) {
             throw CommandException.refused("nothing was changed: the alias " + from + " routes the documents to one"
                     + " shard, so the sink would update and delete them in other shards of the copy. If its topics"
-                    + " still have every document, give the sink an empty index, and replay");
+                    + " still have every document, point the sink at an empty index and replay");
         }
     }
 
@@ -134,10 +135,11 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         boolean wasBegun = meta.has(CHANGES);
         boolean wasFinished = meta.has(COPIED_SEQUENCE_NUMBERS);
         if (wasBegun && !wasFinished) {
-            throw CommandException.refused("nothing was changed: the sink already names " + to + ", but the copy was"
-                    + " never finished. Only if its topics still have what it has read since it got the new name, let"
-                    + " the sink write " + from + " again, replay those records, delete " + to
-                    + ", and run this command again");
+            throw CommandException.refused(
+                    "nothing was changed: the sink already points to " + to + ", but the copy was"
+                            + " never finished. Only if its topics still have what it has read since it got the new"
+                            + " name, point the sink at " + from + " again, replay those records, delete " + to
+                            + ", and run this command again");
         }
     }
 
@@ -220,8 +222,8 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         String error = copyDocuments(expected, report);
         finalPipeline.ifPresent(this::setFinalPipeline);
         if (!sequenceNumbers.equals(oldSequenceNumbers())) {
-            throw new CommandException("something else has written " + from + " during the copy; stop that, and delete "
-                    + to + " before you try again");
+            throw new CommandException("another client wrote to " + from
+                    + " during the copy; stop that client, and delete " + to + " before you try again");
         }
         long copied = refreshedCount(to);
         if (!error.isEmpty() || copied != expected) {
@@ -298,9 +300,10 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     void requireUnchanged() {
         JsonNode copied = existingMeta().path(COPIED_SEQUENCE_NUMBERS);
         if (copied.isTextual() && !copied.asText().equals(oldSequenceNumbers())) {
-            throw CommandException.refused(from + " is kept, because something has written it since the copy, and " + to
-                    + " lacks those changes; find that writer, and delete " + from
-                    + " yourself when nothing is needed of it");
+            throw CommandException.refused(
+                    from + " is kept, because another client has written to it since the copy, and " + to
+                            + " lacks those changes; find that writer, and delete " + from
+                            + " yourself once it is no longer needed");
         }
     }
 
@@ -356,7 +359,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     private Optional<JsonNode> resultIfEnded(String task, long expected, Report report) {
         JsonNode state = request("GET", "/_tasks/" + task, null);
         if (state.isMissingNode()) {
-            throw new CommandException("the server has lost the copy's task; run the command again");
+            throw new CommandException("the server has lost the reindex task; run the command again");
         }
         report.progress(
                 "Copying",
@@ -398,7 +401,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     private Map.Entry<String, JsonNode> old() {
         JsonNode indices = request("GET", path(from), null);
         if (indices.size() != 1 || indices.iterator().next().has("data_stream")) {
-            throw new CommandException(from + " is not one existing index; check --from");
+            throw new CommandException(from + " is not a single existing index; check --from");
         }
         return indices.properties().iterator().next();
     }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "list",
-        description = "Counts the open dead letters by reason, and lists the held keys and the chosen dead letters.",
+        description = "Counts open dead letters by reason, and lists blocked keys and the selected dead letters.",
         footer = {
             "  effectively-once dead-letters list",
             "  effectively-once dead-letters list sink-business --reason 23514 --values"
@@ -105,7 +105,8 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
         report.field("open", all.size());
         report.table("reasons", reasons(all));
         if (!held.isEmpty()) {
-            report.caption("The held keys, each with its first record and the number of those that wait behind it:");
+            report.caption("Blocked keys, each with its blocking record (head) and the number of waiting records"
+                    + " (followers):");
         }
         report.summary("held", held, row -> false);
         if (values) {
@@ -118,8 +119,8 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
             }
         }
         if (!all.isEmpty() && !values) {
-            report.message("Add --values to see the records and their whole errors. If a value is wrong, dead-letters"
-                    + " redrive takes the corrected one with --value-file; see docs/runbook/dead-letters.md.");
+            report.message("Add --values to see the records and their full errors. To correct a value, use dead-letters"
+                    + " redrive with --value-file; see docs/runbook/dead-letters.md.");
         }
         return ExitCodes.okIf(all.isEmpty() && held.isEmpty() && known);
     }

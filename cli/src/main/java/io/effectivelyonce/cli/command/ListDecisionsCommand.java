@@ -20,15 +20,15 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "decisions",
-        description =
-                "Lists who dismissed, corrected, skipped or reapplied what, when and why. With --values, shows the corrected values.",
+        description = "Shows the audit log of dismissed, corrected, skipped and reapplied records. --values adds the"
+                + " corrected values.",
         footer = {"  effectively-once decisions", "  effectively-once decisions sink-business --since 7d --values"})
 final class ListDecisionsCommand extends AbstractQueryCommand {
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Only decisions made from this time on, such as 2h or 3d.")
+            description = "Show only decisions made since this time, such as 2h or 3d.")
     Instant since = Instant.EPOCH;
 
     @Override

@@ -15,9 +15,8 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "list",
-        description =
-                "Lists the requests and mails that a server may or may not have accepted. With --values, shows their"
-                        + " bodies, or their recipients and Message-IDs.",
+        description = "Lists requests and emails that the server may or may not have accepted. --values adds request"
+                + " bodies, or recipients and Message-IDs.",
         footer = "  effectively-once unknown list sink-emails --values")
 final class ListUnknownCommand extends AbstractQueryCommand {
 

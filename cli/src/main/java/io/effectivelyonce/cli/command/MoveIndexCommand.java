@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "move-index",
-        description = "Copies an index with its versions, and lets the sink continue in the copy.",
+        description = "Copies an index, preserving document versions, and switches the sink to the copy.",
         footer = {
             "  effectively-once move-index sink-products --from products --to products-2 \\%n    --changes mapping.json",
             "  effectively-once move-index sink-products --from products --to products-2 \\%n    --remove-old --execute"
@@ -33,14 +33,10 @@ final class MoveIndexCommand extends AbstractCommand {
     @Parameters(paramLabel = "CONNECTOR", description = "A connector's name.")
     String connector;
 
-    @Option(names = "--from", required = true, paramLabel = "INDEX", description = "The old index.")
+    @Option(names = "--from", required = true, paramLabel = "INDEX", description = "Index to copy.")
     String from;
 
-    @Option(
-            names = "--to",
-            required = true,
-            paramLabel = "INDEX",
-            description = "The new index, which move-index creates.")
+    @Option(names = "--to", required = true, paramLabel = "INDEX", description = "Index to create.")
     String to;
 
     @Option(
@@ -51,7 +47,7 @@ final class MoveIndexCommand extends AbstractCommand {
 
     @Option(
             names = "--remove-old",
-            description = "At the end, delete the old index, and give its name and aliases to the new one.")
+            description = "Delete the old index afterwards, and point its name and aliases at the new index.")
     boolean removeOld;
 
     @Mixin
@@ -62,7 +58,8 @@ final class MoveIndexCommand extends AbstractCommand {
         Sink sink = cluster.deployedSink(connector);
         SearchCluster search = sink.inspector()
                 .cluster()
-                .orElseThrow(() -> new CommandException(connector + " writes no index; name an Elasticsearch sink"));
+                .orElseThrow(() ->
+                        new CommandException(connector + " doesn't write to an index; specify an Elasticsearch sink"));
         IndexMove copy = new IndexMove(search, from, to);
         Optional<JsonNode> changes = changesFile.map(ConfigFiles::json);
         requireSingleIndex(sink);
@@ -70,7 +67,7 @@ final class MoveIndexCommand extends AbstractCommand {
         boolean sinkNamesCopy = sink.option(INDEX).equals(to);
         if (sinkNamesCopy && copy.isReplaced()) {
             changes.ifPresent(copy::requireCreatedWith);
-            report.message("Nothing is left to do: " + from + " names " + to + ".");
+            report.message("Nothing is left to do: " + from + " points to " + to + ".");
             return ExitCodes.OK;
         }
         copy.requireWholeSource();
@@ -79,8 +76,8 @@ final class MoveIndexCommand extends AbstractCommand {
             changes.ifPresent(copy::requireCreatedWith);
         }
         if (sinkNamesCopy && !copyExists) {
-            throw CommandException.refused(
-                    connector + " already names " + to + ", which doesn't exist; set " + INDEX + "=" + from + " first");
+            throw CommandException.refused(connector + " already points to " + to + ", which doesn't exist; set "
+                    + INDEX + "=" + from + " first");
         }
         requireNoOtherWriter(copy, cluster);
         requireNoLoss(sink, copy, changes, sinkNamesCopy);
@@ -118,7 +115,7 @@ final class MoveIndexCommand extends AbstractCommand {
         if (!List.of(from, to).contains(sink.option(INDEX))
                 || !sink.option("topic.index.map").isEmpty()) {
             throw CommandException.refused(connector + " must write " + from + " alone, with " + INDEX + "=" + from
-                    + "; give the index a connector of its own");
+                    + "; use a separate connector for the index");
         }
     }
 
@@ -127,7 +124,7 @@ final class MoveIndexCommand extends AbstractCommand {
         if (!others.isEmpty()) {
             throw CommandException.refused(
                     "nothing was changed, because " + String.join(" and ", others) + " may also write " + from
-                            + "; give each connector an index of its own, and read them through an alias");
+                            + "; use a separate index for each connector, and read them through an alias");
         }
     }
 

@@ -36,8 +36,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "preview",
         description =
-                "Shows the SQL, document, request or mail that a record becomes, and the harmful edits in a connector's"
-                        + " file. Writes and sends nothing.",
+                "Shows the SQL, document, request or email for a record, and checks a connector file for harmful edits."
+                        + " Read-only.",
         footer = {
             "  effectively-once preview sink-business --record outbox.event.order:2:41",
             "  effectively-once preview payments.json --value-file paid.json \\%n    --header eventType=OrderPaid"
@@ -49,8 +49,8 @@ final class PreviewCommand extends AbstractCommand {
 
     @Option(
             names = "--upgrade",
-            description = "List what this version would refuse or do differently, for CONNECTOR or for all deployed"
-                    + " connectors, with the options that keep their behaviour.")
+            description = "List what this version would reject or do differently, and"
+                    + " the options that preserve the current behaviour. Checks CONNECTOR, or all deployed connectors.")
     boolean upgrade;
 
     @Option(
@@ -60,16 +60,13 @@ final class PreviewCommand extends AbstractCommand {
                     "The record at TOPIC:PARTITION:OFFSET, or the position to assume for a file. Default: the newest.")
     Optional<RecordPosition> position = Optional.empty();
 
-    @Option(
-            names = "--value-file",
-            paramLabel = "FILE",
-            description = "Preview a record whose value is this file's content.")
+    @Option(names = "--value-file", paramLabel = "FILE", description = "Preview a record with this file as its value.")
     Optional<Path> valueFile = Optional.empty();
 
-    @Option(names = "--key", paramLabel = "TEXT", description = "The key of that record.")
+    @Option(names = "--key", paramLabel = "TEXT", description = "Record key for --value-file.")
     Optional<String> key = Optional.empty();
 
-    @Option(names = "--header", paramLabel = "NAME=TEXT", description = "A header of that record. Repeatable.")
+    @Option(names = "--header", paramLabel = "NAME=TEXT", description = "Record header for --value-file. Repeatable.")
     Map<String, String> headers = new LinkedHashMap<>();
 
     @Override
@@ -78,7 +75,7 @@ final class PreviewCommand extends AbstractCommand {
             return previewUpgrade(cluster, report);
         }
         if (connector.isEmpty()) {
-            throw CommandException.usage("give a connector's name or file, or --upgrade");
+            throw CommandException.usage("specify a connector name or file, or --upgrade");
         }
         if (valueFile.isEmpty() && (key.isPresent() || !headers.isEmpty())) {
             throw CommandException.usage("--key and --header need --value-file; trace finds the records of a key");
@@ -128,8 +125,9 @@ final class PreviewCommand extends AbstractCommand {
         List<String> refused = sink.connector().isFromFile() ? RefusedOptions.includingHidden(sink) : List.of();
         report.validationErrors("refused", refused);
         if (!refused.isEmpty() && CommandException.fails(sink::inspector)) {
-            throw new CommandException("no record can be previewed with these options; make the edits that the lines"
-                    + " 'refused' name, and preview again");
+            throw new CommandException(
+                    "no record can be previewed with these options; fix the problems in the 'refused'"
+                            + " lines, and preview again");
         }
         CollidingTopics colliding = CollidingTopics.of(sink);
         print(colliding, refused, report);
@@ -142,7 +140,7 @@ final class PreviewCommand extends AbstractCommand {
         boolean isAccepted = refused.isEmpty() && !colliding.urgent();
         if (found.isEmpty()) {
             requireEmptyTopics(sink);
-            report.message("The topics are empty, so no record was previewed. Give one with --value-file.");
+            report.message("The topics are empty, so no record was previewed. Supply one with --value-file.");
             return isAccepted;
         }
         ConsumerRecord<byte[], byte[]> record = found.get();
@@ -160,7 +158,7 @@ final class PreviewCommand extends AbstractCommand {
                 new EmptyTopics(sink, ranges, () -> CapturedTables.topicsOf(cluster.deployed(), cluster)).fault();
         if (fault.isPresent() || sink.topics().isEmpty() || ranges.stream().anyMatch(range -> range.size() > 0)) {
             throw new CommandException(fault.orElse(sink.topics() + " has no recent record")
-                    + " (to preview a record anyway, give --record or --value-file)");
+                    + " (to preview a record anyway, specify --record or --value-file)");
         }
     }
 
@@ -178,9 +176,10 @@ final class PreviewCommand extends AbstractCommand {
             report.field("why", preview.why());
             if (valueFile.isPresent() && (key.isEmpty() || headers.isEmpty())) {
                 report.message(
-                        "The file is only the value. If the sink needs more, add --key TEXT or --header NAME=TEXT.");
+                        "The file supplies only the record value. If the sink needs more, add --key TEXT or --header"
+                                + " NAME=TEXT.");
             } else if (valueFile.isEmpty() && position.isEmpty()) {
-                report.message("This is the newest record. If the record itself is at fault, choose another with"
+                report.message("This is the newest record. If the problem is the record itself, choose another with"
                         + " --record or --value-file.");
             }
             return;
@@ -204,8 +203,8 @@ final class PreviewCommand extends AbstractCommand {
     private ConsumerRecord<byte[], byte[]> fromFile(Sink sink, Path file) {
         RecordPosition assumed = position.or(
                         () -> sink.topics().stream().findFirst().flatMap(topic -> RecordPosition.parse(topic + ":0:0")))
-                .orElseThrow(
-                        () -> CommandException.usage("the connector has no topic; give one with --record TOPIC:0:0"));
+                .orElseThrow(() ->
+                        CommandException.usage("the connector has no topic; specify one with --record TOPIC:0:0"));
         byte[] keyBytes = key.map(text -> text.getBytes(UTF_8)).orElse(null);
         ConsumerRecord<byte[], byte[]> record = assumed.record(
                 System.currentTimeMillis(), keyBytes, sink.records().valueIn(file), List.of());

@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "reapply",
         description =
-                "Writes chosen events that were skipped or lost, or corrects the record that has stopped a task. For a JDBC"
-                        + " sink, it can also apply events a second time.",
+                "Applies selected events that were skipped or lost, or corrects the record that failed a task. For a"
+                        + " JDBC sink, it can also apply events a second time.",
         footer = {
             "  effectively-once reapply sink-business --key order-17 --values",
             "  effectively-once reapply sink-business --key order-17 --execute",
@@ -39,22 +39,22 @@ final class ReapplyCommand extends AbstractRepairCommand {
             names = "--applied-before",
             paramLabel = "TIME",
             description =
-                    "Repeat only events that were applied before this time, so that a second run repeats nothing. The plan prints it.")
+                    "Repeat only events that were applied before this time, so that the command is safe to rerun. The"
+                            + " dry run prints the value.")
     Optional<OffsetDateTime> appliedBefore = Optional.empty();
 
     @Option(
             names = "--repeat",
             split = ",",
             paramLabel = "RECORD",
-            description =
-                    "The applied records to repeat, so that a run after an interruption knows them. The plan prints them.")
+            description = "Applied records to repeat, so that an interrupted run can be resumed. The dry run prints the"
+                    + " list.")
     Set<RecordPosition> repeated = new HashSet<>();
 
     @Option(
             names = "--value-file",
             paramLabel = "FILE",
-            description =
-                    "The corrected value of one record. A sink that has stopped at the record continues after it.")
+            description = "Corrected value for a single record. A task that failed at that record continues after it.")
     Optional<Path> valueFile = Optional.empty();
 
     @Option(names = "--values", description = VALUES)
@@ -68,7 +68,8 @@ final class ReapplyCommand extends AbstractRepairCommand {
         Optional<Instant> before = appliedBefore.map(OffsetDateTime::toInstant);
         if (before.filter(Instant.now()::isBefore).isPresent()) {
             throw CommandException.usage(
-                    "--applied-before is in the future, so each run would repeat the events; take the time from the plan");
+                    "--applied-before is in the future, so each run would repeat the events; use the time that the dry"
+                            + " run prints");
         }
         RepairRequest request = request(sink, risks.accepted(), fileTarget.given());
         ReapplyPlanner planner = new ReapplyPlanner(request, search, before, repeated, values);

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "redrive",
-        description = "Writes dead letters to their sink's target, under their original event ids.",
+        description = "Writes dead letters to the sink's target under their original event IDs.",
         footer = {
             "  effectively-once dead-letters redrive sink-business --all --execute",
             "  effectively-once dead-letters redrive sink-business --record orders:2:41 \\%n    --value-file fixed.json"
@@ -26,7 +26,7 @@ final class RedriveCommand extends AbstractRepairCommand {
     @Mixin
     DeadLetterSelection selection = new DeadLetterSelection();
 
-    @Option(names = "--value-file", paramLabel = "FILE", description = "The corrected value of a single dead letter.")
+    @Option(names = "--value-file", paramLabel = "FILE", description = "Corrected value for a single dead letter.")
     Optional<Path> valueFile = Optional.empty();
 
     @Mixin

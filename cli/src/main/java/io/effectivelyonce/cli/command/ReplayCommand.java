@@ -21,9 +21,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "replay",
-        description =
-                "Checks whether a sink can read its topics again, and then lets it. Also switches between a sink and an"
-                        + " application's consumer group.",
+        description = "Checks that a replay is safe, and rewinds the sink's offsets. Also copies offsets from or to an"
+                + " application's consumer group for a cutover.",
         footer = {
             "  effectively-once replay sink-business --from 6h",
             "  effectively-once replay sink-business --from beginning --execute",
@@ -77,10 +76,10 @@ final class ReplayCommand extends AbstractRepairCommand {
                 new ConsumerGroup(sink.admin(), position.fromGroup == null ? position.toGroup : position.fromGroup);
         if (group.name().isBlank() || group.name().equals(sink.group())) {
             throw CommandException.usage(
-                    "name the application's group, which must differ from the sink's " + sink.group());
+                    "specify the application's group, which must differ from the sink's " + sink.group());
         }
         if (!note.isEmpty()) {
-            report.warn("--note is not kept, because a copy of offsets stores no decision");
+            report.warn("--note is ignored, because copying offsets stores no decision");
         }
         BiConsumer<String, String> onRisk = (risk, remedy) -> refuseUnlessForced(risk, remedy, report);
         Predicate<String> confirms = plan -> execute.confirms(plan, report);

@@ -20,10 +20,10 @@ abstract class ReportingCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
 
-    @Option(names = "--json", description = "Print one JSON object.")
+    @Option(names = "--json", description = "Print the result as a JSON object.")
     boolean json;
 
-    @Option(names = "--verbose", description = "Print advice, skipped checks, and the warnings of sinks and clients.")
+    @Option(names = "--verbose", description = "Print advice, skipped checks, and warnings from sinks and clients.")
     boolean verbose;
 
     /** Returns the exit code. */

@@ -5,12 +5,14 @@ import picocli.CommandLine.Option;
 
 /** The options with which an operator accepts the risks of a plan. */
 final class RiskOptions {
-    @Option(names = "--force", description = "Accept all risks that the plan names, also that of a second effect.")
+    @Option(
+            names = "--force",
+            description = "Accept every risk that the dry run lists, including duplicate side effects.")
     boolean force;
 
     @Option(
             names = "--out-of-order",
-            description = "Write records although later ones have had their effect. This accepts no second effect.")
+            description = "Write records even if later records were already applied. Duplicates still require --force.")
     boolean outOfOrder;
 
     /** Returns the strongest flag that the operator has given. */

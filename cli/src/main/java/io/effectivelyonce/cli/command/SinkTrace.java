@@ -90,7 +90,7 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
     private static Optional<String> followersOf(Assessment record) {
         return record.hold()
                 .filter(row -> record.evidence().heldBehind().isEmpty())
-                .map(row -> "it holds its key; records behind it: "
+                .map(row -> "it blocks its key; waiting records: "
                         + (record.evidence().sink().holds().of(row.key()).size() - 1));
     }
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "skip",
-        description = "Skips the record that has stopped a task, and no other record.",
+        description = "Skips only the record that failed a task.",
         footer = {
             "  effectively-once skip payments",
             "  effectively-once skip payments --record payments:0:41 --execute"
@@ -23,8 +23,7 @@ final class SkipCommand extends AbstractRepairCommand {
     @Option(
             names = "--record",
             paramLabel = "RECORD",
-            description =
-                    "TOPIC:PARTITION:OFFSET. Required with --execute, so that a second run skips no second record.")
+            description = "TOPIC:PARTITION:OFFSET. Required with --execute, so that a rerun can't skip another record.")
     Optional<RecordPosition> givenRecord = Optional.empty();
 
     @Mixin

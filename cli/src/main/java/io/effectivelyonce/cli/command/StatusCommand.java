@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "status",
-        description = "Says whether each connector moves, and if not, why and what to do.",
+        description = "Shows whether each connector is making progress, and if not, the cause and the fix.",
         footer = {
             "  effectively-once status",
             "  effectively-once status --watch",
@@ -41,10 +41,10 @@ final class StatusCommand extends AbstractCommand {
     @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
     List<String> connectors = new ArrayList<>();
 
-    @Option(names = "--watch", description = "Ask again every five seconds, until Ctrl-C.")
+    @Option(names = "--watch", description = "Refresh every five seconds, until Ctrl-C.")
     boolean watch;
 
-    @Option(names = "--prometheus", description = "Print metrics in Prometheus' text format.")
+    @Option(names = "--prometheus", description = "Print metrics in the Prometheus text format.")
     boolean prometheus;
 
     @Override

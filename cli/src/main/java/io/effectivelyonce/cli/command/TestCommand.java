@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "test",
         description = "Runs records from a file through a connector into a test target, without Kafka or a worker,"
-                + " and then once more as a producer's retry.",
+                + " and then redelivers them to simulate a producer retry.",
         footer = {
             "  effectively-once test ledger.json --records orders.jsonl \\%n"
                     + "    --target jdbc:postgresql://localhost/test --user test",
@@ -42,7 +42,11 @@ final class TestCommand extends ReportingCommand {
     @Parameters(paramLabel = "CONFIG", description = "The connector's .json or .properties file.")
     Path config;
 
-    @Option(names = "--records", paramLabel = "FILE", required = true, description = "A record on each line, as JSON.")
+    @Option(
+            names = "--records",
+            paramLabel = "FILE",
+            required = true,
+            description = "Test records, one JSON object per line.")
     Path records;
 
     @Option(
@@ -50,7 +54,8 @@ final class TestCommand extends ReportingCommand {
             paramLabel = "URL",
             required = true,
             description =
-                    "The database, search server, HTTP service or smtp://HOST:PORT to write to. The connector's own is never used.")
+                    "The database, search server, HTTP service or smtp://HOST:PORT to write to. The connector's own"
+                            + " target is never used.")
     String target;
 
     @Option(
@@ -59,7 +64,7 @@ final class TestCommand extends ReportingCommand {
             description = "The database for an HTTP or SMTP sink's delivery table.")
     Optional<String> deliveryTable = Optional.empty();
 
-    @Option(names = "--user", paramLabel = "NAME", description = "The user of that database or search server.")
+    @Option(names = "--user", paramLabel = "NAME", description = "User name for the database or search server.")
     Optional<String> user = Optional.empty();
 
     @Option(
@@ -71,7 +76,7 @@ final class TestCommand extends ReportingCommand {
     @Option(
             names = "--set",
             paramLabel = "OPTION=VALUE",
-            description = "Change an option of the connector for this test. Repeatable.")
+            description = "Override a connector option for this test. Repeatable.")
     Map<String, String> changedOptions = new HashMap<>();
 
     @Option(names = "--no-retry", description = "Deliver each record only once.")
@@ -86,10 +91,13 @@ final class TestCommand extends ReportingCommand {
     @Option(
             names = "--worker-config",
             paramLabel = "FILE",
-            description = "A worker's properties, for its converters and config providers.")
+            description = "Worker properties, for converters and config providers.")
     Optional<Path> workerConfig = Optional.empty();
 
-    @Option(names = "--plugin-path", paramLabel = "FOLDER", description = "Other converters and transforms.")
+    @Option(
+            names = "--plugin-path",
+            paramLabel = "DIR",
+            description = "Directory with additional converters and transforms.")
     List<Path> pluginPath = new ArrayList<>();
 
     @Override
@@ -125,7 +133,7 @@ final class TestCommand extends ReportingCommand {
         if (hasTable != deliveryTable.isPresent()) {
             throw CommandException.usage(
                     hasTable
-                            ? "the connector has a delivery table, and a test never writes to its own; give the JDBC"
+                            ? "the connector has a delivery table, which a test never writes to; specify the JDBC"
                                     + " URL of a test database with --delivery-table"
                             : "the connector has no delivery.table; leave out --delivery-table");
         }

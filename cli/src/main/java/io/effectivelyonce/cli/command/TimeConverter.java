@@ -25,7 +25,7 @@ final class TimeConverter implements ITypeConverter<Instant> {
             return OffsetDateTime.parse(text.contains("T") ? text : text + "T00:00Z")
                     .toInstant();
         } catch (DateTimeException e) {
-            throw new TypeConversionException("write a time like 30m, 6h, 3d, 2026-12-01 or 2026-12-01T08:00:00Z");
+            throw new TypeConversionException("specify a time such as 30m, 6h, 3d, 2026-12-01 or 2026-12-01T08:00:00Z");
         }
     }
 }

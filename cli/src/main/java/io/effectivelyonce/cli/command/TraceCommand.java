@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "trace",
-        description = "Says what has become of an event in a polled outbox, and in each sink that reads it.",
+        description = "Shows what happened to an event in a polled outbox and in each sink that reads it.",
         footer = {
             "  effectively-once trace --key order-17",
             "  effectively-once trace sink-emails \\%n    --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --since 2d"
@@ -109,7 +109,7 @@ final class TraceCommand extends AbstractQueryCommand {
                 .ifPresent(open -> report.message("An open transaction in "
                         + open.heldBack().partition().topic() + " may hide the newest records."));
         report.message("No such event is in " + (sinks.isEmpty() ? "the outbox" : topics)
-                + ". Its key or id may be spelt otherwise, it may have expired, or the source may not have"
+                + ". Its key or ID may be misspelt, it may have expired, or the source may not have"
                 + " published it: see status.");
     }
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "verify",
-        description = "Accounts for every outbox row and record, or compares a copy with its source. Only reads.",
+        description = "Accounts for every outbox row and record, or compares a CDC replica with its source. Read-only.",
         footer = {
             "  effectively-once verify",
             "  effectively-once verify sink-business --since 7d --rate 5000",
@@ -32,21 +32,19 @@ final class VerifyCommand extends AbstractQueryCommand {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Where the range begins, such as 6h or beginning. Default: 1d.")
+            description = "Start of the period to check, such as 6h or beginning. Default: 1d.")
     Optional<Instant> since = Optional.empty();
 
-    @Option(
-            names = "--rows",
-            description = "Compare the sink's tables or indices with the tables that they are copied from.")
+    @Option(names = "--rows", description = "Compare the sink's tables or indices with their source tables.")
     boolean rows;
 
     @Option(
             names = "--leave-out",
             paramLabel = "TABLE",
-            description = "With --rows, don't compare this table of the source, such as public.logs. Repeatable.")
+            description = "With --rows, exclude this source table, such as public.logs. Repeatable.")
     Set<String> leftOut = new HashSet<>();
 
-    @Option(names = "--rate", paramLabel = "N", description = "Check at most this many records or rows a second.")
+    @Option(names = "--rate", paramLabel = "N", description = "Check at most this many records or rows per second.")
     Optional<Integer> rate = Optional.empty();
 
     @Option(
@@ -62,7 +60,8 @@ final class VerifyCommand extends AbstractQueryCommand {
             throw CommandException.usage("--rate must be at least 1");
         }
         if (rows && (connectors.isEmpty() || since.isPresent())) {
-            throw CommandException.usage("--rows compares all rows of one sink; name it, and leave out --since");
+            throw CommandException.usage(
+                    "--rows compares all rows of one sink; specify the sink, and leave out --since");
         }
         if (!rows && !leftOut.isEmpty()) {
             throw CommandException.usage("--leave-out needs --rows");

@@ -113,7 +113,7 @@ public final class ConfigFiles {
         Map<String, String> config = file.toString().matches("(?is).*\\.json") ? jsonConnector(file) : properties(file);
         if (!config.containsKey("name")) {
             throw new CommandException(
-                    file + " has no name; add that of the connector, on which its offsets and claims depend");
+                    file + " has no name; add the connector's name, on which its offsets and stored event IDs depend");
         }
         return config;
     }

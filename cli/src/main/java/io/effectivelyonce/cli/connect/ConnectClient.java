@@ -197,8 +197,8 @@ public final class ConnectClient {
 
     /** Connect's response doesn't say whether Kafka has refused the request; only the worker's log does. */
     private static String grantForOffsets(Connector sink) {
-        return "If Kafka has ACLs, the login in the connector's admin.override.*, or else the worker's, needs Read on"
-                + " group " + sink.group() + " and on the sink's topics";
+        return "If Kafka has ACLs, the principal in the connector's admin.override.*, or else the worker's, needs Read"
+                + " on group " + sink.group() + " and on the sink's topics";
     }
 
     private void leaveStoppedState(String name, String action, String done, Predicate<Connector> condition) {

@@ -58,7 +58,7 @@ public final class ConnectHttp {
     /** The login, if there is one, is sent by basic authentication and has the form {@code USER:PASSWORD}. */
     public ConnectHttp(String address, Optional<String> login, WorkerConfig worker, Optional<Path> authorities) {
         if (!address.matches("https?://([a-zA-Z0-9.-]+|\\[[\\p{XDigit}:]+])(:\\d{1,5})?(/[\\w./~-]*)?")) {
-            throw CommandException.usage("--connect must be like http://HOST:8083; give credentials with --user");
+            throw CommandException.usage("--connect must be like http://HOST:8083; specify credentials with --user");
         }
         this.address = address.replaceFirst("/+$", "");
         this.authorization = login.map(text -> "Basic " + Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
@@ -121,13 +121,14 @@ public final class ConnectHttp {
             }
         } catch (SSLException e) {
             throw failure(
-                    "has no trusted certificate for this name; check the address, or give its authority with --ca-file");
+                    "has no trusted certificate for this name; check the address, or specify its CA certificate with"
+                            + " --ca-file");
         } catch (IOException e) {
             if (e instanceof HttpTimeoutException && !(e instanceof HttpConnectTimeoutException)) {
                 throw failure(meaningOfSilence);
             }
-            throw failure(
-                    "doesn't respond; check --connect, or give a configuration file in place of the connector's name");
+            throw failure("doesn't respond; check --connect, or specify a configuration file instead of the connector's"
+                    + " name");
         } catch (InterruptedException e) {
             throw CommandException.interrupted();
         }
@@ -137,7 +138,7 @@ public final class ConnectHttp {
     private Optional<JsonNode> bodyUnlessBusy(Reply response) {
         int status = response.statusCode();
         if (status == 401 || status == 403) {
-            throw failure("refuses the login; check --user, and --password-file or EFFECTIVELY_ONCE_PASSWORD");
+            throw failure("rejects the credentials; check --user, and --password-file or EFFECTIVELY_ONCE_PASSWORD");
         }
         JsonNode body;
         try {

@@ -90,7 +90,7 @@ public final class KafkaLogins {
         }
         chosen.putAll(ofOperator);
         if (!chosen.containsKey(ADDRESS)) {
-            throw CommandException.usage("Kafka's address is missing; give --worker-config or --bootstrap-server");
+            throw CommandException.usage("Kafka's address is missing; specify --worker-config or --bootstrap-server");
         }
         Map<String, Object> settings = new HashMap<>(worker.resolve(chosen));
         settings.putIfAbsent("request.timeout.ms", REQUEST_TIMEOUT_MS);

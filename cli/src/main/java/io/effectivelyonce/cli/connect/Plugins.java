@@ -66,13 +66,13 @@ public final class Plugins {
         }
         if (byVersion.isEmpty()) {
             throw new CommandException(
-                    name + " is not installed here; name the folder with the worker's plugins in --plugin-path");
+                    name + " is not installed here; specify the directory with the worker's plugins in --plugin-path");
         }
         return PluginVersions.choose(byVersion.keySet(), pinned)
                 .map(byVersion::get)
                 .orElseThrow(() ->
                         CommandException.refused(name + " is pinned to version " + pinned + ", and this machine has "
-                                + byVersion.keySet() + "; name the folder with that version in --plugin-path"));
+                                + byVersion.keySet() + "; specify the directory with that version in --plugin-path"));
     }
 
     /** Returns the worker's version of one of Kafka's own plugins; empty if the worker's jars were not found. */
@@ -89,7 +89,7 @@ public final class Plugins {
                 configure.accept(plugin);
             } catch (IllegalArgumentException e) {
                 // The message is left out, because it may quote a secret.
-                throw new CommandException(plugin.getClass().getName() + " refuses its options ("
+                throw new CommandException(plugin.getClass().getName() + " rejects its options ("
                         + e.getClass().getSimpleName()
                         + "); correct them in the worker's or the connector's configuration");
             }
@@ -131,7 +131,7 @@ public final class Plugins {
 
     private static CommandException unloadable(String name, Throwable cause) {
         return new CommandException(
-                name + " can't be loaded (" + cause + "); add the jars that it needs to its folder");
+                name + " can't be loaded (" + cause + "); add the jars that it needs to its directory");
     }
 
     /** A name without a package is an alias: the simple name of a class, with or without the name of its kind. */
@@ -150,7 +150,7 @@ public final class Plugins {
         } catch (ClassNotFoundException | ServiceConfigurationError e) {
             return Optional.empty(); // This folder lacks the plugin, or another plugin in it is broken.
         } catch (ClassCastException e) {
-            throw new CommandException(name + " is no " + kind.getSimpleName() + "; correct the configuration");
+            throw new CommandException(name + " is not a " + kind.getSimpleName() + "; correct the configuration");
         }
     }
 

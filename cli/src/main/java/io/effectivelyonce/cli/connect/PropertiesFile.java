@@ -46,7 +46,7 @@ final class PropertiesFile {
 
     private static CommandException garbled(Path file, String part, String remedy) {
         return CommandException.usage(
-                file + " is refused, because Kafka reads properties as ISO 8859-1 and would garble " + part + "; "
+                file + " is rejected, because Kafka reads properties as ISO 8859-1 and would garble " + part + "; "
                         + remedy + ", and write each character outside of ASCII as an escape such as \\u00fc");
     }
 

@@ -14,7 +14,8 @@ public final class ReusedOffsets {
 
     /** Ends the precaution for a sink that has not stopped, because the sinks can't notice every change of a topic. */
     public static final String PRECAUTION =
-            ". If the topic was recreated, renamed, moved to another cluster or given more partitions, don't go on, but "
+            ". If the topic was recreated, renamed, moved to another cluster or given more partitions, don't continue,"
+                    + " but "
                     + REMEDY;
 
     /**
@@ -23,7 +24,8 @@ public final class ReusedOffsets {
      */
     public static final String PRECAUTION_FOR_COPY =
             ". If the topic was recreated, renamed, moved to another cluster or given more partitions, or if it has"
-                    + " several partitions and the name, type or default of a key column has changed, don't go on, but "
+                    + " several partitions and the name, type or default of a key column has changed, don't continue,"
+                    + " but "
                     + REMEDY;
 
     private ReusedOffsets() {}

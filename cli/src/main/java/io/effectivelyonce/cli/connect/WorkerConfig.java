@@ -166,10 +166,10 @@ public final class WorkerConfig {
 
     private String remedy() {
         if (hasFile && providerNames.isEmpty()) {
-            return "--worker-config has no config.providers, and a worker without them takes the reference for the"
-                    + " value. Ask the worker's owner to add the provider, or write the value itself";
+            return "--worker-config has no config.providers, and a worker without them treats the reference as a"
+                    + " literal value. Ask the worker's owner to add the provider, or write the value itself";
         }
-        return (hasFile ? "" : "give --worker-config, and ")
+        return (hasFile ? "" : "specify --worker-config, and ")
                 + "export all variables that the worker has, or run this where its files are, or see"
                 + " docs/operating/cli.md#use-your-own-login for another way. A provider"
                 + " misses the first entry of a file with a byte order mark";

@@ -62,7 +62,7 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
         if (!problems.isEmpty()) {
             report.table("problems", problems);
             report.message("The configuration is not valid for this target, so no record was delivered."
-                    + " Its address and login are those of --target, --delivery-table, --user and the password.");
+                    + " Its address and credentials come from --target, --delivery-table, --user and the password.");
         }
         return problems.isEmpty();
     }
@@ -101,12 +101,12 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
         try {
             Result result = sink.records().write(task, raw, timeout);
             String hint = result.reason().startsWith(RecordInspector.KEY_STAGE)
-                    ? "; if the topic's keys aren't text, as with LongConverter, give the key's bytes in key-base64"
+                    ? "; if the topic's keys aren't strings, as with LongConverter, put the key's bytes in key-base64"
                     : "";
             return new Result(result.outcome(), readable(result.reason()) + hint);
         } catch (ConnectException e) {
             throw CommandException.refused(
-                    "the task has stopped at the record in line " + line.line() + ": " + readable(e.getMessage()));
+                    "the task has failed at the record in line " + line.line() + ": " + readable(e.getMessage()));
         }
     }
 
@@ -121,7 +121,7 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
         long repeated = results.stream().filter(RecordResult::isRepeated).count();
         report.message("Records: " + results.size() + ". Unexpected outcomes: " + unexpected + ". "
                 + (withRetries
-                        ? "Not recognised when they came again: " + repeated + "."
+                        ? "Not deduplicated on redelivery: " + repeated + "."
                         : "They were not delivered again."));
         return unexpected == 0 && repeated == 0;
     }

@@ -76,7 +76,7 @@ final class RecordLine {
             parser.nextToken();
             readField(field);
             String part = field.replace("-base64", "");
-            require(given.add(part), "it gives the " + part + " twice; remove one of the fields");
+            require(given.add(part), "it specifies the " + part + " twice; remove one of the fields");
         }
         require(parser.nextToken() == null, "it continues after the record; write each record on a line of its own");
         require(given.contains("value"), "it has no field value; write \"value\": null for a tombstone");

@@ -66,7 +66,7 @@ final class RecordsFile {
                     lines.put(number, line);
                 }
             } catch (InvalidLineException e) {
-                throw CommandException.usage(name + " is refused, and nothing was written: " + e.getMessage());
+                throw CommandException.usage(name + " is invalid, and nothing was written: " + e.getMessage());
             }
         }
         return lines;

@@ -40,8 +40,8 @@ final class SharedIdCheck {
         }
         return sameId.filter(first -> sendsKey(record) && writesOtherData(first.record(), record))
                 .map(first -> "its request has the idempotency key of line " + first.number()
-                        + " but other contents, so the service would ignore or refuse it; set event.id.from to an id"
-                        + " that each event has for itself");
+                        + " but other contents, so the service would ignore or reject it; set event.id.from to an ID"
+                        + " that is unique to each event");
     }
 
     private boolean sendsKey(InspectedRecord record) {

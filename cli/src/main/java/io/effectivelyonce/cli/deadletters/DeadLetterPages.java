@@ -55,7 +55,7 @@ public final class DeadLetterPages {
             DeadLetter read = found.get(each.queuedAt());
             if (read == null || !RecordPosition.of(read.original()).equals(each.original())) {
                 throw new CommandException("Kafka has just removed the dead letter of " + each.original() + " from "
-                        + each.queuedAt() + "; set retention.ms=-1 for the queue, and run the command again");
+                        + each.queuedAt() + "; set retention.ms=-1 for the DLQ, and run the command again");
             }
             contents.add(read);
         }

@@ -49,11 +49,12 @@ public final class DeadLetterQueue {
     /** Creates an empty queue. */
     public DeadLetterQueue(String connector) {
         this.connector = connector;
-        this.wantedLimit = new MemoryLimit("the dead letters of " + connector, "choose fewer, as with --since");
+        this.wantedLimit =
+                new MemoryLimit("the dead letters of " + connector, "select fewer, for example with --since");
         this.othersLimit = new MemoryLimit(
                 "the dead letters of " + connector,
-                "close the old ones, also those of any connector that shares the queue, and only then delete them from"
-                        + " the queue, which is final");
+                "close the old ones, including those of any connector that shares the DLQ, and only then delete them"
+                        + " from the DLQ, which is irreversible");
     }
 
     /** Reads the sink's queue, if it has one, and notes the dead letters whose original record is wanted. */

@@ -37,7 +37,7 @@ record PositionEdits(Sink before, Sink after) {
         List<HarmfulEdit> found = new ArrayList<>();
         unread(after, added)
                 .ifPresent(records -> found.add(new HarmfulEdit(
-                        options, "the sink gives past events their effect at once: " + records, Section.TOPICS)));
+                        options, "the sink immediately applies past events: " + records, Section.TOPICS)));
         unread(before, removed)
                 .ifPresent(records -> found.add(new HarmfulEdit(
                         options, "the sink never reads the events that still wait: " + records, Section.TOPICS)));
@@ -49,7 +49,7 @@ record PositionEdits(Sink before, Sink after) {
 
     private List<HarmfulEdit> uncheckedIfTopicsAreHidden(List<String> options) {
         String reason =
-                "Kafka hides the topics of a pattern that your login may not describe; leave out --command-config";
+                "Kafka hides the topics of a pattern that your principal may not describe; leave out --command-config";
         return before.mayHaveHiddenTopics() || after.mayHaveHiddenTopics()
                 ? List.of(HarmfulEdit.unchecked(options, reason))
                 : List.of();
@@ -110,7 +110,7 @@ record PositionEdits(Sink before, Sink after) {
     List<HarmfulEdit> ofOffsets() {
         List<String> options = optionsOfOffsets();
         if (options.contains(BROKERS) && after.cluster().logins().replacesAddresses()) {
-            String reason = "your own address of Kafka replaces that of both sinks; leave out --command-config";
+            String reason = "your own Kafka address replaces that of both sinks; leave out --command-config";
             return List.of(HarmfulEdit.unchecked(options, reason));
         }
         Section section = options.contains(BROKERS) ? Section.KAFKA_CLUSTER : Section.GROUP;

@@ -71,11 +71,11 @@ record RecordEdits(Sink before, Sink after) {
         records.addAll(lastBefore(OffsetRange::until));
         List<HarmfulEdit> found = new ArrayList<>();
         if (before.traits().comparesIds() && after.traits().comparesIds()) {
-            found.addAll(compare(Harm.OTHER_IDS, "event id", records, RecordInspector::id));
+            found.addAll(compare(Harm.OTHER_IDS, "event ID", records, RecordInspector::id));
         }
         // A write names its table or index too, so an edit of that name would make every key look changed.
         if (writesRowsOrDocuments && keepsTablesOrIndexes()) {
-            String part = before.writesIndex() ? "document id or index" : "key or table";
+            String part = before.writesIndex() ? "document ID or index" : "key or table";
             found.addAll(compare(Harm.OTHER_KEY, part, records, ofWrites(WriteSet::touches)));
         }
         if (before.traits().hasVersions() && after.traits().hasVersions()) {
@@ -129,7 +129,7 @@ record RecordEdits(Sink before, Sink after) {
                 ? List.of()
                 : uncheckedIfUsed(
                         optionsOfDecoding(),
-                        "no recent record is accepted both before and after it; give one with --value-file");
+                        "no recent record is accepted both before and after it; supply one with --value-file");
     }
 
     /**
@@ -203,7 +203,7 @@ record RecordEdits(Sink before, Sink after) {
         }
         return knowsEndOfEachPartition(onNew)
                 ? List.of()
-                : uncheckedServer("the old server doesn't answer, and the new one doesn't show the latest event of"
+                : uncheckedServer("the old server doesn't respond, and the new one doesn't show the latest event of"
                         + " each partition");
     }
 
@@ -214,7 +214,7 @@ record RecordEdits(Sink before, Sink after) {
         long lacking =
                 knownToOld.stream().filter(each -> !knownToNew.contains(each)).count();
         String consequence = "the new address lacks " + lacking + " of the sink's latest events, as a backup or a"
-                + " lagging standby does, so their effects are missing there, or can happen a second time";
+                + " lagging standby does, so they are missing there, or can be applied a second time";
         return lacking == 0 ? List.of() : List.of(new HarmfulEdit(optionsOfServer(), consequence, Section.STORED));
     }
 
@@ -223,7 +223,7 @@ record RecordEdits(Sink before, Sink after) {
     }
 
     private List<HarmfulEdit> uncheckedWithoutEffects() {
-        return uncheckedServer("no recent record has had an effect that the new address could show");
+        return uncheckedServer("no recent record was applied, so the new address can't be checked");
     }
 
     private List<HarmfulEdit> uncheckedServer(String reason) {

@@ -76,7 +76,7 @@ final class ConfigHistory {
             if (topic.isEmpty()) {
                 return sink.worker().isStandalone()
                         ? unreadable(sink, "a standalone worker has none", "look at earlier versions of its file")
-                        : unreadable(sink, "its name is unknown", "give the worker's properties in --worker-config");
+                        : unreadable(sink, "its name is unknown", "specify the worker's properties in --worker-config");
             }
             Cluster cluster = sink.cluster();
             TopicReader reader = cluster.reader(
@@ -94,7 +94,7 @@ final class ConfigHistory {
             return unreadable(
                     sink,
                     e.getClass().getSimpleName(),
-                    "ask again with the worker's login, or with more heap for a very long history");
+                    "rerun with the worker's credentials, or with more heap for a very long history");
         }
     }
 
@@ -196,7 +196,7 @@ final class ConfigHistory {
         }
         Finding finding = record.evidence().finding();
         if (UNWRITTEN.contains(finding) && filtered(record.raw())) {
-            return Judgement.is(RecordState.FILTERED, "the configuration of its time excluded it");
+            return Judgement.is(RecordState.FILTERED, "the configuration at the time excluded it");
         }
         // UNCOVERED means that all rows of the delivery table are newer than the record.
         // That is a contradiction only with the reset to the earliest offset, because a sink that begins at the end of
@@ -205,7 +205,7 @@ final class ConfigHistory {
                 && offsets.reset().equals(SinkOffsets.EARLIEST)
                 && record.raw().timestamp() > deliveryTableSince) {
             String contradiction =
-                    ", but the sink had the table by then; it was read without an effect, or rows were lost";
+                    ", but the sink had the table by then; it was read but not applied, or rows were lost";
             return Optional.of(Judgement.cannotKnow(record.evidence().reason() + contradiction, Judgement.Gap.MISSING));
         }
         return Optional.empty();

@@ -14,11 +14,12 @@ public enum EarlierRecord {
     WRITE(""),
     UNREADABLE("this machine can't read it; if the worker can, give the CLI the worker's converters and their servers."
             + " Otherwise stop the connector, and skip that first"),
-    INVALID("the sink would refuse it; skip that first"),
-    TOO_OLD("it is too old, and the sink would refuse it; decide about such records with " + TooOldBehavior.OPTION
-            + ", or skip that first"),
+    INVALID("the sink would reject it; skip that first"),
+    TOO_OLD("it is outside the deduplication window, and the sink would reject it; handle such records with "
+            + TooOldBehavior.OPTION + ", or skip that first"),
     BEHIND_HOLD(
-            "its key is held; re-drive or dismiss the key's dead letters. Only to give it up, skip that first with --force"),
+            "its key is blocked; redrive or dismiss the key's dead letters. Only to discard it, skip that first with"
+                    + " --force"),
     REJECTED_BEFORE("it was rejected before, and delivery.resend.rejected is false; skip that first");
 
     private final String obstacle;

@@ -104,7 +104,8 @@ public record Judgement(RecordState state, String why, Gap gap) {
         Optional<Decision> possibleDismissal = ClaimDismissal.possible(record);
         if (possibleDismissal.isPresent()) {
             return is(
-                    RecordState.CANNOT_KNOW, "its claim may stand for the record that was " + possibleDismissal.get());
+                    RecordState.CANNOT_KNOW,
+                    "its stored event ID may belong to the record that was " + possibleDismissal.get());
         }
         Evidence target = record.target();
         // The time of the effect is explanation enough, if the target has one.
@@ -141,8 +142,8 @@ public record Judgement(RecordState state, String why, Gap gap) {
     /** A row shows that the sink has rejected its record, even if the dead letter is gone or still on its way. */
     private static Optional<Judgement> byHold(RecordEvidence record) {
         String asFirst = record.isFollower()
-                ? "it holds its key, and waits only for its re-drive"
-                : "it holds its key, and the queue lacks its dead letter";
+                ? "it blocks its key, and only needs a redrive"
+                : "it blocks its key, and its dead letter is missing from the DLQ";
         return record.hold()
                 .flatMap(row -> is(
                         RecordState.REJECTED,
@@ -195,7 +196,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
         String shown = record.target().reason();
         Optional<String> failure = record.sink().source().failure(record.inspected());
         if (failure.isPresent()) {
-            return is(RecordState.FAILED, "it stops its task: " + failure.get());
+            return is(RecordState.FAILED, "it fails its task: " + failure.get());
         }
         // The target has this record's version from a later record, which writing only this one would replace. If the
         // sink has yet to read the later record too, this one is simply waiting for its turn.
@@ -231,7 +232,8 @@ public record Judgement(RecordState state, String why, Gap gap) {
             case NOT_APPLIED ->
                 cannotKnow(
                         shown
-                                + "; it was read without an effect, or applied under another id, or the record of its effect was deleted",
+                                + "; it was read but not applied, or applied under another ID, or its stored state was"
+                                + " deleted",
                         Gap.MISSING);
             case INVALID -> cannotKnow("it has no dead letter, and can't be read here: " + shown, Gap.MISSING);
             case UNCOVERED, REPEATABLE, OVERWRITES, UNPROTECTED, TOO_OLD, STOPS_TASK -> withoutTrace(record);

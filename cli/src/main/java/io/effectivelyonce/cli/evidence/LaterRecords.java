@@ -51,7 +51,7 @@ record LaterRecords(
     Optional<String> whyOutOfOrder() {
         return ofKey.map(later -> later + furtherRecords(later))
                 .or(() -> ofAnyKey.filter(later -> scope == Scope.ALL)
-                        .map(later -> later.ofAnyKey() + ", and with statements the order of all keys counts"))
+                        .map(later -> later.ofAnyKey() + ", and with statements the order across all keys matters"))
                 .or(() -> otherTopic.map(topic -> "the topic " + topic
                         + " has been read under the same consumer name, and its records may be later"));
     }
@@ -73,6 +73,6 @@ record LaterRecords(
         return ofAnyKey.filter(LaterRecord::isRead)
                 .flatMap(LaterRecord::position)
                 .map(position -> "Later events have been applied since, such as " + position
-                        + ". Here the order of other keys doesn't count, so no --out-of-order is needed.");
+                        + ". Here the order of other keys doesn't matter, so no --out-of-order is needed.");
     }
 }

@@ -59,7 +59,7 @@ final class LiveEvidenceSource implements EvidenceSource {
         if (ReusedOffsets.haveStopped(sink.connector())) {
             // Every verdict and every repair of a single record would rest on the claim or version of another record.
             throw CommandException.refused(sink.name()
-                    + " has stopped because the offsets in its target belong to other records; "
+                    + " has failed because the offsets in its target belong to other records; "
                     + ReusedOffsets.REMEDY);
         }
         return sink.records().lookUp(records);
@@ -155,7 +155,7 @@ final class LiveEvidenceSource implements EvidenceSource {
                 cannotReadVersions = true;
                 sink.cluster()
                         .report()
-                        .warn("the versions of the rows can't be read, so none counts: " + e.getMessage());
+                        .warn("the versions of the rows can't be read, so they are ignored: " + e.getMessage());
             }
         }
         return Collections.nCopies(records.size(), new RowVersion.Cleared());

@@ -31,7 +31,7 @@ public record RepairAdvice(Assessment record) {
     }
 
     private static final String LOOK_AT_INVALID_RECORD =
-            "look at the target, and at the record with --values. Go on only if the effect is there or is not wanted";
+            "check the target, and the record with --values. Continue only if the event was applied or is not wanted";
 
     /**
      * Returns whether a task may have stopped at the record because an earlier record had the same offset, as in a
@@ -105,14 +105,14 @@ public record RepairAdvice(Assessment record) {
         return switch (nextStep()) {
             case LIST_UNKNOWN, LIST_BLOCKED_KEYS, PREVIEW, NONE -> Optional.empty();
             case SKIP ->
-                Optional.of("repair the cause and restart the task, or correct the record with reapply --value-file, if"
-                        + " you can. A skipped record has no effect");
+                Optional.of("fix the cause and restart the task, or correct the record with reapply --value-file, if"
+                        + " you can. A skipped record is not applied");
             case REDRIVE -> head().isPresent() ? Optional.empty() : precautionForRedrive(connector);
             case REPLAY ->
                 Optional.of(
-                        "go on only if nobody has deleted documents on purpose. An index refuses a deleted one for the"
-                                + " time of its index.gc_deletes: wait that long, or lower it meanwhile. The replay is for a"
-                                + " restored index");
+                        "continue only if nobody has deleted documents on purpose. An index rejects a deleted document"
+                                + " until index.gc_deletes has elapsed: wait that long, or lower it meanwhile. The"
+                                + " replay is for a restored index");
             case DISMISS -> Optional.of(LOOK_AT_INVALID_RECORD);
             case REAPPLY -> precautionIfRisky("reapply", connector);
         };
@@ -134,7 +134,7 @@ public record RepairAdvice(Assessment record) {
         if (!needsForce()) {
             return Optional.empty();
         }
-        return Optional.of("look at the target. Only if the effect is absent and still wanted, add --force to "
+        return Optional.of("check the target. Only if the event was not applied and is still wanted, add --force to "
                 + subcommand + ". Otherwise run only this: " + forRecord("dead-letters dismiss", connector));
     }
 

@@ -56,7 +56,7 @@ public final class ReplayPlan {
 
     public void print(Report report) {
         report.field("verdict", verdict());
-        print(report, "What has become of the records so far:", "found", states(states));
+        print(report, "What has happened to the records so far:", "found", states(states));
         print(
                 report,
                 "What they would do if the sink read them now, with the first record of each kind:",

@@ -146,11 +146,11 @@ final class SharedIdComparison {
         }
         if (comesLast(record) && !(isOnlySkipped(record) && first.precedes(record))) {
             return new Judgement(
-                    RecordState.SUPERSEDED, "it had no effect, and was sent again under its id with another value");
+                    RecordState.SUPERSEDED, "it was not applied, and was sent again under its ID with another value");
         }
         return new Judgement(
                 RecordState.CONFLICTING,
-                "it was dropped as a duplicate, but an earlier record with its id has another value");
+                "it was dropped as a duplicate, but an earlier record with its ID has another value");
     }
 
     /** An earlier record can't be the repair of a skipped one, whose event therefore has had no effect. */

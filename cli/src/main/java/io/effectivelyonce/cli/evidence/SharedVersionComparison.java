@@ -129,7 +129,7 @@ public final class SharedVersionComparison {
             return record.with(new Judgement(
                     RecordState.CONFLICTING,
                     "it was dropped, because " + first.position() + " has its key and its version with other contents;"
-                            + " the version must be a number that rises with each change"));
+                            + " the version must be a number that increases with each change"));
         }
         return record;
     }

@@ -120,7 +120,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         }
         Evidence target = stored.orElse(
                 id.isPresent() && source.consumerName().isPresent()
-                        ? new Evidence(Finding.NOT_APPLIED, "it has no claim")
+                        ? new Evidence(Finding.NOT_APPLIED, "its event ID is not stored")
                         : new Evidence(Finding.UNPROTECTED, "its record has expired"));
         return Optional.of(Assessment.alone(new RecordEvidence(
                 this,

@@ -93,7 +93,7 @@ public final class WriteAssessor {
         return sink.holds().at(position).isEmpty()
                 ? overtakingOpen(position)
                 : "it would overtake " + position
-                        + ", which holds its key. Repair or dismiss that record first, or add --out-of-order";
+                        + ", which blocks its key. Repair or dismiss that record first, or add --out-of-order";
     }
 
     static String overtakingOpen(RecordPosition earlier) {

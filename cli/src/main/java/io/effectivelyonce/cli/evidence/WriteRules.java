@@ -154,7 +154,8 @@ final class WriteRules {
                         .configHistory()
                         .hadOtherVersions(record.raw().timestamp());
         if (lacksVersion && (hasOnlyVersions || hadOtherVersions)) {
-            return new Result(EffectKind.OVERWRITE, "no version protects its row, as after a switch from another sink");
+            return new Result(
+                    EffectKind.OVERWRITE, "no version protects its row, as after a cutover from another sink");
         }
         return hadOtherVersions
                 ? new Result(
@@ -207,14 +208,15 @@ final class WriteRules {
             return mayRepeat(target.reason());
         }
         if (record.history().hadAnotherId()) {
-            return mayRepeat("it had another event id before");
+            return mayRepeat("it had another event ID before");
         }
         return whyDecisionsAreUnreadable().map(WriteRules::mayRepeat).orElse(result(EffectKind.FIRST));
     }
 
     private Optional<String> whyValueMayDiffer() {
         if (record.rejection().isPresent() && record.decisions().isEmpty()) {
-            return Optional.of("it has a dead letter, so its claim may be that of a repaired record with its id");
+            return Optional.of(
+                    "it has a dead letter, so its stored event ID may belong to a repaired record with the same ID");
         }
         // A decision that lacks details is one of version 0.2.0.
         return record.lastWriteOrDismissal()
@@ -230,7 +232,7 @@ final class WriteRules {
     private Result ofUnclaimed() {
         if (wasRejectedBeforeTheTable() || record.history().hadAnotherId()) {
             return assessment.state() == RecordState.REJECTED
-                    ? new Result(EffectKind.MAY_REPEAT, "the sink's table or ids are newer than its dead letter")
+                    ? new Result(EffectKind.MAY_REPEAT, "the sink's table or IDs are newer than its dead letter")
                     : byState(EffectKind.MAY_REPEAT);
         }
         return switch (assessment.state()) {
@@ -277,6 +279,6 @@ final class WriteRules {
     }
 
     private static Result mayRepeat(String why) {
-        return new Result(EffectKind.MAY_REPEAT, "it may have had its effect: " + why);
+        return new Result(EffectKind.MAY_REPEAT, "it may have been applied: " + why);
     }
 }

@@ -61,7 +61,8 @@ record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, Str
         if (filtersAll) {
             onRisk.accept(
                     sink.name() + " filters every record, and " + group + " would skip those that it has read",
-                    "if it has had no effect since the switch, delete it and start the group's consumers without this command ("
+                    "if it has applied nothing since the cutover, delete it and start the group's consumers without"
+                            + " this command ("
                             + PAGE + ")");
         }
         checkEffects(copy);
@@ -86,10 +87,10 @@ record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, Str
         boolean lookupFailed =
                 CommandException.fails(() -> missed.addAll(MissedRecords.in(copy.committedOnlyBySink(), sink)));
         if (lookupFailed) {
-            report.message("The effects of " + sink.name() + " can't be checked here; for the reason, see: "
+            report.message("The writes of " + sink.name() + " can't be checked here; for the reason, see: "
                     + PrintedCommand.of("verify", sink.name()));
         } else if (!missed.isEmpty()) {
-            reportSkipRisk("the target shows no effect of " + missed.get(0) + ", which " + sink.name()
+            reportSkipRisk("the target shows no trace of " + missed.get(0) + ", which " + sink.name()
                     + " has committed past and won't read again");
         }
     }
@@ -99,7 +100,8 @@ record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, Str
                 risk,
                 "if its options were wrong, follow " + PAGE + " (stop it, DELETE "
                         + sink.connector().path("offsets")
-                        + ", and start it with --from-group; a sink without ids or versions then repeats its effects)");
+                        + ", and start it with --from-group; a sink without IDs or versions then applies events"
+                        + " again)");
     }
 
     private boolean hasRecords(List<OffsetRange> ranges) {

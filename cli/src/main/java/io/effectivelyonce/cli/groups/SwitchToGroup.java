@@ -137,8 +137,8 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
             return;
         }
         throw CommandException.refused("Kafka sets no offsets for " + group + " while it has members: " + members
-                + ". Stop them all, also those that read other topics, run this again, and then start them."
-                + " Or name a new group with --force, and give that group to the listener that returns");
+                + ". Stop them all, including those that read other topics, run this again, and then start them."
+                + " Or specify a new group with --force, and configure the restored listener with that group");
     }
 
     /**
@@ -166,7 +166,7 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
         }
         UnfinishedWork.waitAt(unread, sink).ifPresent(this::riskRepeats);
         Optional<List<RecordPosition>> handled =
-                sink.check("the uncommitted effects", () -> UncommittedEffects.in(unread, sink), Optional.empty());
+                sink.check("the uncommitted writes", () -> UncommittedEffects.in(unread, sink), Optional.empty());
         if (handled.isEmpty()) {
             report.message(
                     "Records are left for " + group + ". No table shows here whether some were in flight when the"
@@ -180,6 +180,6 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
         onRisk.accept(
                 sink.name() + " " + finding + ", and " + group
                         + " would repeat whatever the sink has done beyond its offsets",
-                "let the sink run until effectively-once status calls it idle");
+                "let the sink run until effectively-once status reports it as idle");
     }
 }

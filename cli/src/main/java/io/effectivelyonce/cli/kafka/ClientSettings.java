@@ -20,7 +20,7 @@ public record ClientSettings(Map<String, Object> properties, String origin) {
 
     /** Returns the message for a missing grant, such as "Read on topic orders". Kafka's errors name no operation. */
     public String missingGrant(String grant) {
-        return "Kafka refuses " + grant + "; grant it to the principal in " + origin + " (" + GRANTS_PAGE + ")";
+        return "Kafka denies " + grant + "; grant it to the principal in " + origin + " (" + GRANTS_PAGE + ")";
     }
 
     /** Leaves out the properties, because they contain passwords. */

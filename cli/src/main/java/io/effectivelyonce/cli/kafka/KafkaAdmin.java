@@ -248,7 +248,8 @@ public final class KafkaAdmin implements AutoCloseable {
 
     private String problem(Throwable cause) {
         if (cause instanceof AuthenticationException) {
-            return "refuses the login (" + cause.getMessage() + "); check sasl.* and ssl.* in " + settings.origin();
+            return "rejects the credentials (" + cause.getMessage() + "); check sasl.* and ssl.* in "
+                    + settings.origin();
         }
         return cause instanceof TimeoutException
                 ? "doesn't respond; check whether one of its brokers is down. If all of them run, check the address,"

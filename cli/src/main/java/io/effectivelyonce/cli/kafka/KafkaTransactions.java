@@ -96,11 +96,11 @@ public record KafkaTransactions(KafkaAdmin admin) {
         ListTransactionsOptions filter =
                 new ListTransactionsOptions().filterProducerIds(List.of(producer.producerId()));
         for (TransactionListing listed :
-                admin.result(admin.client.listTransactions(filter).all(), "Describe on transactional ids")) {
+                admin.result(admin.client.listTransactions(filter).all(), "Describe on transactional IDs")) {
             String id = listed.transactionalId();
             TransactionDescription known = admin.result(
                     admin.client.describeTransactions(List.of(id)).description(id),
-                    "Describe on transactional id " + id);
+                    "Describe on transactional ID " + id);
             if (known.topicPartitions().contains(heldBack.partition())) {
                 Optional<Long> start =
                         known.transactionStartTimeMs().stream().boxed().findFirst();

@@ -174,7 +174,7 @@ public final class TopicReader implements AutoCloseable {
             if (offsetsLeft(unfinished) < before) {
                 lastAdvance = System.nanoTime();
             } else if (System.nanoTime() - lastAdvance > SILENCE.toNanos()) {
-                throw new CommandException("Kafka sends nothing of "
+                throw new CommandException("Kafka returns no records from "
                         + unfinished.get(0).partition() + "; check that the partition has a leader");
             }
             report.progress("Reading", total - offsetsLeft(unfinished), total);

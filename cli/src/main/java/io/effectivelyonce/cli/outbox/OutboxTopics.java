@@ -56,7 +56,7 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
                 topics.addAll(cluster.connect().topics(connector.name()));
             } catch (CommandException e) {
                 String known = ", so only " + topics + " are known";
-                cluster.report().warn("Connect doesn't tell the topics of " + connector + known);
+                cluster.report().warn("Connect doesn't report the topics of " + connector + known);
             }
         }
         return topics;

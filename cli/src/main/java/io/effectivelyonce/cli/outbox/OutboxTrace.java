@@ -83,7 +83,7 @@ public final class OutboxTrace {
             Optional<String> fault = OutboxTopics.faultOf(record);
             boolean pending = id.isPresent() && inTable.get(id.get()) == OutboxRowState.WAITING;
             RowOutcome outcome = fault.isPresent() ? RowOutcome.QUARANTINED : RowOutcome.PUBLISHED;
-            String why = fault.orElse(pending ? "its row is not set as published yet" : "");
+            String why = fault.orElse(pending ? "its row is not marked as published yet" : "");
             add(id, outcome, Optional.of(RecordPosition.of(record)), why);
             id.ifPresent(withoutRecord::remove);
         }
@@ -97,7 +97,7 @@ public final class OutboxTrace {
             case WAITING -> "see: " + PrintedCommand.of("status", connector.name());
             case NOT_DUE -> "the time in due.column has not come";
             case MARKED ->
-                "its row is set as published" + noRecord + ": a transform has dropped it, another relay has sent it"
+                "its row is marked as published" + noRecord + ": a transform has dropped it, another relay has sent it"
                         + " elsewhere, or the record has expired or is older than --since";
             case EXCLUDED ->
                 "its row doesn't meet pending.condition, or is pending although its published column is set" + noRecord
@@ -122,7 +122,7 @@ public final class OutboxTrace {
                 }
                 if (states.size() > EventSearch.MAX_RESULTS) {
                     throw new CommandException("more than " + EventSearch.MAX_RESULTS
-                            + " rows of the outbox match; choose events with --id");
+                            + " rows of the outbox match; select events with --id");
                 }
             });
         }

@@ -37,6 +37,6 @@ public final class MemoryLimit {
         long gigabytes = 4 * MAX_BYTES / (1 << 30) + 1;
         return new CommandException(what + " need more than " + (MAX_BYTES >> 20)
                 + " MB, which is half of the CLI's heap; " + (remedy.isEmpty() ? "" : remedy + ", or ")
-                + "raise the heap, as with JAVA_OPTS=-Xmx" + gigabytes + "g");
+                + "raise the heap, for example with JAVA_OPTS=-Xmx" + gigabytes + "g");
     }
 }

@@ -42,7 +42,7 @@ public record ConfigReview(
             sink.cluster()
                     .report()
                     .warn("can't check whether this file would take a running sink's events, or has harmful edits,"
-                            + " because Connect wasn't reached; check --connect and its login");
+                            + " because Connect wasn't reached; check --connect and its credentials");
             // If both the options and the record come from files, the preview works without any server. Kafka is then
             // probably as unreachable as Connect, and asking it for advice would only add a timeout.
             if (given.isPresent()) {

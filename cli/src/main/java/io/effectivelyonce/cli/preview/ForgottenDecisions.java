@@ -21,7 +21,8 @@ import org.apache.kafka.common.KafkaException;
 final class ForgottenDecisions {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
     private static final String CONSEQUENCE =
-            "the CLI forgets the pending skips and losses, the dismissals and the corrections that belong to the old queue";
+            "the CLI forgets the pending skips and losses, the dismissals and the corrections that belong to the old"
+                    + " DLQ";
 
     private ForgottenDecisions() {}
 

@@ -70,7 +70,7 @@ public record RecordPreview(Outcome outcome, List<ReportRow> effects, String why
                 .forEach(record -> reasons.putIfAbsent(record.why(), record.position()));
         return reasons.entrySet().stream()
                 .limit(SHOWN_REASONS)
-                .map(reason -> "the sink can't take the record " + reason.getValue() + ": " + reason.getKey())
+                .map(reason -> "the sink can't process the record " + reason.getValue() + ": " + reason.getKey())
                 .toList();
     }
 

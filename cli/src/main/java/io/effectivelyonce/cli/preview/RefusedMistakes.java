@@ -26,8 +26,8 @@ final class RefusedMistakes {
 
     static final ChangedDefault SHARED_INDEX = new ChangedDefault(
             RefusedMistakes::sharesIndex,
-            "validation refuses listed topics that share an index with version.from=offset. The connector keeps running,"
-                    + " but before you edit it, give each topic its own connector",
+            "validation rejects listed topics that share an index with version.from=offset. The connector keeps"
+                    + " running, but before you edit it, give each topic its own connector",
             connector -> Map.of());
 
     private RefusedMistakes() {}

@@ -29,7 +29,7 @@ public record AcknowledgePlanner(RepairRequest request) {
         Step store = new Step.Store(lost.stream()
                 .map(gap -> Decision.aboutLoss(Decision.Kind.ACKNOWLEDGED, gap, request.author()))
                 .toList());
-        String summary = "stop reporting these offsets as lost, which brings no record back";
+        String summary = "stop reporting these offsets as lost, which doesn't restore any record";
         return Plan.of(List.of(), summary, List.of(new Step.RequireDecisions(), store))
                 .after(List.of(table));
     }

@@ -72,7 +72,7 @@ final class BlockedKeys {
     Optional<String> summary() {
         return earlierStop
                 .summary()
-                .or(() -> Optional.of("stop " + sink.name() + " for a moment if more records of a held key arrive")
+                .or(() -> Optional.of("stop " + sink.name() + " briefly if more records arrive for a blocked key")
                         .filter(any -> !keys.isEmpty()));
     }
 
@@ -135,8 +135,8 @@ final class BlockedKeys {
         if (round >= MAX_ROUNDS) {
             return Plan.nothing(
                     ExitCodes.ATTENTION,
-                    Section.message("More records keep arriving, so a key is still held. Stop " + sink.name()
-                            + ", re-drive the key again, and resume it."));
+                    Section.message("More records keep arriving, so a key is still blocked. Stop " + sink.name()
+                            + ", redrive the key again, and resume it."));
         }
         // No later record can have passed one that has just arrived, so the stop lasts for no search of the topics.
         Step writeArrivals = new Step.Replan(
@@ -192,7 +192,7 @@ final class BlockedKeys {
                 .filter(first -> !first.isFollower())
                 .map(Holds::positionOf)
                 .map(position -> Section.message("A key stays blocked, because its earlier record " + position
-                        + " is still open. Dismiss that record, or see the plan of: " + redriveOf(position, sink)))
+                        + " is still open. Dismiss that record, or do a dry run of: " + redriveOf(position, sink)))
                 .toList();
         return Plan.nothing(ExitCodes.okIf(advice.isEmpty())).after(advice);
     }
@@ -211,8 +211,8 @@ final class BlockedKeys {
     private Plan write(OpenRecords waiting, Function<Assessment, Optional<String>> unacceptedRisk) {
         Function<Assessment, Writes.Action> action = record -> unacceptedRisk
                 .apply(record)
-                .<Writes.Action>map(risk ->
-                        new Writes.Refuse(risk + ". To go on, see the plan of: " + redriveOf(record.position(), sink)))
+                .<Writes.Action>map(risk -> new Writes.Refuse(
+                        risk + ". To continue, do a dry run of: " + redriveOf(record.position(), sink)))
                 .orElseGet(() -> new Writes.Apply(record.evidence(), Decision.Kind.REDRIVEN));
         return Plan.of(List.of(new Step.Write(waiting, action)));
     }

@@ -66,7 +66,7 @@ final class BriefStop {
             throw e;
         }
         stops.forEach(changes::withdraw);
-        report.message("More records had arrived, so " + sink.name() + " was stopped for them, and resumed.");
+        report.message("More records had arrived, so " + sink.name() + " was stopped briefly to apply them.");
     }
 
     /** Returns whether the connector has run since this stop. While Connect doesn't answer, that is not known. */

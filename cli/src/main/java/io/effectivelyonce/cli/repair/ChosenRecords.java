@@ -87,7 +87,7 @@ record ChosenRecords(
 
     static ChosenRecords of(Sink sink, DeadLetterSelection selection, Purpose purpose) {
         if (!selection.isGiven()) {
-            throw CommandException.usage("choose dead letters with --id, --key, --record, --reason or --all");
+            throw CommandException.usage("select dead letters with --id, --key, --record, --reason or --all");
         }
         DeadLetterSelection.Queue queue = selection.read(sink);
         SinkEvidence evidence = queue.evidence();
@@ -240,7 +240,8 @@ record ChosenRecords(
     Plan noneIsOpen(Map<RecordState, Long> found, Predicate<RecordState> isLeftByEarlierRun) {
         Section table = Section.table("found", ReplayPlan.states(found));
         if (omitsWaitingRecord) {
-            String note = "Only followers are chosen, and only --record or --id dismisses or corrects a follower.";
+            String note =
+                    "Only waiting records are selected. To dismiss or correct a waiting record, use --record or --id.";
             return Plan.nothing(ExitCodes.ATTENTION, table, Section.message(note));
         }
         boolean isRepeated = !found.isEmpty() && found.keySet().stream().allMatch(isLeftByEarlierRun);

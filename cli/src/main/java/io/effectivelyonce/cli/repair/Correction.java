@@ -57,7 +57,7 @@ final class Correction {
         return original.id()
                 .filter(id -> corrected.evidence().invalid().isEmpty())
                 .filter(id -> !original.id().equals(sink.records().id(corrected.recordToWrite())))
-                .map(id -> "the corrected value must keep the event id " + id
+                .map(id -> "the corrected value must keep the event ID " + id
                         + ", or a replay could apply the event again");
     }
 
@@ -80,7 +80,7 @@ final class Correction {
         }
         return Optional.of("nothing was changed: the request of " + record.position()
                 + " is in doubt, so " + consequence + ". Ask the service."
-                + " Only if it hasn't carried out the request, first run: "
+                + " Only if it hasn't processed the request, first run: "
                 + PrintedCommand.of("unknown decide", connector, "not-done")
                         .with("--id", record.id().orElseThrow())
                         .with("--execute"));

@@ -86,7 +86,7 @@ final class CorrectionPlanner {
         }
         if (sink.connector().isFromFile()) {
             throw CommandException.usage("the sink has not passed " + position + ", so the repair must move its offset;"
-                    + " give the connector's name instead of a file");
+                    + " specify the connector's name instead of a file");
         }
         boolean mayApplyIt =
                 sink.connector().is("RUNNING") && sink.connector().failures().isEmpty();
@@ -113,15 +113,15 @@ final class CorrectionPlanner {
         RecordState state = corrected.state();
         if (corrected.isClaimed() || (state.isDone() && state != RecordState.SUPERSEDED)) {
             return Optional.of("nothing was changed, because the event is " + Texts.word(state)
-                    + " already, and a correction can't replace that. If the record stops a task, use skip");
+                    + " already, and a correction can't replace that. If the record fails a task, use skip");
         }
-        return correction.whyInDoubt(corrected, "the uncorrected one may have had its effect");
+        return correction.whyInDoubt(corrected, "the uncorrected record may have been applied");
     }
 
     private Plan planLateWrite(Assessment corrected, boolean isWritten) {
         if (isWritten) {
             return Plan.nothing(
-                    ExitCodes.OK, Section.message("It has had its effect with this value, so nothing is left to do."));
+                    ExitCodes.OK, Section.message("It was already applied with this value, so nothing is left to do."));
         }
         SinkEvidence evidence = corrected.evidence().sink();
         Holds sequences = new KeySequences(evidence, sink.reader()).including(List.of(corrected));

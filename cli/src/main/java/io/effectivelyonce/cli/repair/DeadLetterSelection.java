@@ -48,10 +48,13 @@ public final class DeadLetterSelection {
     @Mixin
     private EventSearch search = new EventSearch();
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Only dead letters whose reason contains this.")
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "Select dead letters whose reason contains this text.")
     String reason = "";
 
-    @Option(names = "--all", description = "Every open dead letter.")
+    @Option(names = "--all", description = "Select all open dead letters.")
     boolean all;
 
     public boolean isGiven() {
@@ -76,14 +79,13 @@ public final class DeadLetterSelection {
         });
         List<String> notes = new ArrayList<>();
         if (beforeSince.get() > 0) {
-            notes.add(
-                    beforeSince + " dead letters of " + sink.name() + " are left out by --since. It goes by the time of"
-                            + " the event, so they may have been rejected later, and may be open.");
+            notes.add(beforeSince + " dead letters of " + sink.name() + " are left out by --since. It compares"
+                    + " the event time, so they may have been rejected later, and may be open.");
         }
         if (evidence.queue().withoutHeaders() > 0) {
-            notes.add(evidence.queue().withoutHeaders() + " records in the queue of " + sink.name()
-                    + " are left out, because they don't say where they come from."
-                    + " Set errors.deadletterqueue.context.headers.enable=true, and plan a replay with: "
+            notes.add(evidence.queue().withoutHeaders() + " records in the DLQ of " + sink.name()
+                    + " are left out, because no headers identify their origin."
+                    + " Set errors.deadletterqueue.context.headers.enable=true, and do a dry run of a replay: "
                     + PrintedCommand.of("replay", sink.name()).with("--from beginning"));
         }
         return new Queue(evidence, notes);

@@ -59,7 +59,7 @@ public record DecidePlanner(RepairRequest request, Set<String> ids, boolean were
         steps.add(new Step.Print(Section.field("decided", chosen.size())));
         if (!wereSent) {
             steps.add(new Step.Print(
-                    Section.message("A " + request.sink().deliveryKind().noun()
+                    Section.message("Any " + request.sink().deliveryKind().noun()
                             + " that the sink has already committed past is sent by: "
                             + PrintedCommand.of("reapply", request.connector()).with("--id ID"))));
         }

@@ -101,7 +101,7 @@ public record DismissPlanner(RepairRequest request, DeadLetterSelection selectio
                     + " without applying or undoing anything");
         }
         if (followers > 0) {
-            parts.add("apply " + (followers == 1 ? "the follower" : "the " + followers + " followers")
+            parts.add("apply " + (followers == 1 ? "the waiting record" : "the " + followers + " waiting records")
                     + " from this machine");
         }
         keys.summary().ifPresent(parts::add);
@@ -111,8 +111,8 @@ public record DismissPlanner(RepairRequest request, DeadLetterSelection selectio
     private ReportRow row(RecordEvidence record) {
         boolean recorded = record.consumerName().isPresent();
         String again = request.sink().inspector().table().isPresent()
-                ? "tries it again, because it has no event id by which the sink could recognise it"
-                : "tries it again, because this sink stores no event ids";
+                ? "tries it again, because it has no event ID by which the sink could identify it"
+                : "tries it again, because this sink stores no event IDs";
         return request.rowOf(record, selection.search())
                 .cell("afterwards", "a replay " + (recorded ? "skips it" : again))
                 .field("replay", recorded ? "passes it" : again);

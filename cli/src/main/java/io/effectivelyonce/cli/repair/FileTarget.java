@@ -17,7 +17,7 @@ public enum FileTarget {
     COPY;
 
     private static final String CHOICE = ". If the file reaches the real target, add --same-target, which closes the"
-            + " dead letters. If it names a copy or a test service, add --rehearse";
+            + " dead letters. If it points to a copy or a test service, add --rehearse";
 
     /** Returns a plan without steps, which is refused if the target is not what the operator says. */
     Plan check(Sink sink) {
@@ -31,12 +31,14 @@ public enum FileTarget {
     private static Plan checkCopy(Sink file) {
         return file.check("the running connector's target", () -> running(file), Optional.<Sink>empty())
                 .flatMap(running -> new TargetSpelling(file, running).sharedPart())
-                .map(shared -> Plan.refused("nothing was changed: this is no rehearsal, because it has the " + shared
-                        + " of the running " + file.name() + ". Give a file that names a copy of the database, another"
-                        + " index, or a test service and another delivery table"))
+                .map(shared ->
+                        Plan.refused("nothing was changed: this is not a test run, because the file has the " + shared
+                                + " of the running " + file.name()
+                                + ". Use a file that points to a copy of the database, another"
+                                + " index, or a test service and another delivery table"))
                 .orElse(Plan.nothing(
                         ExitCodes.OK,
-                        Section.message("This is a rehearsal, so no decision is kept, and no dead letter is closed.")));
+                        Section.message("This is a test run, so no decision is stored and no dead letter is closed.")));
     }
 
     private static Plan checkSame(Sink file) {
@@ -48,8 +50,8 @@ public enum FileTarget {
                     + e.getMessage() + ")" + CHOICE);
         }
         if (running.isPresent() && !new TargetSpelling(file, running.get()).isSame()) {
-            return Plan.refused(
-                    "nothing was changed: the file names another target than the running " + file.name() + CHOICE);
+            return Plan.refused("nothing was changed: the file points to a different target than the running "
+                    + file.name() + CHOICE);
         }
         return Plan.nothing(ExitCodes.OK);
     }

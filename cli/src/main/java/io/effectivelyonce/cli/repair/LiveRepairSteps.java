@@ -98,7 +98,7 @@ final class LiveRepairSteps implements RepairSteps, AutoCloseable {
             }
             stores = false;
             report.message(
-                    "This decision is not kept, because " + topic + " can't be written: " + e.getMessage() + ".");
+                    "This decision is not stored, because " + topic + " can't be written: " + e.getMessage() + ".");
         }
     }
 

@@ -48,8 +48,8 @@ record OpenRecords(
         }
 
         String whyMissing(Sink sink) {
-            return "Kafka has removed the record and its dead letter, so its key stays held. Let its producer send the"
-                    + " event again under its id and re-drive the key, or give the event up: "
+            return "Kafka has removed the record and its dead letter, so its key stays blocked. Republish the"
+                    + " event with the same ID and redrive the key, or discard the event: "
                     + Holds.dismissalOf(row.orElseThrow(), sink);
         }
     }

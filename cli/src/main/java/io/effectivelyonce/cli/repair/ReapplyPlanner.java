@@ -63,11 +63,11 @@ public record ReapplyPlanner(
     public Plan plan(Optional<Path> valueFile) {
         Sink sink = request.sink();
         if (valueFile.isPresent() && search.isEmpty()) {
-            throw CommandException.usage("name the record to correct with --record" + failedRecord());
+            throw CommandException.usage("specify the record to correct with --record" + failedRecord());
         }
         search.requireChoice();
         if (!repeated.isEmpty() && !canRemoveClaims()) {
-            throw CommandException.usage(sink.name() + " has no claims to remove; leave out --repeat");
+            throw CommandException.usage(sink.name() + " has no stored event IDs to remove; leave out --repeat");
         }
         List<ConsumerRecord<byte[], byte[]>> records = sink.topics().stream()
                 .flatMap(topic -> search.in(topic, sink.reader(), List.of(sink.records())).stream())
@@ -84,10 +84,11 @@ public record ReapplyPlanner(
     private RecordPosition recordToCorrect(List<ConsumerRecord<byte[], byte[]>> records) {
         if (records.size() > 1) {
             throw CommandException.usage("--value-file corrects one record, and " + records.size()
-                    + " are chosen; use --record" + failedRecord());
+                    + " are selected; use --record" + failedRecord());
         }
         if (!repeated.isEmpty()) {
-            throw CommandException.usage("--value-file corrects no event that was applied; leave out --repeat");
+            throw CommandException.usage(
+                    "--value-file can't correct an event that was already applied; leave out --repeat");
         }
         return RecordPosition.of(records.get(0));
     }
@@ -96,7 +97,7 @@ public record ReapplyPlanner(
         Sink sink = request.sink();
         return FailedRecords.of(sink, sink.offsets(), sink.ranges()).stream()
                 .findFirst()
-                .map(position -> "; a task has stopped at " + position)
+                .map(position -> "; a task has failed at " + position)
                 .orElse("");
     }
 
@@ -201,7 +202,7 @@ public record ReapplyPlanner(
         return Plan.nothing(ExitCodes.OK)
                 .after(Holds.of(sink).readyAmong(keys).stream()
                         .limit(1)
-                        .map(next -> Section.message("Later records still hold the key. Write them with: "
+                        .map(next -> Section.message("Later records still block the key. Write them with: "
                                 + BlockedKeys.redriveOf(Holds.positionOf(next), sink)))
                         .toList());
     }
@@ -243,7 +244,7 @@ public record ReapplyPlanner(
         if (!assessed.state().isDone()
                 && record.dismissal().isPresent()
                 && !search.names(record.raw(), sink.records())) {
-            return Optional.of("it was " + record.dismissal().get() + ". To revoke that, name it with --record");
+            return Optional.of("it was " + record.dismissal().get() + ". To revoke that, select it with --record");
         }
         // Such a record had no effect, and its event was sent again under the same id with another value.
         if (record.isClaimed() && assessed.state() == RecordState.SUPERSEDED) {
@@ -253,7 +254,7 @@ public record ReapplyPlanner(
         if (record.wouldBeDropped()) {
             Optional<Instant> appliedAt = record.target().at();
             if (appliedAt.isEmpty() || !canRemoveClaims()) {
-                return Optional.of("this sink would take it for a duplicate ("
+                return Optional.of("this sink would treat it as a duplicate ("
                         + record.target().reason() + ")");
             }
             if (appliedBefore.isPresent() && !appliedAt.get().isBefore(appliedBefore.get())) {

@@ -80,13 +80,16 @@ public final class RedrivePlanner {
     private Plan planCorrection(Correction value, BlockedKeys keys, Supplier<ReportTable> events) {
         Optional<Assessment> first = toCorrect().findFirst();
         if (first.isEmpty()) {
-            String note = "No open record gets the corrected value. Only --record or --id chooses a follower for it.";
+            String note =
+                    "No open record gets the corrected value. To correct a waiting record, select it with --record or"
+                            + " --id.";
             return planWrite(Optional.empty(), keys, events).after(List.of(Section.message(note)));
         }
         value.requireFormatOfTopic(first.get());
         if (!toCorrect().skip(1).allMatch(other -> areDuplicates(first.get(), other, value.value))) {
             throw CommandException.usage("--value-file corrects one event, and "
-                    + (chosen.deadLetters().size() + rowsToCorrect.size()) + " dead letters are chosen; use --record");
+                    + (chosen.deadLetters().size() + rowsToCorrect.size())
+                    + " dead letters are selected; use --record");
         }
         Optional<String> refusal = whyUsedBefore(value, first.get()).or(() -> whyUncorrectable(value));
         if (refusal.isPresent()) {
@@ -183,7 +186,7 @@ public final class RedrivePlanner {
         if (corrects) {
             int followers = records.rows().size() - rowsToCorrect.size();
             what = "this record with the value in " + correction.orElseThrow().file
-                    + (followers == 0 ? "" : ", and then the " + followers + " held behind it");
+                    + (followers == 0 ? "" : ", and then the " + followers + " waiting behind it");
         }
         String writer = ". The CLI writes from this machine with the configuration of " + sink.name();
         return "apply " + what
@@ -246,7 +249,7 @@ public final class RedrivePlanner {
     /** Not even --force lifts this refusal, because the sink would write a wrong version, day or name for certain. */
     private String refusalOfTimestamps(List<RecordPosition> restamped) {
         return "nothing was changed, because " + restamped.size() + " of " + records.size()
-                + " dead letters may have the timestamp of a queue, and the sink needs the record's own. Write each"
+                + " dead letters may have the DLQ's timestamp, and the sink needs the original timestamp. Write each"
                 + " of them from its topic, and dismiss it if it is superseded: "
                 + PrintedCommand.of("reapply", sink.name())
                         .with("--record", restamped.get(0))

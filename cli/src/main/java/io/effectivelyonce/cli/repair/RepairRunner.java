@@ -162,7 +162,7 @@ public final class RepairRunner {
             changes.release(item.row().orElseThrow());
             return;
         }
-        String problem = "A replay will try " + due.get().position() + " again, because its event id can't be stored: ";
+        String problem = "A replay will try " + due.get().position() + " again, because its event ID can't be stored: ";
         new Repairs(changes, request.author())
                 .dismiss(due.get().evidence())
                 .ifPresent(why -> report.message(problem + why));
@@ -172,7 +172,7 @@ public final class RepairRunner {
         for (RequestsInDoubt.Request each : step.requests()) {
             if (!sink.requestsInDoubt().decide(each, step.wereSent())) {
                 throw CommandException.refused(
-                        "a task has tried event " + each.eventId() + " again meanwhile; see 'unknown list'");
+                        "a task has retried event " + each.eventId() + " in the meantime; see 'unknown list'");
             }
         }
         changes.store(step.requests().stream()

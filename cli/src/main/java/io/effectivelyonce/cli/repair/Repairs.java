@@ -55,8 +55,8 @@ public record Repairs(RepairSteps steps, Decision.Author author) {
         if (deadline.filter(steps.now()::isAfter).isPresent()) {
             return new DetachedTask.Result(
                     Outcome.REJECTED,
-                    "it is not sent, because key.window.ms is over for it; ask the service, and only if it hasn't"
-                            + " carried out the request, add --force");
+                    "it is not sent, because its key.window.ms has expired; ask the service, and only if it hasn't"
+                            + " processed the request, add --force");
         }
         store(decision);
         DetachedTask.Result result = steps.write(record.recordToWrite(), deadline);

@@ -63,7 +63,7 @@ public final class RewindPlanner {
         sections.addAll(lostCommits(moved));
         if (!request.author().note().isEmpty() && reading.outdated().isEmpty()) {
             sections.add(Section.warning(
-                    "--note is not kept, because a replay stores a decision only for a record that has a dead letter"
+                    "--note is ignored, because a replay stores a decision only for a record that has a dead letter"
                             + " or an earlier decision"));
         }
         Step move = new Step.Replan(failed -> planMove(moved, reading.outdated()));
@@ -104,8 +104,8 @@ public final class RewindPlanner {
                 && sink.traits().hasVersions()) {
             return Optional.of(Section.warning(
                     "the workers' config topic can't be read, so the verdict assumes that version.from hasn't"
-                            + " changed since --from; check that yourself, or ask again with the properties and login of a"
-                            + " distributed worker"));
+                            + " changed since --from; check that yourself, or rerun with the properties and"
+                            + " credentials of a distributed worker"));
         }
         return edits.map(lines -> report -> report.lines("changed", lines));
     }
@@ -122,7 +122,7 @@ public final class RewindPlanner {
                 .map(range -> Section.warning("the database has only reached "
                         + new RecordPosition(range.partition(), stored.get(range.partition()))
                         + ", and the replay begins at offset " + range.from() + ". If the database was restored,"
-                        + " choose an earlier --from, or the records in between stay lost"))
+                        + " choose an earlier --from. Otherwise the records in between stay lost"))
                 .toList();
     }
 
@@ -160,8 +160,8 @@ public final class RewindPlanner {
         removedStart(moved).ifPresent(sections::add);
         if (sink.connector().isStandingStill() && offsets.committed().isEmpty() && moved.isEmpty()) {
             sections.add(Section.message(
-                    connector + " has no committed offsets: it is new, or they have expired. Kafka lets it begin at "
-                            + offsets.reset() + " (auto.offset.reset), whatever --from says."));
+                    connector + " has no committed offsets: it is new, or they have expired. It starts at "
+                            + offsets.reset() + " (auto.offset.reset), regardless of --from."));
         }
         return sections;
     }

@@ -35,7 +35,7 @@ final class RiskCount {
                 strongest,
                 "nothing was changed, because " + unaccepted + " of " + events
                         + (strongest == RiskFlag.FORCE
-                                ? " events have a risk; look for their effects in the target"
+                                ? " events have a risk; look for them in the target"
                                 : " events would be written out of order")
                         + ". Leave out those that would do harm, and only then add " + strongest.option());
     }

@@ -90,7 +90,7 @@ public final class SkipPlanner {
         List<RecordPosition> failed = FailedRecords.of(sink, evidence.offsets(), partitionRanges);
         this.position = given.or(() -> failed.stream().findFirst())
                 .orElseThrow(() -> new CommandException(
-                        "no task of " + connector + " has stopped at a record; see status, or give --record"));
+                        "no task of " + connector + " has failed at a record; see status, or specify --record"));
         if (!sink.topics().contains(position.partition().topic())) {
             throw new CommandException(connector + " doesn't read " + position + "; its topics are " + sink.topics());
         }
@@ -110,8 +110,8 @@ public final class SkipPlanner {
             boolean corrects,
             Function<SkipPlanner, Plan> planner) {
         if (request.sink().connector().failedWith(MessageParts.COLLIDING_TOPICS)) {
-            return Plan.refused("nothing was changed: " + request.connector() + " has stopped because two topics"
-                    + " have the same ids, so a skip would lose a new event; follow " + MessageParts.COLLIDING_TOPICS);
+            return Plan.refused("nothing was changed: " + request.connector() + " has failed because two topics"
+                    + " have the same IDs, so a skip would lose a new event; follow " + MessageParts.COLLIDING_TOPICS);
         }
         SkipPlanner skip = new SkipPlanner(request, given, corrects);
         return planner.apply(skip)
@@ -147,8 +147,8 @@ public final class SkipPlanner {
             return Optional.empty();
         }
         return Optional.of("nothing was changed: " + position + " only waits for the repair of blocked keys,"
-                + " and a skip would let later events of its key overtake it. To give the event up, add --force. Otherwise"
-                + " redrive or dismiss the blocked keys; see: "
+                + " and a skip would let later events of its key overtake it. To discard the event, add --force."
+                + " Otherwise redrive or dismiss the blocked keys; see: "
                 + PrintedCommand.of("dead-letters list", connector));
     }
 
@@ -263,7 +263,7 @@ public final class SkipPlanner {
      * @param ifPassed replace all steps of the stop if a task has passed the record by then
      */
     List<Step> steps(Reading reading, List<Decision> intents, List<Step> atRecord, List<Step> ifPassed) {
-        String after = " after " + position + ". A replay would meet the record again.";
+        String after = " after " + position + ". A replay would read the record again.";
         Step resume = new Step.Resume("Resumed" + after, "Paused" + after);
         if (reading.resumesPastRecord()) {
             return List.of(new Step.StoreLosses(), resume);
@@ -351,7 +351,7 @@ public final class SkipPlanner {
         if (failedRecords.isEmpty() || failedRecords.contains(position)) {
             return Optional.empty();
         }
-        return Optional.of("nothing was changed: a task has stopped at " + failedRecords.get(0) + ", not at " + position
+        return Optional.of("nothing was changed: a task has failed at " + failedRecords.get(0) + ", not at " + position
                 + "; correct --record, or stop the connector first to skip another record");
     }
 
@@ -359,7 +359,7 @@ public final class SkipPlanner {
     private Optional<String> whyMayNeverBeRead(SinkOffsets offsets) {
         if (offsets.usesOffsetReset(partitionRange()) && sink.offsetReset().isEmpty()) {
             throw CommandException.usage(connector + " has no offset in " + position.partition()
-                    + ", so the worker's auto.offset.reset says where it begins; give --worker-config");
+                    + ", so the worker's auto.offset.reset determines where it begins; specify --worker-config");
         }
         if (!offsets.skipsRecords(partitionRange()) || failedRecords.contains(position) || request.isForced()) {
             return Optional.empty();
@@ -386,7 +386,7 @@ public final class SkipPlanner {
             return Optional.empty();
         }
         return Optional.of("nothing was changed: " + connector
-                + " isn't running, so Connect doesn't show whether a reused offset has stopped it at " + position
+                + " isn't running, so Connect doesn't show whether it failed on a reused offset at " + position
                 + ". A skip would then lose a new event. Add --force only if the topic was neither recreated nor moved; otherwise "
                 + ReusedOffsets.REMEDY);
     }

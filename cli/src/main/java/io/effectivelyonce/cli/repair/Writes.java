@@ -155,12 +155,12 @@ final class Writes implements AutoCloseable {
             outcomes.close();
         }
         if (expected > 0) {
-            report.message(done + " of " + expected + " have their effect.");
+            report.message("Applied " + done + " of " + expected + (expected == 1 ? " record." : " records."));
         }
         if (untried > 0) {
-            report.message(untried + (untried == 1 ? " was" : " were") + " not tried, because a record above holds the"
+            report.message(untried + (untried == 1 ? " was" : " were") + " not tried, because a record above blocks the"
                     + " key. Correct that record with --value-file, or dismiss it. If a later record has to go first,"
-                    + " re-drive that one with --record and --out-of-order.");
+                    + " redrive that one with --record and --out-of-order.");
         }
     }
 }

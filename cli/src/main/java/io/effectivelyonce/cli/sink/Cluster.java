@@ -77,7 +77,7 @@ public final class Cluster implements AutoCloseable {
     public synchronized ConnectClient connect() {
         if (connect == null) {
             String address = options.connect.orElseThrow(() -> CommandException.usage(
-                    "Connect's address is missing; give --connect, or set EFFECTIVELY_ONCE_CONNECT"));
+                    "Connect's address is missing; specify --connect, or set EFFECTIVELY_ONCE_CONNECT"));
             connect = new ConnectClient(new ConnectHttp(address, options.login(), worker, options.authorities));
         }
         return connect;
@@ -124,9 +124,9 @@ public final class Cluster implements AutoCloseable {
 
     public Sink requireSink(Connector connector) {
         return asSink(connector)
-                .orElseThrow(() -> CommandException.usage("this command is for the sinks of Effectively Once, and "
+                .orElseThrow(() -> CommandException.usage("this command is for Effectively Once sinks, and "
                         + connector + " is a " + connector.written("connector.class")
-                        + "; name a sink that reads its topics, or use status, which takes any connector"));
+                        + "; specify a sink that reads its topics, or use status, which accepts any connector"));
     }
 
     private Connector connector(String nameOrFile) {

@@ -13,41 +13,42 @@ public final class ClusterOptions {
             names = "--connect",
             paramLabel = "URL",
             defaultValue = "${env:EFFECTIVELY_ONCE_CONNECT}",
-            description = "Address of any worker. Default: EFFECTIVELY_ONCE_CONNECT.")
+            description = "REST URL of any Connect worker. Default: EFFECTIVELY_ONCE_CONNECT.")
     Optional<String> connect = Optional.empty();
 
     @Option(
             names = "--worker-config",
             paramLabel = "FILE",
             defaultValue = "${env:EFFECTIVELY_ONCE_WORKER_CONFIG}",
-            description =
-                    "The worker's properties, for Kafka, converters and config providers. Default: EFFECTIVELY_ONCE_WORKER_CONFIG.")
+            description = "Worker properties, for the Kafka connection, converters and config providers. Default:"
+                    + " EFFECTIVELY_ONCE_WORKER_CONFIG.")
     Optional<Path> workerConfig = Optional.empty();
 
     @Option(
             names = "--bootstrap-server",
             paramLabel = "HOST:PORT",
-            description = "Kafka's address, if not the worker's.")
+            description = "Kafka brokers, if different from the worker's.")
     Optional<String> bootstrap = Optional.empty();
 
     @Option(
             names = "--command-config",
             paramLabel = "FILE",
             defaultValue = "${env:EFFECTIVELY_ONCE_COMMAND_CONFIG}",
-            description = "Your own Kafka login, as for Kafka's tools. Default: EFFECTIVELY_ONCE_COMMAND_CONFIG.")
+            description = "Kafka client properties with your own credentials, as for Kafka's tools. Default:"
+                    + " EFFECTIVELY_ONCE_COMMAND_CONFIG.")
     Optional<Path> commandConfig = Optional.empty();
 
     @Option(
             names = "--plugin-path",
-            paramLabel = "FOLDER",
-            description = "Other converters and transforms, if not in the worker's plugin.path.")
+            paramLabel = "DIR",
+            description = "Directory with converters and transforms that are not in the worker's plugin.path.")
     List<Path> pluginPath = new ArrayList<>();
 
     @Option(
             names = "--user",
             paramLabel = "NAME",
             defaultValue = "${env:EFFECTIVELY_ONCE_USER}",
-            description = "User of Connect's REST API. Default: EFFECTIVELY_ONCE_USER.")
+            description = "User name for the Connect REST API. Default: EFFECTIVELY_ONCE_USER.")
     Optional<String> user = Optional.empty();
 
     @Option(

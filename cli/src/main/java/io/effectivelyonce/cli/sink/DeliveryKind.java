@@ -2,8 +2,8 @@ package io.effectivelyonce.cli.sink;
 
 /** What a sink with a delivery table sends, in the words that the CLI's messages use for it. */
 public enum DeliveryKind {
-    REQUEST("request", "response", "the service may have carried it out"),
-    MAIL("mail", "reply", "the mail server may have accepted it");
+    REQUEST("request", "response", "the service may have processed it"),
+    MAIL("email", "reply", "the mail server may have accepted it");
 
     private final String noun;
     private final String answer;

@@ -32,25 +32,26 @@ public final class EventSearch {
             names = "--key",
             paramLabel = "KEY",
             description =
-                    "Records with this key. For a key with fields, give their values in the record's order, separated by commas. Repeatable.")
+                    "Select records with this key. For a structured key, list the field values in order, separated by"
+                            + " commas. Repeatable.")
     Set<String> keys = new HashSet<>();
 
     @Option(
             names = "--id",
             paramLabel = "ID",
-            description = "Records with this event id, or with this value in the header id. Repeatable.")
+            description = "Select records with this event ID, or with this value in the id header. Repeatable.")
     Set<String> ids = new LinkedHashSet<>();
 
     @Option(
             names = "--record",
             paramLabel = "RECORD",
-            description = "The record at TOPIC:PARTITION:OFFSET. Repeatable.")
+            description = "Select the record at TOPIC:PARTITION:OFFSET. Repeatable.")
     Set<RecordPosition> recordPositions = new LinkedHashSet<>();
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Search only from this time on, such as 2h, 3d or 2026-12-01T08:00:00Z.")
+            description = "Search only since this time, such as 2h, 3d or 2026-12-01T08:00:00Z.")
     Instant since = Instant.EPOCH;
 
     private final MemoryLimit memory =
@@ -93,11 +94,11 @@ public final class EventSearch {
 
     public void requireChoice() {
         if (isEmpty()) {
-            throw CommandException.usage("choose events with --key, --id or --record");
+            throw CommandException.usage("select events with --key, --id or --record");
         }
         // Java puts this character in place of the bytes of an argument that it can't decode.
         if ((keys.toString() + ids).contains("\uFFFD")) {
-            throw CommandException.usage("a key or id has characters that the locale lacks; set LC_ALL=C.UTF-8");
+            throw CommandException.usage("a key or ID has characters that the locale lacks; set LC_ALL=C.UTF-8");
         }
     }
 

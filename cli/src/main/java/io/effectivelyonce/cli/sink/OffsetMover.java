@@ -36,7 +36,7 @@ public final class OffsetMover {
             // The sink must be resumed even without the metadata.
             sink.cluster()
                     .report()
-                    .warn("status may call " + sink.name() + " behind before its next commit: " + e.getMessage());
+                    .warn("status may report " + sink.name() + " as behind before its next commit: " + e.getMessage());
         }
     }
 

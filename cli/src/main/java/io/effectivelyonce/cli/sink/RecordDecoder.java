@@ -234,7 +234,7 @@ final class RecordDecoder {
             BiConsumer<T, Map<String, String>> configure) {
         Map<String, String> options = converterOptions(option);
         if (!options.containsKey("")) {
-            throw CommandException.usage("the connector uses the worker's " + option + "; give --worker-config");
+            throw CommandException.usage("the connector uses the worker's " + option + "; specify --worker-config");
         }
         return plugins.create(kind, options.get("").trim(), ConfigFiles.under(".", options), definition, configure);
     }

@@ -172,8 +172,9 @@ public final class RecordInspector {
         Map<String, String> fields = keyFields(raw);
         if (fields.size() > 1
                 && !fields.equals(matchedKeys.computeIfAbsent(List.of(raw.topic(), text.get()), first -> fields))) {
-            throw CommandException.usage("one --key fits different keys of " + raw.topic() + ", such as that of "
-                    + RecordPosition.of(raw) + "; give the whole key as the producer has written it, or use --record");
+            throw CommandException.usage(
+                    "one --key matches different keys of " + raw.topic() + ", such as that of " + RecordPosition.of(raw)
+                            + "; specify the whole key as the producer has written it, or use --record");
         }
         return true;
     }
@@ -260,15 +261,15 @@ public final class RecordInspector {
         String mismatch =
                 name + " is JSON, but the connector reads values with " + decoder.converterName(RecordDecoder.VALUE);
         if (!decoder.readsJsonSchema()) {
-            throw CommandException.refused(mismatch + "; give the bytes that a producer would write");
+            throw CommandException.refused(mismatch + "; supply the bytes that a producer would write");
         }
         if (!mayFail) {
             try {
                 decoder.value(raw);
             } catch (RecordException e) {
-                throw CommandException.refused(
-                        mismatch + ", and " + e.getMessage()
-                                + "; give the bytes that a producer would write, which must fit the schema and may begin with its id");
+                throw CommandException.refused(mismatch + ", and " + e.getMessage()
+                        + "; supply the bytes that a producer would write, which must fit the schema and may"
+                        + " begin with its ID");
             }
         }
     }
@@ -303,8 +304,8 @@ public final class RecordInspector {
     public UnrecognisedRetry explainRetry(ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> retry) {
         if (!id(record).equals(id(retry))) {
             return new UnrecognisedRetry(
-                    "the event id comes from the offset, or a transform makes a new one each time; set event.id.from to"
-                            + " an id that the producer gives each event, such as header.id",
+                    "the event ID comes from the offset, or a transform makes a new one each time; set event.id.from to"
+                            + " an ID that the producer assigns to each event, such as header.id",
                     /* withSameKey= */ false);
         }
         Optional<WriteSet> first = writeSet(record);
@@ -320,7 +321,7 @@ public final class RecordInspector {
                 && evidence.protectedUntil().isPresent()) {
             return new UnrecognisedRetry(
                     "the request was sent again with the same idempotency key, because there is no delivery.table; only"
-                            + " the service prevents a second effect",
+                            + " the service prevents a duplicate side effect",
                     /* withSameKey= */ true);
         }
         boolean versionIsOffset = evidence.finding() == Finding.REPEATABLE
@@ -328,7 +329,7 @@ public final class RecordInspector {
         return new UnrecognisedRetry(
                 versionIsOffset
                         ? "the version comes from the offset, so a late retry replaces newer data; set version.from to"
-                                + " a version that the producer gives each event"
+                                + " a version that the producer assigns to each event"
                         : evidence.reason(),
                 /* withSameKey= */ false);
     }

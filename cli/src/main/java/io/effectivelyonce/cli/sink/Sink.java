@@ -154,7 +154,8 @@ public final class Sink implements AutoCloseable {
         return inspector()
                 .requestsInDoubt()
                 .orElseThrow(() -> new CommandException(name()
-                        + " records no requests or mails; name an HTTP sink with a delivery.table, or an SMTP sink"));
+                        + " records no requests or emails; specify an HTTP sink with a delivery.table,"
+                        + " or an SMTP sink"));
     }
 
     /** Returns the sink's code for reading its target. This needs the sink's secrets. */
@@ -340,8 +341,8 @@ public final class Sink implements AutoCloseable {
             List<String> installed = connect().versions(bundled.getClass().getName());
             Optional<String> running = PluginVersions.choose(installed, option("connector.plugin.version"));
             if (!running.equals(Optional.of(bundled.version()))) {
-                throw CommandException.refused("the workers run the sink in version " + running.orElse("none")
-                        + ", and this CLI is of version " + bundled.version() + "; use the CLI of their version");
+                throw CommandException.refused("the workers run sink version " + running.orElse("none")
+                        + ", and this CLI is version " + bundled.version() + "; use the matching CLI version");
             }
         }
     }

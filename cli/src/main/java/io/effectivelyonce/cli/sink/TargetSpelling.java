@@ -24,7 +24,7 @@ public record TargetSpelling(Sink file, Sink running) {
             return Optional.of("target");
         }
         boolean sharesIds = file.traits().idTable().isPresent() && areEqual(TargetSpelling::idTable);
-        return sharesIds ? Optional.of("table of event ids") : Optional.empty();
+        return sharesIds ? Optional.of("table of event IDs") : Optional.empty();
     }
 
     private boolean hasSameAddress() {

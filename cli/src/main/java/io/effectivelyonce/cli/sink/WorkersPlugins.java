@@ -39,7 +39,7 @@ final class WorkersPlugins {
         this.connect = connect;
         this.report = report;
         if (connect.isEmpty()) {
-            report.skipped(SUBJECT, "Connect's address isn't given");
+            report.skipped(SUBJECT, "Connect's address isn't specified");
         }
     }
 
@@ -90,7 +90,8 @@ final class WorkersPlugins {
                 throw CommandException.refused("nothing was changed: the CLI has " + type + " of Kafka " + version
                         + ", and the workers' version is "
                         + (theirs.isEmpty() ? "unknown" : String.join(", ", theirs))
-                        + "; set KAFKA_HOME to the workers' Kafka, or add the folder with its jars to --plugin-path");
+                        + "; set KAFKA_HOME to the workers' Kafka, or add the directory with its jars to"
+                        + " --plugin-path");
             }
         });
     }
@@ -102,7 +103,7 @@ final class WorkersPlugins {
                 .ifPresent(theirs -> {
                     throw CommandException.refused(
                             "the workers use " + type + " in version " + theirs + ", and this machine has " + version
-                                    + "; name the folder with their version in --plugin-path");
+                                    + "; specify the directory with their version in --plugin-path");
                 });
     }
 

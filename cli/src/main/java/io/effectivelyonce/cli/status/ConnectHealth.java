@@ -26,7 +26,7 @@ final class ConnectHealth {
         if (!connector.failures().isEmpty()) {
             String why = connector.failures().get(0);
             if (connector.failedWith(ConnectHttp.LEADER_UNREACHABLE)) {
-                why = "its worker can't reach the leader of the workers: " + why;
+                why = "its worker can't reach the leader worker: " + why;
             }
             return Optional.of(new Health(Health.State.FAILED, why, withPrecaution(connector, remedy(connector, why))));
         }
@@ -43,9 +43,10 @@ final class ConnectHealth {
         List<String> tasks = connector.taskStates();
         if (connector.is("RUNNING") && tasks.isEmpty()) {
             // A mirror has no task as long as it finds no topic, and no rebalance changes that.
-            String remedy = "ask again in a moment. If it still has none, check that it has something to read, such as"
-                    + " a mirror's topics, and that its worker reaches the leader's rest.advertised.host.name; see the"
-                    + " worker's log";
+            String remedy =
+                    "check again in a moment. If it still has none, check that it has something to read, such as"
+                            + " a mirror's topics, and that its worker reaches the leader's rest.advertised.host.name;"
+                            + " see the worker's log";
             return Optional.of(new Health(Health.State.UNASSIGNED, "the connector has no task", remedy));
         }
         if (connector.isDeployed() && (tasks.isEmpty() || tasks.contains("UNASSIGNED"))) {
@@ -97,7 +98,7 @@ final class ConnectHealth {
             return "unless the leader was just restarting, " + ConnectHttp.LEADER_REMEDY + ". Then " + restart;
         }
         if (connector.isDeniedByKafka()) {
-            return "check its Kafka login and its grants (" + ClientSettings.GRANTS_PAGE + "), and " + restart;
+            return "check its Kafka credentials and ACLs (" + ClientSettings.GRANTS_PAGE + "), and " + restart;
         }
         if (connector.failedWith(MessageParts.HOLD_LIMIT)) {
             return "redrive or dismiss the blocked keys, and " + restart + " if the task is still failed; see: "
@@ -112,7 +113,7 @@ final class ConnectHealth {
                     + " doesn't set is the worker's. Correct them, and " + restart
                     + ". Only if they read the other records, see: " + PrintedCommand.of("skip", connector.name());
         }
-        return "repair the cause and " + restart
+        return "fix the cause and " + restart
                 + (isSink && atRecord && !connector.failedWith(MessageParts.ONLY_WAITS)
                         ? ", or see: " + PrintedCommand.of("skip", connector.name())
                         : "");

@@ -53,7 +53,7 @@ record DebeziumObservation(Duration maxAge, OffsetSample before, OffsetSample af
         if (seen.size() > 1) {
             return Health.alwaysShown(Health.State.BEHIND, delay() + ", and is moving");
         }
-        String remedy = "wait if that time falls, because the connector is catching up; otherwise see "
+        String remedy = "wait if that lag is falling, because the connector is catching up; otherwise see "
                 + DebeziumWatcher.PAGE + " before any restart";
         return new Health(Health.State.BEHIND, delay(), remedy);
     }
@@ -62,11 +62,11 @@ record DebeziumObservation(Duration maxAge, OffsetSample before, OffsetSample af
         String missing = String.join(", ", topics.missing());
         return Health.stuck(
                 missing.isEmpty() ? delay() : delay() + ", and the topic " + missing + " doesn't exist",
-                "if the worker's log names a topic with UNKNOWN_TOPIC_OR_PARTITION, create it before any restart, which"
-                        + " could block the whole worker. Give a deleted topic as many partitions as it had, and add a"
-                        + " partition that a row names. Restart the task only if it fails afterwards. If nothing is"
-                        + " missing, check the brokers and the database. If you find no cause, don't restart the task,"
-                        + " but stop its worker with SIGTERM and start it again; see "
+                "if the worker's log shows a topic with UNKNOWN_TOPIC_OR_PARTITION, create it before any restart, which"
+                        + " could block the whole worker. Recreate a deleted topic with as many partitions as it had,"
+                        + " and add any partition that a row specifies. Restart the task only if it fails afterwards."
+                        + " If nothing is missing, check the brokers and the database. If you find no cause, don't"
+                        + " restart the task, but stop its worker with SIGTERM and start it again; see "
                         + DebeziumWatcher.PAGE);
     }
 

@@ -56,7 +56,7 @@ public record Health(State state, String why, String remedy, Optional<Instant> s
      * unknown.
      */
     static Health unreachable(String why) {
-        return new Health(State.CANNOT_KNOW, why, "check that server, or ask from a worker's machine");
+        return new Health(State.CANNOT_KNOW, why, "check that server, or run the CLI on a worker's machine");
     }
 
     /** Returns this state of a stopped connector as one that needs no attention, but says how to end it. */

@@ -74,10 +74,10 @@ final class IndexHealth {
         }
         if (isSet(settings, "index.blocks.write") || isSet(settings, "index.blocks.read_only")) {
             return Optional.of(Health.stuck(
-                    "the index " + index + " is read-only, and its records can hold up other indices",
+                    "the index " + index + " is read-only, and its records can delay other indices",
                     "remove its block. If the index is to stay read-only, set unavailable.index.timeout.ms, with"
-                            + " errors.tolerance=all and a dead letter queue, which then gets its records, but also all"
-                            + " others while a disk is full"));
+                            + " errors.tolerance=all and a dead letter queue, which then receives its records, and"
+                            + " also all other records while a disk is full"));
         }
         return Optional.empty();
     }

@@ -83,11 +83,11 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
             }
             Polling.pause(Polling.PAUSE);
         } while (System.nanoTime() - end < 0);
-        String silence = "no task has taken a row for " + outbox.reactionTime().toSeconds()
-                + " s, and none has reported a reason";
+        String silence = "no task has picked up a row for "
+                + outbox.reactionTime().toSeconds() + " s, and none has reported a reason";
         Optional<String> problem = outbox.problem();
         if (problem.isPresent()) {
-            return withBacklog(Health.State.STUCK, problem.get() + "; ", "repair that, and see the worker's log");
+            return withBacklog(Health.State.STUCK, problem.get() + "; ", "fix that, and see the worker's log");
         }
         // Connect keeps its tasks' states in Kafka, so during an outage a task that has ended still shows as RUNNING.
         String remedy = "check the brokers, without which Connect can't start a task or report that one has ended. If"
@@ -107,7 +107,7 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
 
     private Health stalled(Stall stall) {
         if (stall.topics().isEmpty()) {
-            return Health.stuck(stall.reason() + "; " + rows.line(), "repair that; the task continues by itself");
+            return Health.stuck(stall.reason() + "; " + rows.line(), "fix that; the task continues by itself");
         }
         // If Kafka can't be queried, no topic counts as missing, and the task's status row is the best explanation.
         List<String> missing = cluster.report()
@@ -120,7 +120,7 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
             return Health.stuck(
                     stall.reason() + "; " + rows.line(),
                     "check the brokers and their ACLs, a schema registry, the size limits of the producer and the topic,"
-                            + " and that the topic has the partition that a row names");
+                            + " and that the topic has the partition that a row specifies");
         }
         return Health.stuck(
                 "the topic " + String.join(", ", missing) + " doesn't exist; " + rows.line(),

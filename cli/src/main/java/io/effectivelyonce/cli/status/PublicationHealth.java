@@ -133,7 +133,7 @@ final class PublicationHealth {
         if (withoutKey.isEmpty()) {
             return "run " + sql;
         }
-        return "give " + withoutKey + " a primary key or a replica identity, because PostgreSQL would refuse its"
+        return "give " + withoutKey + " a primary key or a replica identity, because PostgreSQL would reject its"
                 + " updates and deletes (see docs/guides/change-data-capture.md#prepare-the-source), and run " + sql;
     }
 

@@ -22,7 +22,7 @@ final class QueueAccess {
 
     private static Optional<Notice> check(Sink sink, String queue) {
         if (sink.cluster().usesOperatorsLogin()) {
-            return unknown(queue, "run status with the sink's own login, on a worker's machine");
+            return unknown(queue, "run status with the sink's own credentials, on a worker's machine");
         }
         try {
             ClientSettings login = sink.cluster().logins().producer(sink.connector());
@@ -30,11 +30,12 @@ final class QueueAccess {
             if (allowed.isEmpty()) {
                 return unknown(
                         queue,
-                        "the brokers don't say, so send a test record; see docs/operating/production-checklist.md#dead-letter-queues");
+                        "the brokers don't report it, so send a test record; see"
+                                + " docs/operating/production-checklist.md#dead-letter-queues");
             }
             return allowed.get() ? Optional.empty() : refused(queue, login.missingGrant("Write on topic " + queue));
         } catch (CommandException e) {
-            return refused(queue, "its producer's login could not be tried: " + e.getMessage());
+            return refused(queue, "its producer's credentials could not be tested: " + e.getMessage());
         }
     }
 

@@ -29,7 +29,7 @@ public final class RemovedRecords {
      * its offset.
      */
     public static final String REMEDY =
-            "look in the target for the effects of these events, and publish those that lack theirs again from their source";
+            "check the target for these events, and republish the missing ones from their source";
 
     /** A mirror that begins above the offset that a sink has stored for the old cluster looks like a removal. */
     public static final String OTHER_CAUSE =
@@ -149,7 +149,7 @@ public final class RemovedRecords {
         return decisionsReadError
                 .or(this::store)
                 .map(why -> "A restart of the task erases the loss of " + describe(lost())
-                        + " from status, because it can't be kept: " + why);
+                        + " from status, because it can't be stored: " + why);
     }
 
     private Optional<String> store() {
@@ -169,7 +169,7 @@ public final class RemovedRecords {
             status.addUrgent(Notice.Kind.LOST, text);
             storeNewLosses().ifPresent(warning -> status.addUrgent(Notice.Kind.LOST, warning));
         } else if (!maybeMarkers.isEmpty()) {
-            String caveat = "that was no record if the topic is written in transactions";
+            String caveat = "no record was lost if the topic is written in transactions";
             status.addNonUrgent(Notice.Kind.LOST, "Kafka removed " + describe(maybeMarkers) + " unread; " + caveat);
         } else if (decisionsReadError.isPresent()) {
             status.addNonUrgent(

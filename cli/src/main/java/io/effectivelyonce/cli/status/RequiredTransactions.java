@@ -27,8 +27,8 @@ final class RequiredTransactions {
             status.addUrgent(
                     Notice.Kind.WARNING,
                     "it has exactly.once.support=required, but its worker lacks " + SUPPORT + "=enabled, so it can"
-                            + " publish records twice and set the rows of a copy back; have the workers' owner follow"
-                            + " docs/reference/deployment.md#exactly-once-sources");
+                            + " publish records twice and revert rows in a CDC replica; ask the workers' owner to"
+                            + " follow docs/reference/deployment.md#exactly-once-sources");
         }
     }
 }

@@ -28,11 +28,12 @@ public final class SharedConsumerCheck {
             }
             // If the other sink's configuration can't be read, its own status says so.
             if (sink.check("whether " + other + " has the consumer name", () -> sharesClaims(sink, other), false)) {
-                return Optional.of(other + " reads the same topic under the same consumer name, so an event has its"
-                        + " effect in only one of the two; give the newer one its own dedupe.consumer or"
-                        + " delivery.consumer. That doesn't apply the events that either has missed, and under the new"
-                        + " name a replay repeats what it has applied; see"
-                        + " docs/runbook/replay.md#two-sinks-had-one-consumer-name");
+                return Optional.of(
+                        other + " reads the same topic under the same consumer name, so an event is applied by"
+                                + " only one of the two; give the newer one its own dedupe.consumer or"
+                                + " delivery.consumer. That doesn't apply the events that either has missed, and under"
+                                + " the new name a replay repeats what it has applied; see"
+                                + " docs/runbook/replay.md#two-sinks-had-one-consumer-name");
             }
         }
         return Optional.empty();
@@ -55,8 +56,8 @@ public final class SharedConsumerCheck {
             sink.cluster()
                     .report()
                     .warn(sink.name() + " and " + connector + " read the same topic under the same"
-                            + " consumer name, and differ in currentSchema. If both find the same table of event ids, an event"
-                            + " has its effect in only one of the two; write each table's schema into its name");
+                            + " consumer name, and differ in currentSchema. If both find the same table of event IDs,"
+                            + " an event is applied by only one of the two; qualify each table name with its schema");
         }
         return isSame;
     }

@@ -13,8 +13,8 @@ final class SharedQueue {
 
     /** Returns the advice to replace the sink's queue with an empty one, with what that loses. */
     static String replacement(Sink sink) {
-        return "stop the sink, check that no new one has arrived, delete the queue, whose records are then lost, and create it"
-                + " with retention.ms=-1 and message.timestamp.type=CreateTime" + precaution(sink);
+        return "stop the sink, check that no new one has arrived, delete the DLQ, whose records are then lost, and"
+                + " create it with retention.ms=-1 and message.timestamp.type=CreateTime" + precaution(sink);
     }
 
     /** Returns an empty text if no other connector shares the queue. */
@@ -29,7 +29,7 @@ final class SharedQueue {
                 .toList();
         return others.isEmpty()
                 ? ""
-                : ". The queue also has the dead letters of " + String.join(" and ", others)
-                        + ", so re-drive or dismiss those too before you delete it";
+                : ". The DLQ also has the dead letters of " + String.join(" and ", others)
+                        + ", so redrive or dismiss those too before you delete it";
     }
 }

@@ -34,7 +34,7 @@ record SharedSlotCheck(WorkerConfig worker) {
                 .findFirst()
                 .map(other ->
                         other + " has the same slot.name on the same server, so each of the two misses the changes"
-                                + " that the other reads; let only one of them run, and see"
+                                + " that the other reads; run only one of them, and see"
                                 + " docs/operating/troubleshooting.md#two-connectors-share-a-slot");
     }
 

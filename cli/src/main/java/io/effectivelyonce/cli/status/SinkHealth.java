@@ -43,7 +43,7 @@ record SinkHealth(
     private static final Duration TASK_START = Duration.ofSeconds(30);
 
     private static final String MISSING_TOPIC_REMEDY =
-            "correct topics. If the name is right, create the topic, or let the source write its first event";
+            "correct topics. If the name is right, create the topic, or wait for the source to write its first event";
 
     /** Tries the diagnoses in turn. The first one that finds something decides. */
     Health diagnose() {
@@ -128,19 +128,19 @@ record SinkHealth(
                 cause == WaitCause.UNAVAILABLE ? servers.unreachable("oauth2.token.url") : Optional.empty();
         return tokenServer
                 .map(SinkHealth::down)
-                .orElseGet(
-                        () -> Health.stuck(
-                                "the task can't obtain its OAuth token or secret for " + servers.targetName(),
-                                "check the token server or the secret, as the worker's log says; the task tries again on its own"));
+                .orElseGet(() -> Health.stuck(
+                        "the task can't obtain its OAuth token or secret for " + servers.targetName(),
+                        "check the token server or the secret, as the worker's log says; the task retries"
+                                + " automatically"));
     }
 
     /** A check from this machine tells more than a server's name, but not which of two servers the task waits for. */
     private String refusedCredentials(Optional<WaitOrigin> origin) {
-        String refuses = "the server refuses the credentials: ";
+        String rejects = "the server rejects the credentials: ";
         if (origin.isEmpty() || sink.option("delivery.table").isEmpty()) {
-            return refuses + serverProblem().orElse(servers.names());
+            return rejects + serverProblem().orElse(servers.names());
         }
-        return refuses
+        return rejects
                 + (origin.get().server() == WaitOrigin.Server.DATABASE ? servers.storeName() : servers.targetName());
     }
 
@@ -151,42 +151,44 @@ record SinkHealth(
             case SERVER_ERROR ->
                 Health.stuck(
                         "the server responds with a status of 500 or above: " + servers.targetName(),
-                        "see its log, and the worker's; the task tries again on its own");
+                        "see its log, and the worker's; the task retries automatically");
             case CREDENTIALS ->
                 Health.stuck(
                         refusedCredentials(wait.origin()),
-                        "correct the secret, the certificate or the user's rights, as the worker's log says; the task"
-                                + " tries again on its own");
+                        "correct the secret, the certificate or the user's privileges, as the worker's log says; the"
+                                + " task retries automatically");
             case RELAY ->
                 Health.stuck(
-                        "the mail server refuses the sender, or refuses to relay to a recipient: "
+                        "the mail server rejects the sender, or refuses to relay to a recipient: "
                                 + servers.targetName(),
-                        "check mail.from and the login, or have the server allow them; the task tries again on its own");
+                        "check mail.from and the credentials, or have the server allow them; the task retries"
+                                + " automatically");
             case LOCK ->
                 Health.stuck(
-                        "a lock, a slow statement or a hanging commit holds up the transaction on "
+                        "a lock, a slow statement or a hanging commit is blocking the transaction on "
                                 + servers.storeName(),
                         "look in pg_stat_activity (on MySQL: SHOW PROCESSLIST), and end the session that blocks it. If"
                                 + " none does, check the server's disks, such as that of MySQL's binary log");
             case THROTTLED ->
                 new Health(
                         Health.State.BEHIND,
-                        "the server limits the rate",
+                        "the server is throttling the sink",
                         "wait, or raise the server's limit. If the sink never gets past " + first
                                 + ", the limit may concern only that record; see docs/reference/retries.md#throttling");
             case RECORD ->
                 Health.stuck(
                         "record " + first
-                                + " is refused, and the task tries it again; the cause can be the record, a missing row"
-                                + " that it refers to, or a server that is being deployed",
+                                + " is rejected, and the task is retrying it; the cause can be the record, a missing"
+                                + " row that it refers to, or a server that is being deployed",
                         "see the worker's log, and: "
                                 + PrintedCommand.of("preview", sink.name()).with("--record", first));
             case TARGET -> targetTakesNoWrites(record);
             case RECONCILE ->
                 new Health(
                         Health.State.BEHIND,
-                        "a request got no clear response, and the task asks reconcile.url whether it was carried out",
-                        "wait until reconcile.settle.ms is over; if the task still waits then, see the worker's log");
+                        "a request got no clear response, and the task asks reconcile.url whether it was processed",
+                        "wait until reconcile.settle.ms has elapsed; if the task still waits then, see the worker's"
+                                + " log");
             case OTHER -> Health.stuck("writes fail and are retried", "the worker's log has the server's response");
         };
     }
@@ -208,9 +210,9 @@ record SinkHealth(
 
     private Health takesNoWrites(String what, String examples) {
         return Health.stuck(
-                what + " on " + servers.storeName() + " takes no writes"
+                what + " on " + servers.storeName() + " accepts no writes"
                         + serverProblem().map(": "::concat).orElse(""),
-                "remove the cause that the worker's log names, such as " + examples);
+                "fix the cause shown in the worker's log, such as " + examples);
     }
 
     /**
@@ -225,7 +227,7 @@ record SinkHealth(
         String why = "the task can't reach or can't write to " + servers.targetName();
         return serverProblem()
                 .map(problem -> Health.stuck(
-                        why + "; checked from this machine: " + problem, "repair that; the task continues on its own"))
+                        why + "; checked from this machine: " + problem, "fix that; the task continues on its own"))
                 .or(() -> servers.unreachable("reconcile.url").map(SinkHealth::down))
                 .orElseGet(() -> Health.stuck(
                         why,
@@ -297,7 +299,7 @@ record SinkHealth(
         }
         return serverProblem()
                 .map(problem -> Health.stuck(
-                        "checked from this machine: " + problem, "repair that; the task continues on its own"));
+                        "checked from this machine: " + problem, "fix that; the task continues on its own"));
     }
 
     private Health behind(RecordPosition first) {
@@ -311,7 +313,7 @@ record SinkHealth(
         return new Health(
                 Health.State.BEHIND,
                 "record " + first + " is not committed, and its task has stored no recent commit metadata",
-                "ask again after the next commit; if the record is the same, see the worker's log");
+                "check again after the next commit; if the record is the same, see the worker's log");
     }
 
     /**
@@ -357,7 +359,7 @@ record SinkHealth(
         }
         if (allHave(allMetadata, CommitMetadata.State.ALL_FILTERED)) {
             // This needs no attention, because it is normal for a sink that takes only a rare type of event.
-            String why = "every record was filtered since the tasks started; if you expected effects, check when.from"
+            String why = "every record was filtered since the tasks started; if you expected writes, check when.from"
                     + " and when.in with: " + PrintedCommand.of("preview", sink.name());
             return Health.alwaysShown(state, why)
                     .withSince(allMetadata.get(0).orElseThrow().since());

@@ -56,7 +56,7 @@ final class SinkStatus {
         DeadLetterRetention.of(sink, hasOpenDeadLetters).ifPresent(status::add);
         QueueAccess.of(sink).ifPresent(status::add);
         if (sink.holdsKeys() && mayReachDatabase(servers)) {
-            sink.check("the held keys", () -> HeldKeys.of(sink), Optional.<Notice>empty())
+            sink.check("the blocked keys", () -> HeldKeys.of(sink), Optional.<Notice>empty())
                     .ifPresent(status::add);
         }
         if (works) {
@@ -110,8 +110,8 @@ final class SinkStatus {
     private String remedyOfStop(Health health) {
         PrintedCommand replay = PrintedCommand.of("replay", sink.name());
         String check = "before you resume it, see what that would repeat: " + replay.with("--from beginning");
-        return "during a switch from or to a listener, don't resume it: start it with "
-                + replay.with("--from-group GROUP") + ", or go back with --to-group. Otherwise, "
+        return "during a cutover from or to a listener, don't resume it: start it with "
+                + replay.with("--from-group GROUP") + ", or roll back with --to-group. Otherwise, "
                 + (status.isUrgent(Notice.Kind.OFFSETS) ? check : health.remedy());
     }
 
@@ -119,7 +119,7 @@ final class SinkStatus {
     private Duration reportRate(double rate) {
         Duration needed = Duration.ofSeconds((long) Math.ceil(backlog.lag() / rate));
         String text = String.format(Locale.ROOT, rate < 10 ? "%.2f" : "%.0f", rate)
-                + " records a second; those that wait now will be done in about " + Notice.roughly(needed);
+                + " records per second; the current backlog will be done in about " + Notice.roughly(needed);
         status.addNonUrgent(Notice.Kind.RATE, text);
         status.gauges.put(ConnectorStatus.Gauge.BACKLOG_SECONDS, needed.toSeconds());
         return needed;
@@ -157,7 +157,7 @@ final class SinkStatus {
     private void reportOffsets() {
         long records = backlog.ranges.stream().mapToLong(OffsetRange::size).sum();
         if (sink.connector().hasNoLiveTask() && !backlog.commits.isEmpty()) {
-            String text = "Kafka forgets them when no task has run for the brokers' offsets.retention.minutes";
+            String text = "Kafka expires them when no task has run for the brokers' offsets.retention.minutes";
             status.addNonUrgent(Notice.Kind.OFFSETS, text + ", a week by default");
         } else if (sink.connector().hasNoLiveTask() && records > 0) {
             String text = "Kafka has none: they have expired, or were never committed. By auto.offset.reset the sink"

@@ -85,7 +85,7 @@ final class SourceHealth {
             return reported.orElseGet(() -> explain(e, connector, cluster));
         } catch (CommandException | KafkaException e) {
             String why = "its database could not be checked: " + Texts.messageOf(e);
-            String remedy = "check the database, or ask from a worker's machine";
+            String remedy = "check the database, or run the CLI on a worker's machine";
             return reported.orElse(new Health(Health.State.CANNOT_KNOW, why, remedy));
         }
     }
@@ -155,7 +155,7 @@ final class SourceHealth {
                     .check(database, new DebeziumOptions(options).slot());
         } catch (CommandException | KafkaException e) {
             status.addUrgent(Notice.Kind.STALLED, "no recent offset of the connector was found");
-            String remedy = "repair that, and ask again; see also " + DebeziumWatcher.PAGE;
+            String remedy = "fix that, and check again; see also " + DebeziumWatcher.PAGE;
             return Optional.of(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), remedy));
         }
     }
@@ -165,15 +165,15 @@ final class SourceHealth {
         String server = new ConnectorServers(connector, cluster.worker(), cluster.report()).targetName();
         String detail = ": " + failure.getMessage();
         if (failure.reason() == FailureCause.STATEMENT_TIMEOUT) {
-            return Health.unreachable(server + " doesn't answer in time" + detail);
+            return Health.unreachable(server + " doesn't respond in time" + detail);
         }
         return switch (failure.waitCause()) {
             case UNAVAILABLE -> Health.unreachable(server + " is down or can't be reached from this machine" + detail);
             case CREDENTIALS ->
                 Health.stuck(
-                        server + " refuses the credentials" + detail,
-                        "correct the secret or the user's rights, or ask from a worker's machine");
-            default -> Health.stuck(failure.getMessage(), "repair that, and see the worker's log");
+                        server + " rejects the credentials" + detail,
+                        "correct the secret or the user's privileges, or run the CLI on a worker's machine");
+            default -> Health.stuck(failure.getMessage(), "fix that, and see the worker's log");
         };
     }
 }

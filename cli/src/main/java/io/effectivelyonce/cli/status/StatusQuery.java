@@ -89,7 +89,7 @@ public final class StatusQuery {
         } catch (CommandException | KafkaException e) {
             onFailure.accept(e);
             status.health = ConnectHealth.of(connector)
-                    .orElse(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), "repair that, and ask again"));
+                    .orElse(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), "fix that, and check again"));
         }
         status.advice.addAll(TransactionProtocolAdvice.of(connector, cluster));
         status.add(UnsafeSettings.of(connector, cluster));

@@ -82,7 +82,7 @@ final class UnresolvedEvents {
 
     private Optional<Long> countDeadLetters() {
         if (hasOnlyKafka()) {
-            String what = "dead letters that the CLI has neither re-driven nor dismissed";
+            String what = "dead letters that the CLI has neither redriven nor dismissed";
             return count(Notice.Kind.REJECTED, what, "dead-letters list", this::undecidedDeadLetters);
         }
         return count(Notice.Kind.REJECTED, "open dead letters", "dead-letters list", this::openDeadLetters);

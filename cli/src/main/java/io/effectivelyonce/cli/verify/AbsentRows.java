@@ -24,7 +24,7 @@ final class AbsentRows {
     }
 
     void countWithoutId(OutboxReader outbox, OutboxEvent event) {
-        countUnknown(outbox, event, "it has no event id to look for", "let --since begin after ids were added");
+        countUnknown(outbox, event, "it has no event ID to look for", "set --since to a time after IDs were added");
     }
 
     void countWhileSourceLags(OutboxReader outbox, OutboxEvent event) {
@@ -42,25 +42,26 @@ final class AbsentRows {
             tally.add(Grade.UNCHECKABLE, RowOutcome.CANNOT_KNOW, 1);
             tally.leaveOut("rows whose records compaction may have removed");
         } else if (mayBeRemovedFromTopic(outbox, event)) {
-            String why = absent + ", from which Kafka has removed records that may be of its time";
-            String remedy = "look for its effect in the target, or begin later with --since";
-            String addTime = "give the outbox a column created_at, and let --since begin after that";
+            String why = absent + ", from which Kafka has removed records that may be from the same period";
+            String remedy = "look for the event in the target, or use a later --since";
+            String addTime = "add a created_at column to the outbox, and set --since to a time after that";
             countUnknown(outbox, event, why, event.time().isPresent() ? remedy : addTime);
         } else if (isOlderThanAllFoundRows(event)) {
             String why = absent + ", nor is an older row, so Kafka may have removed it with an earlier topic of that"
                     + " name, or an earlier relay may have sent it";
-            String remedy = "look for its effect in the target. If you have recreated the topic or replaced a relay,"
-                    + " let --since begin after that";
+            String remedy = "look for the event in the target. If you have recreated the topic or replaced a relay,"
+                    + " set --since to a time after that";
             countUnknown(outbox, event, why, remedy);
         } else {
-            String why = absent + (polled ? ", though it is set as published" : ", though the source has read past it");
-            String first = "look for its effect in the target, because another relay may have sent it."
+            String why =
+                    absent + (polled ? ", though it is marked as published" : ", though the source has read past it");
+            String first = "look for the event in the target, because another relay may have sent it."
                     + " If it is there, change nothing. A repair comes too late for the order: the event will follow"
                     + " the later events of its aggregate, and overwrite their values unless the sink compares versions";
-            String remedy = "only if the effect is absent and still wanted, "
+            String remedy = "only if the event was not applied and is still wanted, "
                     + (polled
                             ? "clear the row's published column and reset any status"
-                            : "copy the row, and in one transaction delete it and insert it again, with the same id");
+                            : "copy the row, and in one transaction delete it and insert it again, with the same ID");
             Example example = new Example(outbox.table.toString(), event.id(), why, first, remedy);
             tally.add(Grade.WRONG, polled ? RowOutcome.MARKED : RowOutcome.MISSING, 1, example);
         }

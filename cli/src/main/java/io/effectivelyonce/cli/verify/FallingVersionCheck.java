@@ -45,7 +45,7 @@ final class FallingVersionCheck {
     private final Map<Key, Long> highest = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
     private final MemoryLimit memoryOfFalls =
-            new MemoryLimit("the events that follow a higher version", "begin later with --since");
+            new MemoryLimit("the events that follow a higher version", "use a later --since");
 
     /** The first fall of each event id, unless the same event is known to have been published before. */
     private final Map<String, Fall> falls = new LinkedHashMap<>();
@@ -75,7 +75,7 @@ final class FallingVersionCheck {
         falls.values().removeIf(fall -> run.acknowledgedFalls.contains(fall.position()));
         removeRepeated(reader, reader.ranges(topics));
         if (hasUnreadableVersion) {
-            tally.leaveOut("the order of its versions, where the header " + header + " isn't a number in text");
+            tally.leaveOut("the order of its versions, where the header " + header + " isn't a numeric string");
         }
         falls.entrySet().stream()
                 .limit(NAMED_FALLS)
@@ -137,7 +137,7 @@ final class FallingVersionCheck {
 
     private String remedy() {
         RecordPosition first = falls.values().iterator().next().position();
-        return "Versions fall in " + falls.size() + (falls.size() == 1 ? " event" : " events")
+        return "Versions decrease in " + falls.size() + (falls.size() == 1 ? " event" : " events")
                 + ", so a sink may have applied a key's events in the wrong order. Correct the application as"
                 + " docs/guides/other-producers.md says, and check the keys' rows. Then acknowledge each event, as in: "
                 + PrintedCommand.of("verify", outbox.connector().name()).with("--acknowledge", first);

@@ -88,13 +88,13 @@ record FollowedTable(
         refuseIf(skipped.matches(".*\\b[cud]\\b.*"), debezium + " leaves out changes by skipped.operations");
         boolean unwraps = debezium.transform(UNWRAP).isPresent()
                 || sink.connector().transform(UNWRAP).isPresent();
-        refuseIf(!unwraps, "no " + UNWRAP + " takes the rows out of the change events");
+        refuseIf(!unwraps, "no " + UNWRAP + " extracts the rows from the change events");
         boolean renames = !routed(debezium, topic, sink.worker()).equals(topic)
                 || debezium.transform("RegexRouter").isPresent();
         refuseIf(renames, debezium + " renames its topics");
         List<String> parts =
                 List.of(topic.substring(writer.topicPrefix().length()).split("\\.", -1));
-        refuseIf(parts.size() != 2, topic + " names no table of PostgreSQL, MySQL or MariaDB");
+        refuseIf(parts.size() != 2, topic + " specifies no PostgreSQL, MySQL or MariaDB table");
         TableName source = new TableName(parts, writer.login().database().identifiers());
         String routed = routed(sink.connector(), topic, sink.worker());
         return new FollowedTable(sink, topic, routed, debezium, writer.login(), source);
@@ -108,8 +108,8 @@ record FollowedTable(
             sources.removeIf(each -> !CapturedTables.isIncluded(
                     each.patterns(), "table", topic.substring(each.topicPrefix().length())));
         }
-        String remedy = "; name its source, or that one's file, after the sink";
-        refuseIf(sources.size() != 1, sources.size() + " connectors of Debezium write " + topic + remedy);
+        String remedy = "; specify its source connector, by name or file, after the sink";
+        refuseIf(sources.size() != 1, sources.size() + " Debezium connectors write " + topic + remedy);
         return sources.get(0);
     }
 
@@ -142,7 +142,7 @@ record FollowedTable(
     }
 
     static CommandException notComparable(String reason) {
-        return CommandException.refused("the copy can't be compared with a source: " + reason);
+        return CommandException.refused("the replica can't be compared with a source: " + reason);
     }
 
     /** Returns whether Debezium and the sink both hand on this column, and don't encode its bytes as text. */
@@ -187,6 +187,6 @@ record FollowedTable(
         return "take a new snapshot: PUT " + debezium.path("stop") + ", DELETE " + debezium.path("offsets") + ", PUT "
                 + debezium.path("resume")
                 + ". That sends all of its tables again, so if one of them is an outbox, follow " + REPAIR_PAGE
-                + " instead. Rows that are deleted meanwhile stay in the copy, so then run verify --rows again";
+                + " instead. Rows that are deleted meanwhile stay in the replica, so then run verify --rows again";
     }
 }

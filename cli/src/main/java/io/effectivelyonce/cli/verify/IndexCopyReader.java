@@ -61,7 +61,7 @@ final class IndexCopyReader implements CopyReader {
         this.key = key;
         this.idParts = key.stream().sorted(Comparator.comparing(Column::name)).toList();
         if (!sink.option("document.id.from").equals("key") || Boolean.parseBoolean(sink.option("key.ignore"))) {
-            throw FollowedTable.notComparable("the ids of its documents aren't the records' keys");
+            throw FollowedTable.notComparable("the IDs of its documents aren't the records' keys");
         }
         this.definition = readDefinition();
         List<String> names = new ArrayList<>(definition.ingestPipelines());
@@ -87,7 +87,7 @@ final class IndexCopyReader implements CopyReader {
                 .filter(column ->
                         column.type().matches("(?i)bool.*") || !column.kind().isSentAsItsText())
                 .findFirst()
-                .map(column -> "a key of the type " + column.type() + " can't be found as an id");
+                .map(column -> "a key of the type " + column.type() + " can't be found as an ID");
     }
 
     @Override

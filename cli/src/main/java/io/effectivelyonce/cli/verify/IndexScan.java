@@ -80,7 +80,7 @@ record IndexScan(SearchCluster cluster, String index) {
 
     private CommandException incomplete() {
         return new CommandException("index " + index + " can't be read completely: a shard doesn't respond, the server"
-                + " has lost the search, or a gateway has answered in its place; run the command again");
+                + " has lost the search, or a gateway has responded in its place; run the command again");
     }
 
     private String path(String rest) {

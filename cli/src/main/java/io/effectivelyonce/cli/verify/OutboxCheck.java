@@ -121,7 +121,7 @@ final class OutboxCheck {
         boolean choosesRowsByAnotherColumn = reader.periodColumn.isPresent()
                 && !reader.periodColumn.get().name().equalsIgnoreCase(publishedColumn.orElse(""));
         if (choosesRowsByAnotherColumn) {
-            tally.leaveOut("single rows that were written before the period and set as published in it");
+            tally.leaveOut("single rows that were written before the period and marked as published in it");
         }
         return List.of(reader);
     }
@@ -135,7 +135,7 @@ final class OutboxCheck {
                 .filter(name -> CapturedTables.isIncluded(router, "table", name))
                 .toList();
         if (names.isEmpty()) {
-            throw new CommandException(INCLUDED + " names no outbox");
+            throw new CommandException(INCLUDED + " specifies no outbox");
         }
         // A Connect predicate may tell the outbox from the other tables, but the CLI doesn't evaluate it. Instead, each
         // table that has the router's column for the topic counts as an outbox.
@@ -148,8 +148,9 @@ final class OutboxCheck {
                 .toList();
         if (readers.isEmpty()) {
             String transform = RawOptions.list(config, "transforms").get(0);
-            tally.leaveOut("its rows, because only a predicate tells the outbox from its other tables; set transforms."
-                    + transform + "." + INCLUDED + " to the outbox");
+            tally.leaveOut(
+                    "its rows, because only a predicate distinguishes the outbox from its other tables; set transforms."
+                            + transform + "." + INCLUDED + " to the outbox");
         }
         BinaryColumnCheck bytes = new BinaryColumnCheck(
                 new Settings(connector, run.cluster.worker()), new RouterOptions("", router), tally);
@@ -205,13 +206,13 @@ final class OutboxCheck {
     private void reportIfWithoutTime(OutboxReader outbox, OutboxEvent row) {
         if (!polled && outbox.periodColumn.isPresent() && row.time().isEmpty()) {
             String column = outbox.periodColumn.get().name();
-            tally.fail("the rows without a time", "New rows of " + outbox.table + " have no " + column);
+            tally.fail("the rows without a timestamp", "New rows of " + outbox.table + " have no " + column);
         }
     }
 
     private void failForDeletedRows() {
         String why = "Its topics have events of the period whose rows are gone, so a lost event would leave no trace."
-                + " Keep rows for longer than the period, or name only the other connectors";
+                + " Keep rows for longer than the period, or specify only the other connectors";
         tally.fail("the rows that were deleted", why);
     }
 
@@ -234,7 +235,7 @@ final class OutboxCheck {
 
     private void countNeitherWaitingNorPublished(LeftAlone rows) {
         tally.add(Grade.PENDING, RowOutcome.NOT_PENDING, rows.rows().orElse(0));
-        tally.leaveOut("rows that neither wait nor are published, which status explains");
+        tally.leaveOut("rows that are neither pending nor published, which status explains");
         // These rows look pending, but the source doesn't send them, because their published column has a value.
         if (rows.heldByPublishedColumn() > 0) {
             tally.fail("pending rows whose published column is set", rows.text());

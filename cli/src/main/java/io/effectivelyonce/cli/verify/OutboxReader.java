@@ -192,7 +192,7 @@ final class OutboxReader {
         return UuidParser.parse(stored)
                 .filter(uuid -> "text".equals(router.get("binary.id.handling.mode")))
                 .orElseThrow(() -> new CommandException(
-                        "its ids are bytes, which can be found only as UUIDs with binary.id.handling.mode=text"))
+                        "its IDs are bytes, which can be found only as UUIDs with binary.id.handling.mode=text"))
                 .toString();
     }
 

@@ -145,6 +145,7 @@ final class PublicationCheck {
     void reportTopicsWithoutSink() {
         search.oldestFound.keySet().stream()
                 .filter(topic -> !run.hasReader(topic) && !topic.equals(topics.quarantine()))
-                .forEach(topic -> tally.leaveOut("the effects of the topic " + topic + ", which no known sink reads"));
+                .forEach(topic ->
+                        tally.leaveOut("the processing of the topic " + topic + ", which no known sink reads"));
     }
 }

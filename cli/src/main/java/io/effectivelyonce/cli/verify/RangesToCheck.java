@@ -43,7 +43,7 @@ final class RangesToCheck {
         if (beginsAtRemoval && !isKnownToKeepPeriod(topic)) {
             tally.fail(
                     "the beginning of the period in " + topic,
-                    "Kafka may have removed records of this period from " + topic + "; begin later with --since");
+                    "Kafka may have removed records of this period from " + topic + "; use a later --since");
         }
     }
 

@@ -88,13 +88,13 @@ final class RecordCounter {
         boolean idsAreOffsets =
                 sink.inspector().table().isPresent() && sink.traits().hasOffsetsAsEventIds();
         if (idsAreOffsets) {
-            tally.leaveOut("whether an offset was used for two events, which ids from offsets can't show");
+            tally.leaveOut("whether an offset was used for two events, which IDs from offsets can't show");
         }
         if (hasUnexplainedDrop && !hasEffect) {
             tally.fail(
                     "whether its duplicates are different events",
                     "It has applied no record of the period, and Kafka no longer has the first records of those that it"
-                            + " dropped as duplicates. Check that event.id.from is an id that each event has for itself"
+                            + " dropped as duplicates. Check that event.id.from is unique to each event"
                             + (idsAreOffsets ? ReusedOffsets.PRECAUTION : ""));
         }
     }
@@ -107,7 +107,7 @@ final class RecordCounter {
         return record.evidence()
                 .target()
                 .claimsBegan()
-                .map(time -> "records of " + record.raw().topic() + " from before its claims, which began at "
+                .map(time -> "records of " + record.raw().topic() + " from before its stored event IDs, which began at "
                         + time.truncatedTo(ChronoUnit.MINUTES) + ". That is normal if the sink has replaced another"
                         + " one, whose records it must not apply again. If that was its first write after a restore or a"
                         + " failover, the database has lost these events; see"

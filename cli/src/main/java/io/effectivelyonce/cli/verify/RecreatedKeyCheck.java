@@ -166,8 +166,7 @@ final class RecreatedKeyCheck {
 
     /** Reads the whole topics, and returns the period's records of these rows that a delete has made stale. */
     private List<Dropped> droppedAfterDelete(Set<Long> rows, List<OffsetRange> period) {
-        MemoryLimit memory =
-                new MemoryLimit("the records of keys that may have been deleted", "begin later with --since");
+        MemoryLimit memory = new MemoryLimit("the records of keys that may have been deleted", "use a later --since");
         Map<RowInPartition, Delete> deletes = new HashMap<>();
         Map<Long, List<Event>> eventsByRowAndVersion = new HashMap<>();
         List<Dropped> dropped = new ArrayList<>();

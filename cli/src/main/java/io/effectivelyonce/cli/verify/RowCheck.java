@@ -115,7 +115,7 @@ final class RowCheck {
     static void run(Verification run, FollowedTable followed, Optional<Set<Map<String, String>>> keys, Tally tally) {
         if (followed.hasOtherKey()) {
             // The operator has chosen that key, so the nightly run doesn't fail even if this is the sink's only table.
-            tally.leaveOut("all of it, because message.key.columns names its key");
+            tally.leaveOut("all of it, because message.key.columns defines its key");
             return;
         }
         try (OnDemandConnection database = new OnDemandConnection(followed.login())) {
@@ -130,7 +130,7 @@ final class RowCheck {
                         || new SqlTable(database, followed.source()).hasRow()) {
                     throw e;
                 }
-                tally.leaveOut("its copy, because the table is empty and its topic has never had a record");
+                tally.leaveOut("its replica, because the table is empty and its topic has never had a record");
                 return;
             }
             try (check.copy) {
@@ -328,8 +328,8 @@ final class RowCheck {
     private Example example(RowPair rows, Result result) {
         Map<String, String> values = new LinkedHashMap<>(Map.of("key", String.join(", ", rows.key())));
         String why = "only the source has it";
-        String first =
-                "make sure that every reader of the topics of " + followed.debezium() + " can take all rows again";
+        String first = "make sure that every reader of the topics of " + followed.debezium()
+                + " can handle receiving all rows again";
         String remedy = followed.snapshotAdvice();
         Optional<String> delete = copy.rememberedDelete(rows.key());
         if (delete.isPresent()) {
@@ -339,7 +339,7 @@ final class RowCheck {
         }
         if (result == Result.EXTRA) {
             // The source's lack of a row doesn't prove that it was deleted there, so the operator has to decide.
-            why = "only the copy has it";
+            why = "only the replica has it";
             first = "find out whether the source has deleted it, or something else writes " + copy
                     + " too; --values shows its key";
             remedy = "only if the source has deleted it, take a backup and delete it from " + copy + " (see "
@@ -356,7 +356,8 @@ final class RowCheck {
             why = "it differs in " + names(differing.stream());
             String floats = names(differing.stream().filter(this::isFloatOfMySql));
             if (!floats.isEmpty()) {
-                first = "see that " + followed.debezium() + " has snapshot.fetch.size=2000, or its snapshots round the"
+                first = "check that " + followed.debezium()
+                        + " has snapshot.fetch.size=2000. Otherwise its snapshots round the"
                         + " FLOAT in " + floats + " to six digits (see " + FollowedTable.MYSQL_PAGE + "). Then "
                         + first;
             }
@@ -365,16 +366,16 @@ final class RowCheck {
             }
             if (followed.hasVersionsOfSource()) {
                 remedy = "take a backup and delete it from " + copy
-                        + ", because the sink drops a version that the copy has"
-                        + (copy instanceof IndexCopyReader ? ", and wait for the time of its index.gc_deletes" : "")
+                        + ", because the sink drops a version that the replica already has"
+                        + (copy instanceof IndexCopyReader ? ", and wait until its index.gc_deletes has elapsed" : "")
                         + ". Then " + remedy;
             }
             String lacking =
                     names(differing.stream().filter(column -> column.copy().isEmpty()));
             if (!lacking.isEmpty()) {
-                why = "the copy lacks the column " + lacking + "; " + why;
+                why = "the replica lacks the column " + lacking + "; " + why;
                 first = "add " + lacking + " to " + copy + " with the source's default, and run verify again."
-                        + " Go on only if rows still differ, and then " + first;
+                        + " Continue only if rows still differ, and then " + first;
             }
         }
         if (lagging.isPresent()) {

@@ -49,7 +49,7 @@ enum RunVerdict {
     String text(String ifComplete) {
         return switch (this) {
             case COMPLETE -> ifComplete;
-            case PARTIAL -> "Nothing wrong was found.";
+            case PARTIAL -> "No problems were found.";
             case NEEDS_ATTENTION -> "This needs attention.";
             case NOTHING_CHECKED -> "Nothing was checked.";
         };

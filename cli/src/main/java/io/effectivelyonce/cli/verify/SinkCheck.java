@@ -51,7 +51,7 @@ final class SinkCheck {
     /** Returns whether a topic of the sink has had a record, or waits for the first one of a known source. */
     boolean run() {
         SharedConsumerCheck.conflict(sink)
-                .ifPresent(why -> tally.fail("the records that another connector takes", why));
+                .ifPresent(why -> tally.fail("the records that another connector reads", why));
         List<OffsetRange> all = sink.ranges();
         EmptyTopics empty =
                 new EmptyTopics(sink, all, () -> CapturedTables.topicsOf(verification.pipeline, verification.cluster));
@@ -157,14 +157,14 @@ final class SinkCheck {
         if (inDoubt.stream().anyMatch(request -> request.since().isBefore(since))) {
             tally.fail(
                     "older " + sink.deliveryKind().pluralInDoubt(),
-                    (sink.deliveryKind() == DeliveryKind.MAIL ? "Mails" : "Requests") + " are in doubt; see: "
+                    (sink.deliveryKind() == DeliveryKind.MAIL ? "Emails" : "Requests") + " are in doubt; see: "
                             + PrintedCommand.of("unknown list", sink.name()));
         }
     }
 
     private void lostWhileHeld(RecordPosition position, String remedy) {
-        String why = "it holds its key, and Kafka has removed both the record and its dead letter";
-        String first = "if its producer can't send the event again under its id, give the event up";
+        String why = "it blocks its key, and Kafka has removed both the record and its dead letter";
+        String first = "if its producer can't republish the event with the same ID, discard the event";
         tally.add(Grade.WRONG, Health.State.LOST, 1, new Example(position.toString(), "", why, first, remedy));
     }
 

@@ -129,7 +129,7 @@ final class SqlTable {
         this.columns = run(connection -> {
             if (postgres && Sql.text(connection, ROW_SECURITY, name.sql()).isPresent()) {
                 throw new CommandException(
-                        "row-level security may hide rows of " + name + " from this login; give the role BYPASSRLS");
+                        "row-level security may hide rows of " + name + " from this user; grant the role BYPASSRLS");
             }
             return postgres ? selectedColumns(connection, "*") : mySqlColumns(connection);
         });

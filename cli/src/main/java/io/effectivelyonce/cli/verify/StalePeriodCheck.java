@@ -124,8 +124,8 @@ final class StalePeriodCheck {
             tally.fail(
                     "whether its stale records are late events",
                     "It has applied no record of the period, and Kafka has no earlier duplicate of records that it dropped as"
-                            + " stale. Check that the versions have not become smaller; if the records are only late,"
-                            + " begin earlier with --since");
+                            + " stale. Check that the versions have not decreased; if the records are only late,"
+                            + " use an earlier --since");
         }
     }
 

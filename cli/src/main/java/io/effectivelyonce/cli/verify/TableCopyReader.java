@@ -43,7 +43,7 @@ final class TableCopyReader implements CopyReader {
         boolean hasSourceKey = fields.isEmpty()
                 ? sink.option("pk.mode").equalsIgnoreCase("record_key")
                 : fields.equals(sourceKey.stream().map(Column::name).collect(Collectors.toSet()));
-        FollowedTable.refuseIf(!hasSourceKey, "pk.mode and pk.fields don't name the source's primary key");
+        FollowedTable.refuseIf(!hasSourceKey, "pk.mode and pk.fields don't match the source's primary key");
         ConnectionConfig login = SinkDatabase.login(sink);
         this.database = new OnDemandConnection(login);
         this.table = new SqlTable(database, nameOfCopy(followed, login));

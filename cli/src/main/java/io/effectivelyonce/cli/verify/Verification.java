@@ -103,8 +103,8 @@ public final class Verification {
             } else if (names.isEmpty()) {
                 uncheckedConnectors.add(new Omission(connector.name(), omissions(connector)));
             } else {
-                throw CommandException.usage(connector + " is neither a sink of Effectively Once nor the source of an"
-                        + " outbox; to check a copied table, name its sink and add --rows");
+                throw CommandException.usage(connector + " is neither an Effectively Once sink nor an"
+                        + " outbox source; to check a replicated table, specify its sink and add --rows");
             }
         }
         report.table("connectors", rows(connectors, "connector", RECORD_COUNTS));
@@ -128,7 +128,7 @@ public final class Verification {
     /** Describes what is left unchecked of a connector that is neither the source of an outbox nor one of our sinks. */
     private List<String> omissions(Connector connector) {
         if (!CapturedTables.areCapturedBy(connector)) {
-            return List.of("neither an outbox nor a sink of Effectively Once");
+            return List.of("neither an outbox nor an Effectively Once sink");
         }
         Supplier<List<String>> unread = () -> new CapturedTables(connector, cluster.worker())
                 .topics().stream()
@@ -136,7 +136,7 @@ public final class Verification {
                         .map(topic -> "the table of " + topic + ", which no known sink reads")
                         .toList();
         List<String> parts =
-                new ArrayList<>(List.of("the comparison of its tables with their copies, which needs --rows"));
+                new ArrayList<>(List.of("the comparison of its tables with their replicas, which needs --rows"));
         parts.addAll(report.check("which topics have a reader", unread, List.of("any table that no sink reads")));
         return parts;
     }
@@ -189,7 +189,7 @@ public final class Verification {
         // Each table must be checkable, unless it is empty or left out.
         boolean anyLacksEvidence =
                 tables.stream().anyMatch(table -> RunVerdict.lacksEvidence(List.of(table), List.of()));
-        return conclude(anyLacksEvidence || leftOut.containsAll(sources), "", "The copy equals its source.");
+        return conclude(anyLacksEvidence || leftOut.containsAll(sources), "", "The replica matches its source.");
     }
 
     /** Returns the connectors that are named after the sink, or all that Connect has if there are none. */
@@ -288,7 +288,7 @@ public final class Verification {
                 new ArrayList<>(leftOut.stream().flatMap(Omission::lines).toList());
         if (!unnamedConnectors.isEmpty()) {
             lines.add(unnamedConnectors.size() + (unnamedConnectors.size() == 1 ? " connector" : " connectors")
-                    + " that you didn't name");
+                    + " that you didn't specify");
         }
         report.list("Left out of this check:", lines);
     }

@@ -140,8 +140,9 @@ final class VersionSourceCheck {
         } else if (!isComplete) {
             tally.fail(
                     what,
-                    change + ", and the versions of its rows could not all be compared. Use a login that may read"
-                            + " the tables, and a period that changes at most " + MAX_ROWS + " rows");
+                    change
+                            + ", and the versions of its rows could not all be compared. Use a database user that may"
+                            + " read the tables, and a period that changes at most " + MAX_ROWS + " rows");
         }
     }
 

@@ -28,6 +28,6 @@ class OutboxTopicsTest {
         }
 
         assertThat(out.toString()).isEmpty();
-        assertThat(err.toString()).contains("doesn't tell the topics of source");
+        assertThat(err.toString()).contains("doesn't report the topics of source");
     }
 }

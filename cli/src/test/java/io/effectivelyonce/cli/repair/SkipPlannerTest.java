@@ -16,7 +16,7 @@ class SkipPlannerTest {
         assertThat(SkipPlanner.whyNotAmong(List.of(failed), other))
                 .get()
                 .asString()
-                .contains("stopped at orders:0:41, not at orders:1:41");
+                .contains("failed at orders:0:41, not at orders:1:41");
     }
 
     @Test

@@ -27,8 +27,9 @@ class SinkTest {
 
     @Test
     void refusesSinkThatRunsInOtherVersion() {
-        assertThatThrownBy(() -> requireVersion(LOWER, "[" + LOWER + "]")).hasMessageContaining("in version " + LOWER);
-        assertThatThrownBy(() -> requireVersion("99.0.0", "")).hasMessageContaining("in version 99.0.0");
+        assertThatThrownBy(() -> requireVersion(LOWER, "[" + LOWER + "]"))
+                .hasMessageContaining("sink version " + LOWER);
+        assertThatThrownBy(() -> requireVersion("99.0.0", "")).hasMessageContaining("sink version 99.0.0");
     }
 
     @Test

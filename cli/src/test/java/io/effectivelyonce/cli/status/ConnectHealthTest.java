@@ -64,8 +64,7 @@ class ConnectHealthTest {
 
         assertThat(ConnectHealth.of(new Connector(Map.of("name", "orders"), Optional.of(status)))
                         .map(Health::remedy))
-                .contains(
-                        "repair the cause and POST /connectors/orders/restart and /connectors/orders/tasks/1/restart");
+                .contains("fix the cause and POST /connectors/orders/restart and /connectors/orders/tasks/1/restart");
     }
 
     @Test
@@ -76,7 +75,7 @@ class ConnectHealthTest {
 
         assertThat(ConnectHealth.of(new Connector(Map.of("name", "Orders EU;*#"), Optional.of(status)))
                         .map(Health::remedy))
-                .contains("repair the cause and POST /connectors/Orders%20EU%3B%2A%23/tasks/0/restart, or see:"
+                .contains("fix the cause and POST /connectors/Orders%20EU%3B%2A%23/tasks/0/restart, or see:"
                         + " effectively-once skip 'Orders EU;*#'");
     }
 

@@ -67,7 +67,7 @@ class RunbookCommandsIT extends AbstractCommandIT {
         pay(1, 701, 2);
         deploy();
         awaitStatus("failed");
-        run(printed(TROUBLESHOOTING, "trace")).exits(0).prints("failed", "it stops its task", "23514");
+        run(printed(TROUBLESHOOTING, "trace")).exits(0).prints("failed", "it fails its task", "23514");
 
         String plan = run(printed(DEAD_LETTERS, "skip")).exits(0).out();
         run(plan.substring(plan.lastIndexOf("skip ")).strip()).exits(0);

@@ -31,7 +31,7 @@ class SizeLimitsIT extends AbstractCommandIT {
         inPagesHeap("dead-letters list NAME").exits(1).prints("open: 160000");
 
         produce(160_000, 450_000, this::deadLetter);
-        inPagesHeap("dead-letters list NAME").exits(3).prints(REFUSAL, "choose fewer");
+        inPagesHeap("dead-letters list NAME").exits(3).prints(REFUSAL, "select fewer");
         inPagesHeap("replay NAME --from beginning").hides(REFUSAL, "OutOfMemoryError");
         produce(450_000, 500_000, this::deadLetter);
         inPagesHeap("replay NAME --from beginning").exits(3).prints(REFUSAL, "close the old ones");

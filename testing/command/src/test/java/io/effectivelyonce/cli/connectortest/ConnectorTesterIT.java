@@ -99,13 +99,13 @@ class ConnectorTesterIT extends AbstractCommandIT {
     void anIdFromTheOffsetIsReportedAlsoIfAUniqueKeyRejectsTheRetry() throws Exception {
         jdbcSink();
         String payment = "{\"value\": {\"amount\": 5}}";
-        test(payment, database("--target")).exits(1).prints("the event id comes from the offset");
+        test(payment, database("--target")).exits(1).prints("the event ID comes from the offset");
         assertThat(amounts()).containsExactly("5", "5");
 
         sql("truncate NAME; create unique index on NAME (amount)");
         test(payment, database("--target") + " --set dedupe.consumer=NAME-2")
                 .exits(1)
-                .prints("unique violation", "the event id comes from the offset");
+                .prints("unique violation", "the event ID comes from the offset");
     }
 
     @Test

@@ -72,7 +72,7 @@ class OutboxCommandsIT extends AbstractCommandIT {
     void rowsThatNoTaskTakesAreStuckHoweverYoungTheyAre() throws Exception {
         sql("insert into NAME (id) values ('a')");
 
-        run("status " + configFile()).exits(1).prints("stuck", "no task has taken a row", "1 unpublished row");
+        run("status " + configFile()).exits(1).prints("stuck", "no task has picked up a row", "1 unpublished row");
     }
 
     @Test

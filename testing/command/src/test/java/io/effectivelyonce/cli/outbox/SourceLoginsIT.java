@@ -123,7 +123,7 @@ class SourceLoginsIT {
     void reportsWrongPassword(Source source) throws IOException {
         use(source, postgres.server().port());
         config.put(source.prefix + "password", "wrong");
-        status().exits(1).prints("stuck", "refuses the credentials");
+        status().exits(1).prints("stuck", "rejects the credentials");
     }
 
     private Path useToken(Source source) {

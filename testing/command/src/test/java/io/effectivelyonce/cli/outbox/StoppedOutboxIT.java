@@ -256,7 +256,7 @@ class StoppedOutboxIT {
         if (outbox.setup == SAMPLE) {
             awaitOldOffset();
         }
-        outbox.awaitStatus(1, "stuck", "partition that a row names");
+        outbox.awaitStatus(1, "stuck", "partition that a row specifies");
 
         admin.createPartitions(Map.of(outbox.name + ".parcel", NewPartitions.increaseTo(2)))
                 .all()
@@ -508,7 +508,8 @@ class StoppedOutboxIT {
                 "transforms.rename.type=org.apache.kafka.connect.transforms.RegexRouter",
                 "transforms.rename.regex=.*order",
                 "transforms.rename.replacement=our orders");
-        outbox.awaitFailure().prints("InvalidTopicException", "our orders", "correct the option that makes this name");
+        outbox.awaitFailure()
+                .prints("InvalidTopicException", "our orders", "correct the option that produces this name");
 
         outbox.deploy("transforms.rename.replacement=NAME.order");
         outbox.awaitStatus(1, "cleanup.policy=delete together with retention.ms=-1");

@@ -122,8 +122,8 @@ class GroupSwitchIT extends AbstractOffsetsIT {
         connect().resume(name);
         awaitStatus("idle");
 
-        run(FROM).exits(1).prints("no effect of " + name + ":0:1", "DELETE");
-        run(TO).exits(1).prints("no effect of " + name + ":0:1", "DELETE");
+        run(FROM).exits(1).prints("no trace of " + name + ":0:1", "DELETE");
+        run(TO).exits(1).prints("no trace of " + name + ":0:1", "DELETE");
 
         assertThat(listenersOffsets()).containsEntry(name + "-0", 1L);
     }
@@ -193,7 +193,7 @@ class GroupSwitchIT extends AbstractOffsetsIT {
 
         run("status NAME").exits(1).prints("don't resume it", name + " --from-group", "--from beginning");
         commit(0);
-        run("status NAME").exits(1).prints("during a switch", name + " --from-group", "--to-group");
+        run("status NAME").exits(1).prints("during a cutover", name + " --from-group", "--to-group");
     }
 
     @Test

@@ -100,10 +100,10 @@ class HeldKeysIT extends AbstractWalletsIT {
         assertThat(list.path("reasons").findValuesAsText("open")).containsExactly("1");
         assertThat(list.at("/held/0/head").asText()).isEqualTo(name + ":0:1");
         assertThat(list.at("/held/0/followers").asInt()).isEqualTo(3);
-        run("dead-letters list NAME").prints("The held keys");
+        run("dead-letters list NAME").prints("Blocked keys");
         run("verify NAME").exits(1).prints("2 correct, 4 wrong", "redrive " + name + " --record " + name + ":0:1");
-        run("status NAME").exits(1).prints("held keys: 1, with 4 records", name + ":0:1, with 3 behind it");
-        run("trace NAME --key ann").prints("records behind it: 3", "earlier dead letter of its key, " + name + ":0:1");
+        run("status NAME").exits(1).prints("blocked keys: 1, with 4 records", name + ":0:1, with 3 behind it");
+        run("trace NAME --key ann").prints("waiting records: 3", "earlier dead letter of its key, " + name + ":0:1");
         run("dead-letters redrive NAME --all --execute")
                 .exits(1)
                 .prints("no --out-of-order is needed", "0 of 4", "3 were not tried");
@@ -133,7 +133,7 @@ class HeldKeysIT extends AbstractWalletsIT {
         run("reapply NAME --record NAME:0:2 --execute" + correction("ann", 3, 9))
                 .exits(1)
                 .prints(overtakes);
-        run("dead-letters dismiss NAME --reason waits --execute").exits(1).prints("Only followers are chosen");
+        run("dead-letters dismiss NAME --reason waits --execute").exits(1).prints("Only waiting records are selected");
         run("reapply NAME --key ann --execute").exits(1).prints("4 were not tried");
         run("dead-letters dismiss NAME --id ann-4 --execute").exits(0);
         assertThat(balances("ann")).isEmpty();
@@ -142,7 +142,7 @@ class HeldKeysIT extends AbstractWalletsIT {
                 .exits(0);
         acceptAllAmounts();
         run("dead-letters redrive NAME --key ann --execute").exits(1).prints("the later record " + name + ":0:2");
-        run("reapply NAME --record NAME:0:0 --out-of-order --execute").exits(0).prints("still hold the key");
+        run("reapply NAME --record NAME:0:0 --out-of-order --execute").exits(0).prints("still block the key");
         assertThat(heldRows()).isEqualTo(2);
         run("dead-letters redrive NAME --key ann --out-of-order --execute").exits(0);
         assertThat(balances("ann")).containsExactly("7002", "7003", "2", "7011");
@@ -383,7 +383,7 @@ class HeldKeysIT extends AbstractWalletsIT {
         removeRecords(name, 1);
         acceptAllAmounts();
 
-        run("status NAME").exits(1).prints("held keys: 2");
+        run("status NAME").exits(1).prints("blocked keys: 2");
         String remedy = "dismiss " + name + " --id ann-1";
         run("verify NAME").exits(1).prints("removed both the record and its dead letter", remedy);
         run("dead-letters redrive NAME --all --execute").exits(1).prints(remedy);
@@ -465,7 +465,7 @@ class HeldKeysIT extends AbstractWalletsIT {
         book("ann", 2, 1).get();
         book("bob", 1, 1).get();
 
-        run("skip NAME --record NAME:0:2 --force --execute").exits(1).prints(name + ":0:1", "its key is held");
+        run("skip NAME --record NAME:0:2 --force --execute").exits(1).prints(name + ":0:1", "its key is blocked");
         assertThat(balances("ann")).isEmpty();
     }
 

@@ -339,9 +339,9 @@ class LaterRecordsIT extends AbstractVerifyIT {
 
         run("replay NAME --from beginning")
                 .exits(1)
-                .prints("have their effect again", "is an alias", "choose a later --from")
+                .prints("be applied a second time", "is an alias", "choose a later --from")
                 .hides("repair a restored index");
-        run("reapply NAME --key a --execute").exits(1).prints("may have had its effect");
+        run("reapply NAME --key a --execute").exits(1).prints("may have been applied");
         run("verify NAME").prints("cannot-know").hides("effectively-once replay");
     }
 

@@ -234,10 +234,10 @@ class QueueTimestampsIT extends AbstractCommandIT {
         awaitOffset(2);
         sql("update processed_offsets set updated_at = updated_at - interval '1 day' where consumer = 'NAME'"
                 + " and topic like '%(claims begin)'");
-        run("replay NAME --from beginning --execute").exits(0).prints("too old");
+        run("replay NAME --from beginning --execute").exits(0).prints("outside the deduplication window");
         awaitCommand().untilAsserted(() -> run("dead-letters list NAME").prints("open: 1"));
 
-        run("dead-letters redrive NAME --all --execute").exits(1).prints("may have had its effect");
+        run("dead-letters redrive NAME --all --execute").exits(1).prints("may have been applied");
 
         assertThat(amounts()).containsExactly("1", "2");
     }

@@ -42,12 +42,12 @@ class ReadingAgainIT extends AbstractCommandIT {
         pay(1);
         deploy();
         awaitOffset(1);
-        run("replay NAME --from 1h --execute").exits(1).prints("verdict: cannot-know", "forgotten their keys");
+        run("replay NAME --from 1h --execute").exits(1).prints("verdict: cannot-know", "idempotency keys have expired");
         service.status = 422;
         pay(2);
         awaitOffset(2);
         service.status = 200;
-        run("dead-letters dismiss NAME --all --execute").exits(0).prints("this sink stores no event ids");
+        run("dead-letters dismiss NAME --all --execute").exits(0).prints("this sink stores no event IDs");
         run("replay NAME --from 1h --execute").exits(1).prints("verdict: unsafe", "although they were dismissed");
 
         connect().pause(name);
@@ -75,10 +75,10 @@ class ReadingAgainIT extends AbstractCommandIT {
         awaitOffset(2);
 
         assertThat(trace("--key k1 --key k2")).containsExactly("cannot-know", "applied");
-        run("reapply NAME --key k1 --execute").exits(1).prints("cannot-know", "it may have had its effect");
+        run("reapply NAME --key k1 --execute").exits(1).prints("cannot-know", "it may have been applied");
         run("replay NAME --from beginning --out-of-order --execute")
                 .exits(1)
-                .prints("cannot-know", "repeats their effect", "add --force");
+                .prints("cannot-know", "duplicates their side effects", "add --force");
         assertThat(service.received).containsOnlyOnce("{\"amount\":1}");
     }
 
@@ -140,7 +140,7 @@ class ReadingAgainIT extends AbstractCommandIT {
         service.status = 200;
 
         assertThat(trace("--key k1")).containsExactly("unknown");
-        run("dead-letters redrive NAME --all --execute").exits(1).prints("may have carried it out");
+        run("dead-letters redrive NAME --all --execute").exits(1).prints("may have processed it");
         run("dead-letters redrive NAME --all --force --execute").exits(0);
         assertThat(trace("--key k1")).containsExactly("applied");
     }

@@ -108,7 +108,7 @@ class RepairTaskIT extends AbstractOffsetsIT {
 
         String redrive = "dead-letters redrive " + configFile() + " --all --force --execute";
         run(redrive).exits(1).prints("--same-target", "--rehearse");
-        run(redrive + " --rehearse").exits(0).prints("rehearsal");
+        run(redrive + " --rehearse").exits(0).prints("This is a test run");
         run("dead-letters dismiss " + configFile() + " --all --rehearse --execute")
                 .exits(0);
 
@@ -119,10 +119,10 @@ class RepairTaskIT extends AbstractOffsetsIT {
         config.remove("connection.currentSchema");
         run("dead-letters redrive " + configFile() + " --all --force --rehearse --execute")
                 .exits(1)
-                .prints("no rehearsal");
+                .prints("not a test run");
         run("dead-letters redrive " + configFile() + " --all --force --execute")
                 .exits(0)
-                .hides("rehearsal", "key:");
+                .hides("This is a test run", "key:");
         run("dead-letters list NAME").exits(0);
     }
 
@@ -143,13 +143,13 @@ class RepairTaskIT extends AbstractOffsetsIT {
         set("index.name.format=${topic}");
         run("dead-letters dismiss " + configFile() + " --all --rehearse --execute")
                 .exits(1)
-                .prints("no rehearsal");
+                .prints("not a test run");
 
         set("index.name.format=NAME");
         useOtherHostName("connection.url");
         String dismiss = "dead-letters dismiss " + configFile() + " --all --execute";
-        run(dismiss).exits(1).prints("names another target");
-        run(dismiss + " --same-target").exits(0).hides("rehearsal");
+        run(dismiss).exits(1).prints("points to a different target");
+        run(dismiss + " --same-target").exits(0).hides("This is a test run");
         run("dead-letters list NAME").exits(0);
     }
 
@@ -162,7 +162,7 @@ class RepairTaskIT extends AbstractOffsetsIT {
             sql("create table copy_NAME (like deliveries including all)");
 
             set("http.api.url=" + stub.url());
-            run(rehearsal()).exits(1).prints("the table of event ids of the running");
+            run(rehearsal()).exits(1).prints("the table of event IDs of the running");
             set("http.api.url=" + realService, "delivery.table=copy_NAME");
             run(rehearsal()).exits(1).prints("the target of the running");
             set("http.api.url=" + stub.url());
@@ -220,7 +220,7 @@ class RepairTaskIT extends AbstractOffsetsIT {
 
             run("dead-letters redrive " + configFile() + " --all --execute --same-target")
                     .exits(0)
-                    .hides("rehearsal");
+                    .hides("This is a test run");
             run("dead-letters list NAME").exits(0);
         }
     }

@@ -25,12 +25,16 @@ class SkipIT extends AbstractCommandIT {
         awaitOffset(4);
         run("replay NAME --from beginning --force --execute").exits(0);
         awaitFailure();
-        run("skip NAME --record NAME:0:2 --force --execute").exits(1).prints(name + ":0:0", "it is too old");
+        run("skip NAME --record NAME:0:2 --force --execute")
+                .exits(1)
+                .prints(name + ":0:0", "it is outside the deduplication window");
 
         connect().stop(name);
         set("behavior.on.too.old=skip");
         deploy();
-        run("skip NAME --record NAME:0:2 --execute").exits(0).prints("verdict: safe", "they are too old");
+        run("skip NAME --record NAME:0:2 --execute")
+                .exits(0)
+                .prints("verdict: safe", "they are outside the deduplication window");
 
         awaitOffset(4);
         assertThat(amounts()).containsExactly("3");

@@ -85,7 +85,7 @@ class KafkaAclsIT {
                 .exits(1)
                 .hides("warning");
         assertThat(status.json().findValuesAsText("state")).containsExactly("idle", "idle", "idle", "running");
-        status.prints("neither re-driven nor dismissed: 2", "its database, without", "its requests in doubt, without");
+        status.prints("neither redriven nor dismissed: 2", "its database, without", "its requests in doubt, without");
         assertThat(status.err()).contains("did not check the isolation level of " + JDBC);
     }
 
@@ -142,7 +142,7 @@ class KafkaAclsIT {
 
         pipeline.unpackedOnWorker(redrive + pipeline.as(REPAIRS)).exits(0).hides("warning");
         pipeline.run("status" + pipeline.as(LOOKS)).exits(0);
-        pipeline.onWorker(replay(JDBC)).exits(0).prints("Resumed").hides("warning", "not kept");
+        pipeline.onWorker(replay(JDBC)).exits(0).prints("Resumed").hides("warning", "decision is not stored");
         awaitCaughtUp(JDBC);
         assertThat(payments()).containsExactly("1", "200");
     }

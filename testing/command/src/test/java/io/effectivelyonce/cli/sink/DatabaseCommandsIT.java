@@ -110,7 +110,7 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
         awaitStatus("failed", "effectively-once skip");
         runUnpacked("trace NAME --key broken")
                 .exits(0)
-                .prints("it stops its task")
+                .prints("it fails its task")
                 .hides("private");
         run("skip NAME --execute").exits(2).prints(name + ":0:1").hides("private");
         run("skip NAME --record NAME:0:1 --execute").exits(0);
@@ -154,7 +154,7 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
 
         run("verify NAME --since beginning")
                 .exits(0)
-                .prints("before its claims", "must not apply again")
+                .prints("before its stored event IDs", "must not apply again")
                 .hides("replay");
     }
 
@@ -288,12 +288,14 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
         pay(1, 2);
         deployAt(1);
         awaitOffset(2);
-        run("replay NAME --from beginning --execute").exits(1).prints("verdict: unsafe", "stop the task");
+        run("replay NAME --from beginning --execute").exits(1).prints("verdict: unsafe", "fail the task");
 
         set("behavior.on.too.old=skip");
         connect().stop(name);
         deploy();
-        run("replay NAME --from beginning --execute").exits(0).prints("verdict: safe", "as they are too old");
+        run("replay NAME --from beginning --execute")
+                .exits(0)
+                .prints("verdict: safe", "as they are outside the deduplication window");
         connect().resume(name);
         awaitOffset(2);
 

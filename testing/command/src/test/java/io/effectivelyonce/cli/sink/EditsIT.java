@@ -52,7 +52,7 @@ class EditsIT extends AbstractCommandIT {
                 "value.converter=io.effectivelyonce.sink.json.ExactJsonConverter",
                 "errors.deadletterqueue.topic.name=other.NAME",
                 "connection.url=" + stack.database.jdbcUrl().replace("127.0.0.1", "localhost"));
-        assertNamed(changed(router()), "transforms, by which " + name + ":0:0 gets another event id");
+        assertNamed(changed(router()), "transforms, by which " + name + ":0:0 gets another event ID");
         sql("create schema NAME_empty");
         assertNamed(changed("connection.currentSchema=NAME_empty"), "has none of the sink's latest events");
         assertNamed(changed("key.converter=no.such.Converter"), "key.converter: this edit can't be checked");
@@ -63,7 +63,7 @@ class EditsIT extends AbstractCommandIT {
                 .get();
         assertNamed(changed(router()), "can't be checked", "--value-file");
         run("preview --value-file " + stack.file("{\"amount\":1}") + " " + fileWith(router()))
-                .prints("gets another event id");
+                .prints("gets another event ID");
         assertNamed(changed("connection.currentSchema=NAME_empty"), "can't be checked", "make this edit by hand");
 
         pay(701);
@@ -113,7 +113,7 @@ class EditsIT extends AbstractCommandIT {
             assertHarmless(direct);
 
             oldServer.disconnect();
-            assertNamed(changed(direct, backup), "can't be checked", "the old server doesn't answer");
+            assertNamed(changed(direct, backup), "can't be checked", "the old server doesn't respond");
             assertHarmless(direct);
         }
     }
@@ -157,7 +157,7 @@ class EditsIT extends AbstractCommandIT {
             connect().stop(name);
             send("a", "{\"v\":2}");
             commit(group(), name, 4);
-            assertNamed(changed("connection.url=" + direct), "the old server doesn't answer");
+            assertNamed(changed("connection.url=" + direct), "the old server doesn't respond");
         }
     }
 
@@ -258,7 +258,7 @@ class EditsIT extends AbstractCommandIT {
                         "transforms=key",
                         "transforms.key.type=" + TRANSFORMS + "ValueToKey",
                         "transforms.key.fields=v"),
-                "gets another document id");
+                "gets another document ID");
         assertHarmless(
                 "index.name.format=${topic}",
                 "connection.url=" + config.get("connection.url").replace("127.0.0.1", "localhost"));
@@ -315,7 +315,7 @@ class EditsIT extends AbstractCommandIT {
 
             assertNamed(changed("idempotency.key.prefix=shop-"), "the service no longer recognises");
             assertHarmless("name=audit", "delivery.consumer=audit", "request.body={}");
-            assertNamed(changed("topics=NAME,NAME.added"), "past events their effect at once", added);
+            assertNamed(changed("topics=NAME,NAME.added"), "immediately applies past events", added);
             assertNamed(changed("topics=", "topics.regex=NAME(\\.added)?"), "topics.regex", added);
             assertHarmless("topics=", "topics.regex=NAME");
             // A sink that has read the record stays in front of the transaction's marker.

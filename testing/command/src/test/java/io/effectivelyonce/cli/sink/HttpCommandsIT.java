@@ -35,7 +35,7 @@ class HttpCommandsIT extends AbstractCommandIT {
         run("unknown decide NAME sent --id NAME-k1").exits(0);
         runUnpacked("unknown list NAME").exits(1).prints(name + "-k1").hides("amount");
         assertThat(trace("--id NAME-k1")).containsExactly("unknown");
-        run("reapply NAME --id NAME-k1 --execute").exits(1).prints("may have carried it out");
+        run("reapply NAME --id NAME-k1 --execute").exits(1).prints("may have processed it");
         run("unknown decide NAME sent --id NAME-k1 --execute").exits(0);
         awaitStatus("idle");
         run("unknown decide NAME sent --id NAME-k1 --execute").exits(0);

@@ -102,7 +102,7 @@ class MariaDbCommandsIT extends AbstractCommandIT {
             config.put("connection.url", url.replace(":" + mariadb.server().port(), ":" + proxy.port()));
             String dismiss = "dead-letters dismiss " + configFile() + " --all --execute";
             run(dismiss).exits(1).prints("--same-target", "--rehearse");
-            run(dismiss + " --same-target").exits(0).hides("rehearsal");
+            run(dismiss + " --same-target").exits(0).hides("This is a test run");
         }
 
         run("dead-letters list NAME").exits(0);
@@ -125,7 +125,7 @@ class MariaDbCommandsIT extends AbstractCommandIT {
                 mariadb.run("set global read_only = 0");
             }
             set("database.password=" + stack.secret("token"));
-            run("status " + configFile()).exits(1).prints("stuck", "refuses the credentials");
+            run("status " + configFile()).exits(1).prints("stuck", "rejects the credentials");
             proxy.disconnect();
             run(status).exits(1).prints("cannot-know", "127.0.0.1:" + proxy.port());
         }

@@ -112,7 +112,7 @@ class SearchCommandsIT extends AbstractVerifyIT {
                                 .build(),
                         HttpResponse.BodyHandlers.discarding());
 
-        run(move + " --remove-old").exits(1).prints("has written it since the copy");
+        run(move + " --remove-old").exits(1).prints("has written to it since the copy");
         assertThat(get(name + "/_doc/b")).contains("\"found\":true");
     }
 

@@ -123,7 +123,7 @@ class SmtpCommandsIT extends AbstractCommandIT {
             deploy();
 
             awaitStatus(
-                    "the server refuses the credentials: " + secured.host() + ":" + secured.port() + " (status 535)");
+                    "the server rejects the credentials: " + secured.host() + ":" + secured.port() + " (status 535)");
         }
     }
 
@@ -135,14 +135,14 @@ class SmtpCommandsIT extends AbstractCommandIT {
         deploy();
         awaitOffset(1);
 
-        run("status NAME").exits(1).prints("mails in doubt: 1");
+        run("status NAME").exits(1).prints("emails in doubt: 1");
         run("unknown list NAME").exits(1).prints(name + "-1").hides("ann@example.com");
         run("unknown list NAME --values").exits(1).prints(mailpit.mails().get(0).messageId());
-        run("trace NAME --id NAME-1").prints("unknown", "its mail has no clear reply");
+        run("trace NAME --id NAME-1").prints("unknown", "its email has no clear reply");
         run("verify NAME").exits(1);
         run("reapply NAME --id NAME-1 --execute").exits(1).prints("the mail server may have accepted it");
 
-        run("unknown decide NAME sent --id NAME-1 --execute").exits(0).prints("1 of 1 mails in doubt");
+        run("unknown decide NAME sent --id NAME-1 --execute").exits(0).prints("1 of 1 emails in doubt");
 
         run("unknown list NAME").exits(0);
         run("verify NAME").exits(0);

@@ -59,12 +59,12 @@ class AdviceIT extends AbstractOffsetsIT {
         jdbcSink();
         useQueue();
         send("ann", "{}");
-        run("preview --upgrade " + configFile()).exits(1).prints("can't take the record " + name + ":0:0");
+        run("preview --upgrade " + configFile()).exits(1).prints("can't process the record " + name + ":0:0");
 
         deploy();
         awaitOffset(1);
 
-        run("preview --upgrade NAME").hides("can't take the record");
+        run("preview --upgrade NAME").hides("can't process the record");
     }
 
     @Test
@@ -159,14 +159,14 @@ class AdviceIT extends AbstractOffsetsIT {
         String[] findings = {
             "compaction",
             "unclean",
-            "forgets their ids",
+            "purges their IDs",
             "replaces the timestamps",
-            queue + " refuses",
-            "the producer of"
+            queue + " rejects",
+            "the DLQ producer"
         };
         awaitStatus(findings);
         String advice = run("preview NAME").exits(0).prints(findings).out();
-        run("status NAME").exits(1).prints("unsafe: compaction", "unclean").hides("forgets their ids");
+        run("status NAME").exits(1).prints("unsafe: compaction", "unclean").hides("purges their IDs");
         set("accept.risks=compacted-topics");
         run("status " + configFile()).exits(1).prints("unsafe: an unclean").hides("compaction");
         set("accept.risks=compacted-topics,unclean-leader-election");

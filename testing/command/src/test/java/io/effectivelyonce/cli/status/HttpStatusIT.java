@@ -67,7 +67,7 @@ class HttpStatusIT extends AbstractCommandIT {
             pay(1);
             deploy();
 
-            String refuses = "the server refuses the credentials: ";
+            String refuses = "the server rejects the credentials: ";
             awaitStatus(refuses + URI.create(service.url()).getAuthority() + " (status 401)");
             service.status = 200;
             awaitOffset(1);
@@ -139,12 +139,12 @@ class HttpStatusIT extends AbstractCommandIT {
                     + " for each row execute function NAME()");
             pay(2);
             awaitWaitAtSecondRecord();
-            run("status NAME").exits(1).prints("stuck", "holds up the transaction on " + database);
+            run("status NAME").exits(1).prints("stuck", "is blocking the transaction on " + database);
 
             atEachCommit("raise disk_full");
             sql("select pg_terminate_backend(pid) from pg_stat_activity where wait_event = 'PgSleep'"
                     + " and query ilike '%commit%'");
-            awaitStatus("a table on " + database + " takes no writes");
+            awaitStatus("a table on " + database + " accepts no writes");
             run("status NAME")
                     .exits(1)
                     .prints("a renamed column, a missing privilege or a full disk")

@@ -285,7 +285,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         }
         stack.producer.flush();
         deploy();
-        awaitStatus("moving", "records a second; those that wait now will be done in about");
+        awaitStatus("moving", "records per second; the current backlog will be done in about");
 
         Process watch = stack.unpacked("status --watch --json " + name).start();
         try (BufferedReader lines = watch.inputReader()) {

@@ -70,7 +70,7 @@ class StatusIT extends AbstractCommandIT {
             }
             sql("alter role NAME nologin");
             proxy.restore();
-            awaitStatus("refuses the credentials", "(error code 28000)");
+            awaitStatus("rejects the credentials", "(error code 28000)");
             assertThat(stack.runUnpacked("status --json " + name)
                             .exits(1)
                             .json()
@@ -250,7 +250,7 @@ class StatusIT extends AbstractCommandIT {
             deploy();
             pay(1);
 
-            awaitStatus("the server limits the rate", "never gets past " + name + ":0:0");
+            awaitStatus("the server is throttling the sink", "never gets past " + name + ":0:0");
         }
     }
 
@@ -597,7 +597,7 @@ class StatusIT extends AbstractCommandIT {
             run(both).exits(0).prints("idle", "running");
 
             set("database.password=" + stack.secret("token"));
-            run("status " + configFile()).exits(1).prints("stuck", "refuses the credentials");
+            run("status " + configFile()).exits(1).prints("stuck", "rejects the credentials");
             set("database.password=" + stack.secret("absent"));
             run("status " + configFile()).exits(1).prints("cannot-know", "has no value here");
 

@@ -65,9 +65,9 @@ class VerifyIT extends AbstractVerifyIT {
 
         sql("delete from NAME_claims where event_id = 'NAME-k2'");
         found = verify("NAME", 1, "applied=2 duplicate=1 filtered=1 dismissed=1 waiting=1 missing=1")
-                .prints("look at the target", "dead-letters dismiss " + name + " --record " + name + ":0:1");
+                .prints("check the target", "dead-letters dismiss " + name + " --record " + name + ":0:1");
         follow(found, "", 1);
-        run("trace NAME --key k2").prints("first: look at the target");
+        run("trace NAME --key k2").prints("first: check the target");
         run("dead-letters dismiss NAME --record NAME:0:1 --execute").exits(0);
         verify("NAME", 0, "applied=2 duplicate=1 filtered=1 dismissed=2 waiting=1");
         assertThat(amounts()).containsExactly("1", "2", "100");
@@ -84,7 +84,7 @@ class VerifyIT extends AbstractVerifyIT {
         Run found = verify("NAME", 1, "applied=2 missing=1").prints("skipped");
         sql("alter table NAME drop constraint small");
         follow(found, " --out-of-order", 0);
-        verify("NAME", 0, "applied=3").prints("ids from offsets");
+        verify("NAME", 0, "applied=3").prints("IDs from offsets");
 
         connect().stop(name);
         pay(3, 4, 5);
@@ -478,7 +478,7 @@ class VerifyIT extends AbstractVerifyIT {
 
             Run found = verify("NAME", 1, "applied=1 missing=1 cannot-know=1")
                     .prints("rows were lost", "has lost its older rows")
-                    .hides("claim");
+                    .hides("stored event ID");
             follow(found, "", 1);
             assertThat(service.received).hasSize(3);
         }
@@ -607,7 +607,7 @@ class VerifyIT extends AbstractVerifyIT {
         connect().stop(source());
         sql("alter table NAME drop constraint NAME_pkey, add number serial primary key, alter id drop not null");
         sql("insert into NAME (id, published_at) values (null, now()), (null, now())");
-        verify(source() + " --since 1h", 1, "applied=1502 cannot-know=2").prints("no event id");
+        verify(source() + " --since 1h", 1, "applied=1502 cannot-know=2").prints("no event ID");
     }
 
     @Test
@@ -676,7 +676,7 @@ class VerifyIT extends AbstractVerifyIT {
                 delete from NAME where id in (select id from NAME_again);
                 update NAME_again set published_at = null; insert into NAME select * from NAME_again""");
         awaitRecords(4);
-        run("verify " + source()).exits(0).hides("fall");
+        run("verify " + source()).exits(0).hides("Versions decrease");
 
         sql("insert into NAME (aggregateid, version) values ('ticket', 1), ('ticket', 3), ('ticket', 2)");
         awaitRecords(7);
@@ -706,9 +706,9 @@ class VerifyIT extends AbstractVerifyIT {
         sendVersion(1, "a", 2);
         sendVersion(0, "b", 2);
 
-        run("verify " + source()).exits(0).hides("fall");
+        run("verify " + source()).exits(0).hides("Versions decrease");
         sendVersion(1, "a", 1);
-        run("verify " + source()).exits(1).prints("Versions fall in 1 event");
+        run("verify " + source()).exits(1).prints("Versions decrease in 1 event");
     }
 
     private void sendVersion(int partition, String key, int version) throws Exception {
@@ -774,7 +774,11 @@ class VerifyIT extends AbstractVerifyIT {
         sql("alter publication NAME add table NAME");
 
         verify(source(), 1, "applied=1 missing=1")
-                .prints(idOf("unseen"), "only if the effect is absent", "insert it again", "too late for the order");
+                .prints(
+                        idOf("unseen"),
+                        "only if the event was not applied",
+                        "insert it again",
+                        "too late for the order");
 
         sql(
                 "with gone as (delete from NAME where aggregateid = 'unseen' returning *) insert into NAME select * from gone");
@@ -788,7 +792,7 @@ class VerifyIT extends AbstractVerifyIT {
                 .containsPattern(source() + " +2 +2 +0(?s:.*)" + name + " +2 +2 +0")
                 .endsWith("Everything is accounted for.\n");
         assertThat(conclusion(run("verify NAME").exits(0)))
-                .endsWith("Nothing wrong was found.\nLeft out of this check:\n  1 connector that you didn't name")
+                .endsWith("No problems were found.\nLeft out of this check:\n  1 connector that you didn't specify")
                 .doesNotContain("Everything");
         assertThat(conclusion(run("verify --since " + Instant.now()).exits(0)))
                 .as("a quiet period")
@@ -996,7 +1000,7 @@ class VerifyIT extends AbstractVerifyIT {
 
         run("dead-letters redrive " + configFile() + " --all --rehearse --execute")
                 .exits(0)
-                .prints("rehearsal");
+                .prints("This is a test run");
         run("dead-letters redrive NAME --all --execute").exits(0).hides("rejected");
 
         assertThat(amounts()).containsExactly("700");

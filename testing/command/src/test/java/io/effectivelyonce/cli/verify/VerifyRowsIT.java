@@ -128,7 +128,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
         useDatabase("connection.");
         followIntoATable();
 
-        run("verify NAME --rows").exits(0).prints("Nothing wrong was found.", "because the table is empty");
+        run("verify NAME --rows").exits(0).prints("No problems were found.", "because the table is empty");
     }
 
     @Test
@@ -178,15 +178,15 @@ class VerifyRowsIT extends AbstractVerifyIT {
         assertThat(nightlyScript(SUNDAY)).contains("1 extra").endsWith("exit 1");
         sql("delete from NAME_copy where id = 0");
         assertThat(conclusion(run("verify NAME --rows").exits(0)))
-                .isEqualTo("20 correct, 0 wrong, 0 not checked. The copy equals its source.");
+                .isEqualTo("20 correct, 0 wrong, 0 not checked. The replica matches its source.");
         assertThat(conclusion(run("verify --since " + Instant.now()).exits(0)))
                 .contains("the table public." + name + ", whose rows without a record in the period")
                 .doesNotContain("no known sink");
 
         sql("alter table NAME add region text default 'eu'");
         assertThat(run("verify").exits(1).out())
-                .contains("why: the copy lacks the column region", "first: add region to " + name + "_copy")
-                .contains("don't go on, but follow \"Reused offsets\"")
+                .contains("why: the replica lacks the column region", "first: add region to " + name + "_copy")
+                .contains("don't continue, but follow \"Reused offsets\"")
                 .containsPattern("(?m)^" + name + " +different");
         sql("alter table NAME_copy add region text default 'eu'");
         verify("NAME --rows", 0, "equal=20");
@@ -428,7 +428,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
         deploy();
         awaitEqual(1200);
         whileWriting(() ->
-                run("verify NAME --rows").exits(0).prints("the column tags").hides("equals"));
+                run("verify NAME --rows").exits(0).prints("the column tags").hides("matches its source"));
         awaitEqual(1200);
 
         connect().stop(source());
@@ -502,7 +502,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
 
     private void takeTheSnapshotAdvisedBy(Run found) {
         found.prints("PUT %1$s/stop, DELETE %1$s/offsets, PUT %1$s/resume".formatted("/connectors/" + source()))
-                .prints("deleted meanwhile stay in the copy");
+                .prints("deleted meanwhile stay in the replica");
         connect().stop(source());
         connect().resetOffsets(source());
         connect().resume(source());

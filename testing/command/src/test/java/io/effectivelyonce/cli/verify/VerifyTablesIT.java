@@ -71,7 +71,7 @@ class VerifyTablesIT {
         SoftAssertions.assertSoftly(softly -> keys.forEach((columns, values) -> {
             mariadb.run("create or replace table orders (" + columns + ")");
             mariadb.run("insert into orders select " + values + " from seq_1_to_" + ROWS);
-            softly.assertThat(verify().out()).as(columns).contains(ROWS + " correct", "equals its source");
+            softly.assertThat(verify().out()).as(columns).contains(ROWS + " correct", "matches its source");
         }));
     }
 
@@ -129,7 +129,7 @@ class VerifyTablesIT {
         String login = login(postgres.server().user(), postgres.server().password());
         configure("postgresql.PostgresConnector", postgres.url(), login, "app", postgres.url(), login);
 
-        verify().exits(0).prints("0 correct", "equals its source");
+        verify().exits(0).prints("0 correct", "matches its source");
         verify("--leave-out", "app.orders").exits(1).prints("Nothing was checked");
 
         configure("postgresql.PostgresConnector", postgres.url(), login, "app", postgres.url(), login("nobody", "x"));
@@ -227,7 +227,7 @@ class VerifyTablesIT {
 
         verify().exits(1)
                 .prints("row-level security", "public.orders: all of it")
-                .hides("delete", "equals");
+                .hides("delete", "matches its source");
     }
 
     private void configure(
@@ -295,7 +295,7 @@ class VerifyTablesIT {
     private static void assertEqual(Run run) {
         assertThat(run.exits(0).out())
                 .containsPattern("orders +" + ROWS + " +" + ROWS + " +0")
-                .endsWith("The copy equals its source.\n");
+                .endsWith("The replica matches its source.\n");
     }
 
     private static String login(String user, String password) {

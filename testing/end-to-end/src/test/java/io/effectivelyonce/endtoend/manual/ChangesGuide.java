@@ -113,7 +113,8 @@ final class ChangesGuide {
             assertStops(job.replace("--connect \"$CONNECT\"", address), "Connect wasn't reached");
         }
         shell.paste("echo '{' > invalid.txt");
-        assertStops(job.replace("preview", "preview --value-file invalid.txt"), "The file is only the value");
+        assertStops(
+                job.replace("preview", "preview --value-file invalid.txt"), "The file supplies only the record value");
         shell.paste(job);
         shell.awaitOutput("config_of bakery-invoices | jq -r '.\"linger.ms\"'", "5");
     }

@@ -233,7 +233,7 @@ class GuidesIT {
         String plan = shell.paste(reapply);
         String confirmation = plan.substring(plan.indexOf("--applied-before"));
 
-        assertThat(shell.paste(reapply + confirmation)).contains("have their effect");
+        assertThat(shell.paste(reapply + confirmation)).containsPattern("Applied \\d+ of \\d+ record");
     }
 
     /** Runs the recipe's two other ways: its statement adds the address to a mail that the application has written. */

@@ -66,7 +66,7 @@ class MySqlGoLiveIT {
                             .paste("effectively-once verify rental-billing polled-billing captured-billing"))
                     .contains("1 dismissed", "duplicate");
             // The rentals have late events, which the check of their outbox finds.
-            onMariaDb.shell().pasteFailing("effectively-once verify", "Versions fall in 400 events");
+            onMariaDb.shell().pasteFailing("effectively-once verify", "Versions decrease in 400 events");
             for (MySqlGuidePipeline pipeline : pipelines) {
                 pipeline.assertEachEffectOnce();
                 pipeline.assertDeletesOnlyOldRow();

@@ -235,7 +235,7 @@ class UpgradedSamplesIT {
             softly.assertThat(connector.path("add")).isEmpty();
             // The old sinks have rejected one order too.
             softly.assertThat(connector.path("remaining"))
-                    .allMatch(step -> step.asText().startsWith("the sink can't take the record"));
+                    .allMatch(step -> step.asText().startsWith("the sink can't process the record"));
         });
     }
 

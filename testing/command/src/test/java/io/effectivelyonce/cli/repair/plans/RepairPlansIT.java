@@ -35,9 +35,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RepairPlansIT extends AbstractSimulatedSinkIT {
     private static final Pattern NAMES_UNDO = Pattern.compile("undo a later event|bring back an old state");
     private static final Pattern NAMES_REPEAT =
-            Pattern.compile("may have had its effect|their effect again|repeats their effect");
+            Pattern.compile("may have been applied|be applied a second time|duplicates their side effects");
     private static final Pattern WRITES_FIRST = Pattern.compile("for the first time");
-    private static final Pattern WRITES_NOTHING = Pattern.compile("no second effect|be filtered|be ignored|be refused");
+    private static final Pattern WRITES_NOTHING =
+            Pattern.compile("not be applied again|be filtered|be ignored|be rejected, as they would");
 
     /** The default seed takes the first form. */
     private static final long SEED_OF_FIRST_FORM = 22;
