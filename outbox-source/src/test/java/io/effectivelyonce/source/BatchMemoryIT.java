@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.testing.LiveHeap;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the memory that the source counts for a batch with the measured heap and with the task's share. */
+@Sampled
 class BatchMemoryIT extends SourceFixture {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension("""

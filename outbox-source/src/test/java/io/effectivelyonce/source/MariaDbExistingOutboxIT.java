@@ -3,12 +3,12 @@ package io.effectivelyonce.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("compatibility")
+@Sampled(repeatsPostgres = true)
 class MariaDbExistingOutboxIT extends AbstractMySqlExistingOutboxIT {
     @RegisterExtension
     static final MySqlExtension server = new MySqlExtension(MySqlVersion.MARIADB);

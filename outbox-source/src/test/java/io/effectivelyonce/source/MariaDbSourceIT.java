@@ -3,13 +3,13 @@ package io.effectivelyonce.source;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 
 import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("compatibility")
+@Sampled(repeatsPostgres = true)
 class MariaDbSourceIT extends AbstractMySqlSourceIT {
     @RegisterExtension
     static final MySqlExtension server = server(MySqlVersion.MARIADB);

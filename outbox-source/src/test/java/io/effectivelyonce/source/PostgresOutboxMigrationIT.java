@@ -2,6 +2,7 @@ package io.effectivelyonce.source;
 
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.localstack.postgres.PgBouncerServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Sampled
 class PostgresOutboxMigrationIT extends AbstractOutboxMigrationIT {
     private static final String MIGRATIONS = """
             int          | alter table outbox_event alter extra type bigint       | 5000000000

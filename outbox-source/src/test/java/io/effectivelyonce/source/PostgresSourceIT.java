@@ -8,6 +8,7 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.localstack.postgres.PgBouncerServer;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.source.config.SourceConfig;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Sampled
 class PostgresSourceIT extends AbstractSourceIT {
     private static final String TABLE = """
             create table outbox_event (id uuid primary key default gen_random_uuid(), aggregate_id varchar(255), type text,

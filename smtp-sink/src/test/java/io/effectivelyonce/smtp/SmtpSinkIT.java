@@ -3,6 +3,7 @@ package io.effectivelyonce.smtp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.testing.AbstractSinkIT;
 import io.effectivelyonce.sink.testing.ExtremeRecords;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Sampled
 class SmtpSinkIT extends AbstractSinkIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

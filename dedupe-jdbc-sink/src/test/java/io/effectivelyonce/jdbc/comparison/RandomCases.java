@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Seeded combinations of a type of key, a way to write, an effect in some place, and something that watches the writes.
- * With each seed, every type, way and place occurs, and every effect both in table mode and with statements. CI runs
- * each type, effect, common trigger and form in one of its variants, and a sample of the other cases.
+ * With each seed, every type, way and place occurs, and every effect both in table mode and with statements. CI draws
+ * its sample from one variant of each type, effect, common trigger and form, and a few of the other cases.
  */
 public final class RandomCases {
 

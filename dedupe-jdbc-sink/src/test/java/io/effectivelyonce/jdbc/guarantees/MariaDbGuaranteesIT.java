@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.guarantees.crashes.AbstractCrashPointsIT;
 import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlValuesIT;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
@@ -13,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("compatibility")
 @Tag("system")
+@Sampled(repeatsPostgres = true)
 class MariaDbGuaranteesIT extends AbstractMySqlGuaranteesIT {
     @RegisterExtension
     static final MySqlExtension DATABASE = new MySqlExtension(MySqlVersion.MARIADB);

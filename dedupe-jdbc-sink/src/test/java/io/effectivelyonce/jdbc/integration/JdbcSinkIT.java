@@ -3,12 +3,14 @@ package io.effectivelyonce.jdbc.integration;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkTask;
 import io.effectivelyonce.jdbc.TestConnectors;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.AbstractSinkIT;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Sampled
 class JdbcSinkIT extends AbstractSinkIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

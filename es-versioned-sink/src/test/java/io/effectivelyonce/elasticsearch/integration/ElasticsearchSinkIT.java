@@ -2,6 +2,7 @@ package io.effectivelyonce.elasticsearch.integration;
 
 import io.effectivelyonce.elasticsearch.TestConnectors;
 import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkTask;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.AbstractSinkIT;
 import java.net.URI;
@@ -9,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Sampled
 class ElasticsearchSinkIT extends AbstractSinkIT {
     @RegisterExtension
     static final ElasticsearchExtension server = new ElasticsearchExtension();

@@ -1,9 +1,9 @@
 package io.effectivelyonce.http.integration;
 
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
-import org.junit.jupiter.api.Tag;
 
-@Tag("compatibility")
+@Sampled(repeatsPostgres = true)
 class MariaDbDeliveryTableIT extends AbstractMySqlDeliveryTableIT {
     MariaDbDeliveryTableIT() {
         super(MySqlVersion.MARIADB, "jdbc:mariadb:");

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
-/** The only way to skip a test, so that a green build in CI means that the tests have run. */
+/** The only way to skip a test of CI's {@linkplain Sampled sample}, so that a green build means that it has run. */
 public final class Prerequisites {
     private Prerequisites() {}
 

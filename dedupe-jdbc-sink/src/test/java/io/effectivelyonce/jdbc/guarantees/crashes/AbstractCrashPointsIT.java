@@ -53,7 +53,7 @@ public abstract class AbstractCrashPointsIT extends SuitePart {
     /** After the last message. */
     private static final int NEVER = Integer.MAX_VALUE;
 
-    private static final int SAMPLED_POINTS = 6;
+    private static final int SAMPLED_POINTS = 3;
     private static final int THREADS = Cases.count(3, 6);
     private static final int MAX_RUNS = 1_000;
     private static final int HOPELESS = 5_000;

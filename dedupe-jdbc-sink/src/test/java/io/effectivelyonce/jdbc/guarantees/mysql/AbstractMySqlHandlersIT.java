@@ -179,7 +179,7 @@ public abstract class AbstractMySqlHandlersIT extends SuitePart {
             cases.add(() -> started(
                     "no lock", events, "DO sleep(10.2 / " + events + ")", CallBesideApplication::appliesEvents));
         }
-        return Cases.sample(8, cases).stream().map(Supplier::get).toList();
+        return Cases.sample(4, cases).stream().map(Supplier::get).toList();
     }
 
     private DynamicTest started(

@@ -10,6 +10,7 @@ import io.effectivelyonce.jdbc.comparison.RandomCases;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.guarantees.support.TableModePart;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.reporting.Cases;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -35,6 +36,7 @@ public abstract class AbstractOneByOneIT extends TableModePart {
         super(server);
     }
 
+    @Tag("compatibility")
     @TestFactory
     Stream<DynamicTest> knownCasesHaveTheResultOfTheEventsOneByOne() {
         boolean mariaDb = db.rows("SELECT version()").get(0).contains("MariaDB");
@@ -153,9 +155,9 @@ public abstract class AbstractOneByOneIT extends TableModePart {
 
     /** {@code -Dcase} selects cases by a pattern for their titles, with {@code -Dall.cases} also outside the sample. */
     private Stream<DynamicTest> compared(Stream<Case> cases) {
+        List<Case> selected = cases.filter(each -> each.toString().matches(System.getProperty("case", ".*")))
+                .toList();
         return DynamicTest.stream(
-                cases.filter(each -> each.toString().matches(System.getProperty("case", ".*"))),
-                Case::toString,
-                new Comparison(db)::check);
+                Cases.sample(server.pick(20, 8), selected).stream(), Case::toString, new Comparison(db)::check);
     }
 }

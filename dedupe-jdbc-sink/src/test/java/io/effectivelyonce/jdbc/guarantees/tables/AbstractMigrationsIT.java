@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.guarantees.support.SuitePart;
 import io.effectivelyonce.jdbc.guarantees.tables.Migration.Mode;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.integration.Variants;
+import io.effectivelyonce.reporting.Cases;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,9 @@ public abstract class AbstractMigrationsIT extends SuitePart {
     @Tag("compatibility")
     @TestFactory
     List<DynamicTest> writesLikeFreshTask() {
-        return Variants.ofEach(Migration.all(server).map(this::inEachMode).toList());
+        return Cases.sample(
+                server.pick(6, 3),
+                Variants.ofEach(Migration.all(server).map(this::inEachMode).toList()));
     }
 
     private List<DynamicTest> inEachMode(Migration migration) {

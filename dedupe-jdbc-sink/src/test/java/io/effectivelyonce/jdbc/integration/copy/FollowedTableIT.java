@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.DeadLetter;
 import io.effectivelyonce.sink.testing.LogCapture;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A table follows another one: the records are those of Debezium's PostgreSQL connector after
  * {@code ExtractNewRecordState}, and the configuration is that of docs/guides/change-data-capture.md.
  */
+@Sampled
 class FollowedTableIT {
     private static final String TOPIC = "rep.public.people";
     private static final String UNAVAILABLE = "__debezium_unavailable_value";

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Errors of a table that look like errors of a record, for which the task waits; and the other way round. */
+@Sampled
 class TableFaultsIT {
     private static final String POSITIONS = "INSERT INTO notes VALUES (:event.id, :body)";
     private static final String NAMES = "INSERT INTO notes (event_id, body) VALUES (:event.id, :body)";

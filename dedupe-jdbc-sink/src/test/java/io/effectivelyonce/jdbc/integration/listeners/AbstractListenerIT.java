@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.JdbcInspector;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.DatabaseExtension;
+import io.effectivelyonce.reporting.Cases;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.testing.DeadLetter;
@@ -30,6 +31,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -90,12 +92,13 @@ abstract class AbstractListenerIT {
     }
 
     @Test
+    @Tag("compatibility")
     void givesResultOfListenerOrAdvice() throws IOException, SQLException {
         List<Idiom> idioms = Idiom.of(server.pick("postgres", "mysql"));
         int needCasts = 0;
         SoftAssertions softly = new SoftAssertions();
         try (Connection listener = connectListener()) {
-            for (Idiom idiom : idioms) {
+            for (Idiom idiom : Cases.sample(20, idioms)) {
                 List<String> expected = ofListener(listener, idiom);
                 Attempt last = withOfferedCasts(idiom, idiom.sql());
                 if (idiom.advice().isPresent()) {

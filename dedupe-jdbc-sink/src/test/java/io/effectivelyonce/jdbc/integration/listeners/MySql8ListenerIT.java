@@ -3,12 +3,14 @@ package io.effectivelyonce.jdbc.integration.listeners;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.math.BigDecimal;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Sampled
 class MySql8ListenerIT extends AbstractMySqlListenerIT {
     @RegisterExtension
     static final MySqlExtension DATABASE = new MySqlExtension(MySqlVersion.MYSQL_8_4);

@@ -11,6 +11,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresTransactionStarter;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Four tasks reduce the stock of 200 hot articles in random order, and a fifth of the events is delivered to another
  * task too. {@code -Dhot.events} is the number of events for each task.
  */
+@Sampled
 class HotKeysIT {
     private static final int TASKS = 4;
     private static final int ARTICLES = 200;

@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.SteppedClock;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.integration.Variants;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which batches have the short lock timeout. No code of the user's may run under it, and all other batches have it. */
+@Sampled
 class LockTimeoutIT {
     private static final int ROWS = 4;
 

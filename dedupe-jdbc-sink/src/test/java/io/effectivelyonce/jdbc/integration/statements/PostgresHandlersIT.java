@@ -7,6 +7,7 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.integration.connections.PgBouncer;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Functions and triggers that catch every error have the effect of direct calls. */
+@Sampled
 class PostgresHandlersIT {
     private static final int EVENTS = 5;
     private static final String TRIGGER =

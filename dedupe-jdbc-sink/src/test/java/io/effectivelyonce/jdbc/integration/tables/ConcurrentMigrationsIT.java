@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.localstack.proxy.RecordingProxy;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single events on PostgreSQL that meet a migration, or that alter their table themselves. */
+@Sampled
 class ConcurrentMigrationsIT {
     /** After this many events, the driver has prepared its statements on the server. */
     private static final int WARM_UP = 8;

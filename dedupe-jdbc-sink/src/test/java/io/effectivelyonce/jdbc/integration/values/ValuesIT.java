@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.integration.copy.SourceRows;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Values are stored exactly as sent. If a value is ambiguous, the record is rejected with parameter, type and remedy.
  */
+@Sampled
 class ValuesIT {
     private static PostgresExtension postgres;
 

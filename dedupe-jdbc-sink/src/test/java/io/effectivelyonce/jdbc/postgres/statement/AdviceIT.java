@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.comparison.Case;
 import io.effectivelyonce.jdbc.comparison.Comparison;
 import io.effectivelyonce.jdbc.comparison.Events;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the log and the preview say about the speed of statements is what the server sees. */
+@Sampled
 class AdviceIT {
     private static final int EVENTS = Comparison.BATCH;
     private static final int KEYS = 12;

@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.integration.Variants;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -19,7 +20,6 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares batches in a shared transaction with single events, on tables that have audit triggers. */
-@Tag("compatibility")
+@Sampled
 class AppendingTriggersIT {
     /** A batch has enough rows for COPY. */
     private static final int BATCH = 60;

@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.comparison.Comparison;
 import io.effectivelyonce.jdbc.comparison.Events;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,6 +27,7 @@ import org.postgresql.PGConnection;
  * Seeded events leave the same rows and dead letters in large batches as with a transaction for each. {@code -Dseed}
  * tries others.
  */
+@Sampled
 class CombinedStatementsIT {
     private static final int BATCH = Comparison.BATCH;
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
 /** The guarantees hold while the server commits each event, and flushes once for a message. */
+@Sampled
 class CommitLoopIT {
     private static final int EVENTS = 60;
 

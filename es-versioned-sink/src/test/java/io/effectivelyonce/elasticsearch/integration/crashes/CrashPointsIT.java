@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.localstack.proxy.CrashPointProxy;
+import io.effectivelyonce.reporting.Cases;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.Waiting;
@@ -18,11 +19,13 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * then gets all records again, as if no offset had been committed. In the end the documents are the same as after a run
  * without crashes, although the server forgets each delete within 200 ms.
  */
+@Tag("compatibility")
 class CrashPointsIT {
     private static final int NEVER = Integer.MAX_VALUE;
 
@@ -87,7 +91,7 @@ class CrashPointsIT {
     void aCrashBetweenAnyTwoCallsDoesNotChangeTheResult(String deleteMode) {
         int points = run(deleteMode, NEVER);
         assertThat(points).isGreaterThan(6);
-        for (int point = 0; point < points; point++) {
+        for (int point : Cases.sample(6, IntStream.range(0, points).boxed().toList())) {
             run(deleteMode, point);
         }
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.elasticsearch.ElasticsearchInspector;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SinkInspector;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records whose schema differs from the fields that their index has. */
+@Sampled
 class FieldTypesIT {
     private static final Schema NUMERIC = SchemaBuilder.struct()
             .name("io.debezium.data.VariableScaleDecimal")

@@ -8,6 +8,7 @@ import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkTask;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.elasticsearch.integration.Validation;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Guarantee 9 for one index: while it takes no writes, its records wait, but those for other indices don't. */
+@Sampled
 class UnavailableIndicesIT {
     /** As many as fill several batches, and together with those for the healthy index almost the task's buffer. */
     private static final int RECORDS = 500;
