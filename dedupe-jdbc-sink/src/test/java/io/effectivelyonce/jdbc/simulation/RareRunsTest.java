@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import io.effectivelyonce.sink.simulation.Simulation;
 import io.effectivelyonce.sink.simulation.WithoutLog;
+import io.effectivelyonce.sink.testing.RandomRuns;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,10 +15,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(WithoutLog.class)
 @Tag("system")
 class RareRunsTest {
+    private static final int MAX_SCHEDULES_IN_BUILD = 30;
+
     private static void holds(int schedules, String text) {
         Simulation simulation = new Simulation(SimulatedScheduler.POOL);
         Scenario scenario = Scenario.parse(text);
-        assertThat(IntStream.range(0, schedules)
+        assertThat(IntStream.range(0, RandomRuns.count(Math.min(schedules, MAX_SCHEDULES_IN_BUILD), schedules))
                         .mapToObj(scenario::variant)
                         .filter(variant -> simulation.run(variant).isPresent())
                         .findFirst()

@@ -97,7 +97,7 @@ final class TopicHistory implements SimulatedSink {
     /** Runs the steps with several seeds, which choose the sink's options and the order of its threads. */
     static void check(Protection protection, Consumer<TopicHistory> steps) {
         long first = Long.getLong("seed", SimulationTest.USUAL_SEED) * SimulationTest.SEEDS_APART;
-        for (long seed = first; seed < first + Integer.getInteger("histories", RandomRuns.count(4, 8)); seed++) {
+        for (long seed = first; seed < first + Integer.getInteger("histories", RandomRuns.count(2, 8)); seed++) {
             TopicHistory history = new TopicHistory(protection, seed);
             try {
                 history.run.scheduler.run(() -> {

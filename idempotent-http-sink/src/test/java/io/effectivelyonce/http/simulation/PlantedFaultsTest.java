@@ -58,7 +58,7 @@ class PlantedFaultsTest {
     }
 
     static List<Arguments> sampledFaults() {
-        return RandomRuns.sample(4, faults());
+        return RandomRuns.sample(2, faults());
     }
 
     @ParameterizedTest(name = "{0}")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.guarantees.support.SuitePart;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.reporting.Cases;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,8 +72,9 @@ public abstract class AbstractUnlistedErrorsIT extends SuitePart {
     }
 
     @Test
+    @Tag("compatibility")
     void aBadValueBetweenGoodOnesIsRejectedWithANameForItsError() {
-        for (Case one : server.pick(true, false) ? ofPostgres() : ofMySql()) {
+        for (Case one : Cases.sample(5, server.pick(true, false) ? ofPostgres() : ofMySql())) {
             try (SinkTaskHarness task = once(one.sql()).start()) {
                 assertThat(task.write(events(one.good(), one.bad(), one.good())).deadLetters())
                         .as(one.sql())

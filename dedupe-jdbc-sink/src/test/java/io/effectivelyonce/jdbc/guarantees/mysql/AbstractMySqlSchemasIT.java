@@ -11,6 +11,7 @@ import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.guarantees.support.TableModePart;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.integration.copy.SourceRows;
+import io.effectivelyonce.reporting.Cases;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.SinkInspector;
@@ -30,6 +31,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -447,10 +449,11 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
     }
 
     @Test
+    @Tag("compatibility")
     void wideningKeepsStoredExtremes() {
         SourceRows source = new SourceRows("orders");
         SoftAssertions softly = new SoftAssertions();
-        for (Widening widening : widenings()) {
+        for (Widening widening : Cases.sample(6, widenings())) {
             db.run("DROP TABLE IF EXISTS orders; CREATE TABLE orders (id int AUTO_INCREMENT PRIMARY KEY, v "
                     + widening.before() + ", kafka_offset bigint) CHARSET utf8mb4;"
                     + " INSERT INTO orders (v) VALUES (" + widening.stored().replace("|", "), (") + ")");

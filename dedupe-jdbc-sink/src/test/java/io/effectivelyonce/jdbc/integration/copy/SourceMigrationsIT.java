@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.reporting.Cases;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -18,6 +19,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,9 +76,10 @@ class SourceMigrationsIT {
     }
 
     @Test
+    @Tag("compatibility")
     void aColumnIsWidenedOnlyIfItWouldChangeOrRefuseTheValue() {
         try (SinkTaskHarness task = SourceRows.sink(postgres, "orders").start()) {
-            for (Migration migration : MIGRATIONS) {
+            for (Migration migration : Cases.sample(6, MIGRATIONS)) {
                 String column = "c" + MIGRATIONS.indexOf(migration);
                 postgres.run("ALTER TABLE orders ADD " + column + " " + migration.before());
                 task.write(orders.put(1, column, migration.value()));

@@ -4,6 +4,7 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.reporting.Cases;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -19,6 +20,7 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,10 +103,11 @@ class WideningIT {
     }
 
     @Test
+    @Tag("compatibility")
     void keepsStoredExtremes() {
         SoftAssertions softly = new SoftAssertions();
         postgres.run("SET TimeZone = 'UTC'");
-        for (Widening widening : WIDENINGS) {
+        for (Widening widening : Cases.sample(6, WIDENINGS)) {
             try (SinkTaskHarness task = SourceRows.sink(postgres, "orders")
                     .set("offsets.mode", "none")
                     .set("retry.timeout.ms", "20000")

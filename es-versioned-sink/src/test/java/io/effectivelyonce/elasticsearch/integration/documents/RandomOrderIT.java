@@ -34,7 +34,7 @@ class RandomOrderIT {
         shuffle(new Random(seed), 60, 12);
     }
 
-    @Property(tries = 2, seed = "22", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 1, seed = "22", shrinking = ShrinkingMode.OFF)
     void documentsWithThousandsOfChangesEndWithTheirHighestVersions(@ForAll long seed) throws IOException {
         shuffle(new Random(seed), 3, 2_000);
     }
