@@ -30,7 +30,7 @@ final class SchemaValueConverter {
     /**
      * Converts a JSON value to the Java type that Connect uses for its schema.
      *
-     * @param json maps, lists and plain values, with exact numbers
+     * @param json maps, lists and plain values, with exact numbers, or the result of {@link PayloadReader}
      * @param name the name of its field, for messages
      */
     static Object of(Schema schema, Object json, String name) {
@@ -66,7 +66,8 @@ final class SchemaValueConverter {
             case BYTES -> bytes(schema, json);
             case ARRAY -> array(schema, (List<?>) json, name);
             case MAP -> map(schema, json, name);
-            case STRUCT -> struct(schema, (Map<?, ?>) json);
+            case STRUCT ->
+                struct(schema, json instanceof Object[] members ? members : members(schema, (Map<?, ?>) json));
         };
     }
 
@@ -137,11 +138,29 @@ final class SchemaValueConverter {
         return map;
     }
 
-    private static Struct struct(Schema schema, Map<?, ?> json) {
+    private static Object[] members(Schema schema, Map<?, ?> json) {
+        Object[] members = new Object[schema.fields().size()];
+        for (Field field : schema.fields()) {
+            members[field.index()] = json.get(field.name());
+        }
+        return members;
+    }
+
+    private static Struct struct(Schema schema, Object[] members) {
         Struct struct = new Struct(schema);
         for (Field field : schema.fields()) {
-            struct.put(field, of(field.schema(), json.get(field.name()), field.name()));
+            put(struct, field, of(field.schema(), members[field.index()], field.name()));
         }
         return struct;
+    }
+
+    /** For a field with a name, Connect builds a part of its error message even if the value is valid. */
+    private static void put(Struct struct, Field field, Object value) {
+        try {
+            struct.put(new Field(null, field.index(), field.schema()), value);
+        } catch (DataException withoutName) {
+            // This fails too, and names the field.
+            struct.put(field, value);
+        }
     }
 }

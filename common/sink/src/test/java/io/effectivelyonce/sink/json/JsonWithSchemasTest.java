@@ -92,6 +92,13 @@ class JsonWithSchemasTest {
                 .hasNoCause();
     }
 
+    @Test
+    void aValueThatConnectRejectsIsReportedWithItsField() {
+        assertThatThrownBy(() -> value("'type':'string','name':'org.apache.kafka.connect.data.Date'", "'today'"))
+                .isInstanceOf(DataException.class)
+                .hasMessageContaining("field: \"v\"");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
