@@ -19,7 +19,7 @@ class EarlierVersionsTest {
     private static final List<String> EXEMPT = List.of("CHANGELOG.md", "docs/upgrading.md", "docs/contributing");
 
     /** The version with which a benchmark ran is part of its method. */
-    private static final String BENCHMARK = "`bin/bench all`\\S* with version [\\d.]+";
+    private static final String BENCHMARK = "`bin/bench all[^`]*`\\S* with version [\\d.]+";
 
     private static final String COMMENT = "(?m)^\\s*(/?\\*|//).*";
 

@@ -35,6 +35,8 @@ final class Candidates {
 
     private static final String OURS = "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector";
     private static final String PEER = "io.debezium.connector.jdbc.JdbcSinkConnector";
+    private static final String OUR_CONVERTER = "io.effectivelyonce.sink.json.ExactJsonConverter";
+    private static final String KAFKAS_CONVERTER = "org.apache.kafka.connect.json.JsonConverter";
     private static final String COLUMNS = "(id, customer, status, total, placed_at, lines)";
     private static final String VALUES = "(:id, :customer, :status, :total, :placed_at, :lines)";
     private static final String INSERT = "insert into orders " + COLUMNS + " values " + VALUES;
@@ -110,18 +112,26 @@ final class Candidates {
         return sink;
     }
 
-    /** A ledger that declines none, 1% and 10% of its events. */
+    /** A ledger that declines none, 1% and 10% of its events, and one that has no fallback statement. */
     private List<Candidate> payouts() {
-        return List.of(payouts(0, 1), payouts(1, 4), payouts(10, 16));
+        Payouts.Events approved = new Payouts.Events(0);
+        return List.of(
+                new Payouts(payoutSink("ours-ledger-without-fallback", approved, Payouts.WITHOUT_FALLBACK), approved),
+                payouts(0, 1),
+                payouts(1, 4),
+                payouts(10, 16));
     }
 
     private Candidate payouts(int percentDeclined, int divisor) {
         Payouts.Events events = new Payouts.Events(percentDeclined);
-        Map<String, String> config = base(OURS, events, 1);
-        config.putAll(Payouts.STATEMENTS);
         String name = "ours-ledger-" + percentDeclined + "-percent-declined";
-        SinkConnector sink = new SinkConnector(name, Payouts.REPLIES, topic(events, 1), 0, config);
-        return new OnlyThisBuild(new Payouts(fewer(divisor, sink), events));
+        return new OnlyThisBuild(new Payouts(fewer(divisor, payoutSink(name, events, Payouts.STATEMENTS)), events));
+    }
+
+    private SinkConnector payoutSink(String name, Payouts.Events events, Map<String, String> statements) {
+        Map<String, String> config = base(OURS, events, 1);
+        config.putAll(statements);
+        return new SinkConnector(name, Payouts.REPLIES, topic(events, 1), 0, config);
     }
 
     /** Upserts with deletes among them, into a table of many columns, and into many tables. */
@@ -132,7 +142,8 @@ final class Candidates {
                 // Without the buffer, the peer writes what it has collected before each delete.
                 sink.config().putAll(Map.of("primary.key.mode", "record_key", "use.reduction.buffer", "true"));
             }
-            sink.config().put("key.converter", "org.apache.kafka.connect.json.JsonConverter");
+            sink.config().put("key.converter", sink.config().get("value.converter"));
+            sink.config().put("key.converter.schemas.enable", "true");
             sink.config().put("delete.enabled", "true");
             all.add(new Deletes(sink));
         }
@@ -205,6 +216,7 @@ final class Candidates {
                 new BareLoop("bare-copy", length.events(), BareLoop.Way.COPY),
                 insert,
                 insertInto("orders_stamped", "ours-stamped-insert"),
+                ours("ours-stamped-schemaless", Form.SCHEMALESS, 1, INSERT.replace("orders", "orders_stamped")),
                 badRecords(100, fewer(8, insertInto(BadRecords.TABLE, "ours-bad-records"))),
                 badRecords(100, fewer(8, into(BadRecords.TABLE, tableUpsert("ours-table-bad-records")))),
                 badRecords(10_000, insertInto(BadRecords.TABLE, "ours-rare-bad-records")),
@@ -228,6 +240,7 @@ final class Candidates {
                 ours("ours-upsert", Form.SCHEMA, 1, guardedUpsert()),
                 peerUpsert("debezium-upsert"),
                 tableUpsert("ours-table-upsert"),
+                withOffsetIds(tableUpsert("ours-table-upsert-offset-ids")),
                 follow("ours-follow"),
                 evolving("ours-evolving"),
                 copy("ours-copy"),
@@ -252,7 +265,7 @@ final class Candidates {
                 accumulate(),
                 ours("ours-insert-4-tasks", Form.SCHEMA, 4, INSERT),
                 largePolls(ours("ours-large-polls-4-tasks", Form.SCHEMA, 4, INSERT)),
-                new OnlyThisBuild(exact(ours("ours-exact-4-tasks", Form.SCHEMA, 4, INSERT))),
+                kafkasConverter(ours("ours-kafkas-converter-4-tasks", Form.SCHEMA, 4, INSERT)),
                 peer("debezium-unnest-4-tasks", 4, tuned(UNNEST)),
                 away(insert, "ours-insert-1ms", 1),
                 perEvent("per-event-1ms", 1),
@@ -354,10 +367,12 @@ final class Candidates {
     }
 
     private SinkConnector tableUpsert(String name) {
-        return table(
-                name,
-                "orders",
-                Map.of("event.id.from", "topic,partition,offset", "dedupe.table.name", "offset_claims"));
+        return table(name, "orders", Map.of());
+    }
+
+    private static SinkConnector withOffsetIds(SinkConnector plain) {
+        plain.config().putAll(Map.of("event.id.from", "topic,partition,offset", "dedupe.table.name", "offset_claims"));
+        return plain;
     }
 
     private SinkConnector follow(String name) {
@@ -450,8 +465,8 @@ final class Candidates {
         return plain;
     }
 
-    private static SinkConnector exact(SinkConnector plain) {
-        plain.config().put("value.converter", "io.effectivelyonce.sink.json.ExactJsonConverter");
+    private static SinkConnector kafkasConverter(SinkConnector plain) {
+        plain.config().put("value.converter", KAFKAS_CONVERTER);
         return plain;
     }
 
@@ -506,6 +521,7 @@ final class Candidates {
         return tuned;
     }
 
+    /** Each sink gets the JSON converter that its own manual recommends. */
     private static Map<String, String> base(String type, EventFormat form, int tasks) {
         Map<String, String> config = new HashMap<>();
         config.put("connector.class", type);
@@ -513,7 +529,7 @@ final class Candidates {
         config.put("tasks.max", Integer.toString(tasks));
         config.put("key.converter", "org.apache.kafka.connect.storage.StringConverter");
         config.put("header.converter", "org.apache.kafka.connect.storage.StringConverter");
-        config.put("value.converter", "org.apache.kafka.connect.json.JsonConverter");
+        config.put("value.converter", type.equals(OURS) ? OUR_CONVERTER : KAFKAS_CONVERTER);
         config.put("value.converter.schemas.enable", Boolean.toString(form.withSchema()));
         return config;
     }

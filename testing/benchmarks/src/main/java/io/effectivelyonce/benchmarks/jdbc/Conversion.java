@@ -3,7 +3,7 @@ package io.effectivelyonce.benchmarks.jdbc;
 import io.effectivelyonce.benchmarks.BareConsumer;
 import java.util.Optional;
 
-/** The upper limit of one task: only the worker's converter, without a database. */
+/** The upper limit of one task that uses Kafka's JSON converter: only that converter, without a database. */
 record Conversion(String name, Topic topic) implements Candidate {
     @Override
     public Optional<Topic> source() {

@@ -22,6 +22,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 record Payouts(SinkConnector sink, Events events) implements Candidate {
     static final String REPLIES = "replies";
 
+    private static final String DEBIT = "update wallets set balance = balance - :cents where id = :wallet";
     private static final String REPLY =
             "insert into replies (id, payout, type) values (:event.child.reply, :payout, '%s')";
     private static final String APPROVED = "PayoutApproved";
@@ -30,12 +31,29 @@ record Payouts(SinkConnector sink, Events events) implements Candidate {
     private static final long OPENING_BALANCE = 1_000_000_000;
 
     static final Map<String, String> STATEMENTS = Map.of(
-            "statements", "debit,approve,decline",
-            "statements.debit.sql", "update wallets set balance = balance - :cents where id = :wallet",
-            "statements.debit.rows", "one",
-            "statements.approve.sql", REPLY.formatted(APPROVED),
-            "statements.decline.on.constraint", "no_overdraft",
-            "statements.decline.sql", REPLY.formatted(DECLINED));
+            "statements",
+            "debit,approve,decline",
+            "statements.debit.sql",
+            DEBIT,
+            "statements.debit.rows",
+            "one",
+            "statements.approve.sql",
+            REPLY.formatted(APPROVED),
+            "statements.decline.on.constraint",
+            "no_overdraft",
+            "statements.decline.sql",
+            REPLY.formatted(DECLINED));
+
+    /** Versions without fallback statements and child IDs can run these too. */
+    static final Map<String, String> WITHOUT_FALLBACK = Map.of(
+            "statements",
+            "debit,approve",
+            "statements.debit.sql",
+            DEBIT,
+            "statements.debit.rows",
+            "one",
+            "statements.approve.sql",
+            REPLY.formatted(APPROVED).replace(":event.child.reply", ":event.id"));
 
     private record Payout(UUID id, int wallet, long cents) {
         boolean isDeclined() {

@@ -26,6 +26,8 @@ final class Ratios {
         report.ratio("audited_upsert_shared_vs_peer", "ours-audited-upsert-shared", "debezium-audited-upsert");
         report.ratio("stamped_upsert_vs_plain", "ours-stamped-upsert", "ours-table-upsert-existing");
         report.ratio("keyed_upsert_vs_plain", "ours-keyed-upsert", "ours-table-upsert-existing");
+        report.ratio("keyed_upsert_2_writers_vs_peer", "ours-keyed-upsert-2-writers", "debezium-keyed-upsert");
+        report.ratio("stamped_schemaless_vs_schemad", "ours-stamped-schemaless", "ours-stamped-insert");
         report.ratio("copy_with_domain_vs_plain", "ours-copy-with-domain", "ours-copy");
         report.ratio("copy_with_function_vs_plain", "ours-copy-with-function", "ours-copy");
         for (String work : List.of(
@@ -87,7 +89,7 @@ final class Ratios {
         report.ratio("four_tasks_vs_one", "ours-insert-4-tasks", "ours-insert");
         report.ratio("large_polls_vs_default", "ours-large-polls-4-tasks", "ours-insert-4-tasks");
         report.ratio("large_polls_vs_peer_tuned", "ours-large-polls", tuned);
-        report.ratio("exact_converter_vs_kafkas", "ours-exact-4-tasks", "ours-insert-4-tasks");
+        report.ratio("exact_converter_vs_kafkas", "ours-insert-4-tasks", "ours-kafkas-converter-4-tasks");
         report.ratio("four_tasks_vs_peer", "ours-insert-4-tasks", "debezium-unnest-4-tasks");
         report.ratio("with_10m_claims", "ours-time-ordered-full", "ours-time-ordered");
         report.ratio("with_10m_random_claims", "ours-random-full", "ours-insert");

@@ -1,5 +1,6 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Random;
 import java.util.UUID;
@@ -45,7 +46,10 @@ record WideRows() implements EventFormat {
                 int value = random.nextInt(100_000);
                 return "\"c" + column + "\":" + (isText(column) ? "\"text " + value + "\"" : Integer.toString(value));
             });
-            return new ProducerRecord<>(topic, number % partitions, id.toString(), VALUE.formatted(fields, id, values));
+            ProducerRecord<String, String> record = new ProducerRecord<>(
+                    topic, number % partitions, id.toString(), VALUE.formatted(fields, id, values));
+            record.headers().add("id", id.toString().getBytes(StandardCharsets.UTF_8));
+            return record;
         };
     }
 

@@ -1,7 +1,6 @@
 package io.effectivelyonce.site.figures;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Locale;
@@ -16,7 +15,7 @@ import java.util.stream.Collectors;
  * The parts of pages that hold measured figures. Each stands between {@code <!-- figures: NAME -->} and {@code <!-- end
  * -->}, in its page and in a template. There {@code {jdbc/claims}} stands for that value of the report {@code jdbc},
  * and {@code {jdbc/claims : jdbc/events}} for the quotient of two values. A path that ends with {@code ?} may be
- * missing from its report.
+ * missing from its report, and its line is then left out.
  */
 final class FigureBlocks {
     private static final Pattern BLOCK = Pattern.compile("<!-- figures: (\\S+) -->\n.*?<!-- end -->\n", Pattern.DOTALL);
@@ -42,9 +41,17 @@ final class FigureBlocks {
     }
 
     private String filled(String template) {
-        return FIGURE.matcher(template)
+        String measured = template.lines().filter(this::isMeasured).collect(Collectors.joining("\n", "", "\n"));
+        return FIGURE.matcher(measured)
                 .replaceAll(figure -> Matcher.quoteReplacement(
                         figure.group(2) == null ? text(figure.group(1)) : quotient(figure.group(1), figure.group(2))));
+    }
+
+    private boolean isMeasured(String line) {
+        return FIGURE.matcher(line)
+                .results()
+                .map(figure -> figure.group(1))
+                .noneMatch(path -> path.endsWith("?") && find(path).isMissingNode());
     }
 
     private String text(String path) {
@@ -64,13 +71,13 @@ final class FigureBlocks {
                 / rounded(value(divisor).asDouble()).doubleValue());
     }
 
-    private JsonNode value(String path) {
+    private JsonNode find(String path) {
         int slash = path.indexOf('/');
-        JsonNode value =
-                reports.apply(path.substring(0, slash)).at(path.substring(slash).replace("?", ""));
-        if (value.isMissingNode() && path.endsWith("?")) {
-            return TextNode.valueOf("not measured");
-        }
+        return reports.apply(path.substring(0, slash)).at(path.substring(slash).replace("?", ""));
+    }
+
+    private JsonNode value(String path) {
+        JsonNode value = find(path);
         if (!value.isValueNode()) {
             throw new IllegalArgumentException("The recorded run has no " + path);
         }

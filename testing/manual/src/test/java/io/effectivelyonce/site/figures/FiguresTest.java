@@ -56,11 +56,12 @@ class FiguresTest {
     }
 
     @Test
-    void printsOptionalFiguresIfRecorded() {
+    void omitsTheLineOfAnOptionalFigureThatIsNotRecorded() {
         JsonNode report = new ObjectMapper().createObjectNode().put("old", 120.0);
-        String block = "<!-- figures: rates -->\n{run/old?}, {run/new?}\n<!-- end -->\n";
+        String block = "<!-- figures: rates -->\nold: {run/old?}\nnew: {run/new?}, {run/new : run/old}\n<!-- end -->\n";
 
-        assertThat(new FigureBlocks(block, name -> report).renew(block)).contains("120, not measured");
+        assertThat(new FigureBlocks(block, name -> report).renew(block))
+                .isEqualTo("<!-- figures: rates -->\nold: 120\n<!-- end -->\n");
     }
 
     @Test
