@@ -225,8 +225,8 @@ final class Candidates {
                 WithTables.after(fillStock("stock"), plain),
                 WithTables.after(fillStock("stock_with_trigger"), trigger),
                 WithTables.after(fillStock("stock"), guard),
-                WithTables.after(fillStock("stock_with_notify"), fewer(8, stockWith("notify"))),
-                WithTables.after(fillStock("stock_with_audit"), fewer(8, stockWith("audit"))),
+                WithTables.after(fillStock("stock_with_notify"), perEventCommits(stockWith("notify"))),
+                WithTables.after(fillStock("stock_with_audit"), perEventCommits(stockWith("audit"))),
                 peer("debezium-unnest", 1, tuned(UNNEST)),
                 into("orders_stamped", peer("debezium-stamped-insert", 1, tuned(UNNEST))),
                 into("orders_audited", peer("debezium-audited-insert", 1, tuned(UNNEST))),
@@ -458,6 +458,12 @@ final class Candidates {
     private static SinkConnector fewer(int divisor, SinkConnector all) {
         return new SinkConnector(
                 all.name(), all.table(), all.topic().part(divisor), all.roundTripMillis(), all.config());
+    }
+
+    /** A sink that commits each event separately needs fewer events than a few batches to show its throughput. */
+    private static SinkConnector perEventCommits(SinkConnector all) {
+        Topic first = new Topic(all.topic().form(), all.topic().partitions(), Math.max(1, all.events() / 20));
+        return new SinkConnector(all.name(), all.table(), first, all.roundTripMillis(), all.config());
     }
 
     private static SinkConnector sharedTransactions(SinkConnector plain) {
