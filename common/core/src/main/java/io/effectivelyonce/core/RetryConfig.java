@@ -29,21 +29,21 @@ public record RetryConfig(Duration first, Duration longest, Optional<Duration> t
                 100L,
                 UP_TO_AN_HOUR,
                 Importance.LOW,
-                "The pause before the first retry, in milliseconds. It doubles with each retry, with jitter.");
+                "The initial retry backoff, in milliseconds. It doubles with each retry, with jitter.");
         group.add(
                 BACKOFF_MAX,
                 ConfigDef.Type.LONG,
                 30_000L,
                 UP_TO_AN_HOUR,
                 Importance.LOW,
-                "The longest pause between two attempts, in milliseconds.");
+                "The maximum retry backoff, in milliseconds.");
         group.add(
                 TIMEOUT,
                 ConfigDef.Type.LONG,
                 -1L,
                 ConfigDef.Range.atLeast(-1),
                 Importance.MEDIUM,
-                "How long the task retries without any success before it fails, in milliseconds; -1 retries forever.");
+                "How long a task retries without success before it fails, in milliseconds; -1 retries forever.");
     }
 
     public static RetryConfig of(OptionValues values) {

@@ -39,20 +39,20 @@ public final class DatabaseOptions {
                 ConfigDef.NO_DEFAULT_VALUE,
                 DriverSettingsValidator.URL_SPELLINGS,
                 Importance.HIGH,
-                "The JDBC URL without credentials, as in jdbc:postgresql://host:5432/database, postgres://host/database"
-                        + " or jdbc:mysql://host:3306/database.");
+                "The JDBC URL, without credentials: jdbc:postgresql://host:5432/database, postgres://host/database or"
+                        + " jdbc:mysql://host:3306/database.");
         group.add(
                 USER,
                 ConfigDef.Type.STRING,
                 null,
                 null,
                 Importance.HIGH,
-                "Role to connect as. It needs " + privileges + ".");
-        group.add(PASSWORD, ConfigDef.Type.PASSWORD, null, null, Importance.HIGH, "The password of the role.");
+                "The database user. It requires " + privileges + ".");
+        group.add(PASSWORD, ConfigDef.Type.PASSWORD, null, null, Importance.HIGH, "The database password.");
         group.enabledFlag(
                 ServerCheck.ENABLED,
                 Importance.LOW,
-                "Whether validation connects to the database and checks " + checked + " there, within 30 seconds.");
+                "Whether validation connects to the database to check " + checked + ". The timeout is 30 seconds.");
     }
 
     /**

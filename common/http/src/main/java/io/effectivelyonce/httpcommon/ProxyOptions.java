@@ -15,21 +15,21 @@ public final class ProxyOptions {
         group.text(
                         names.get(HttpSetting.PROXY_HOST),
                         Importance.LOW,
-                        "The host of an HTTP proxy. Empty: the JVM's proxy, if it has one.")
+                        "The HTTP proxy host. If empty, the JVM's proxy settings apply.")
                 .add(
                         names.get(HttpSetting.PROXY_PORT),
                         ConfigDef.Type.INT,
                         HttpSetting.PROXY_PORT.defaultValue(),
                         Range.between(1, 65_535),
                         Importance.LOW,
-                        "The port of the proxy.")
+                        "The port of the HTTP proxy.")
                 .text(
                         names.get(HttpSetting.PROXY_USERNAME),
                         Importance.LOW,
-                        "The user for the proxy (basic authentication).")
+                        "The user name for basic authentication with the proxy.")
                 .password(
                         names.get(HttpSetting.PROXY_PASSWORD),
                         Importance.LOW,
-                        "The password of " + names.get(HttpSetting.PROXY_USERNAME) + ".");
+                        "The password for " + names.get(HttpSetting.PROXY_USERNAME) + ".");
     }
 }

@@ -43,15 +43,16 @@ public final class TlsOptions {
                         HttpSetting.HOST_CHECK.defaultValue(),
                         ChoiceValidator.of("https", ""),
                         Importance.LOW,
-                        "https: the certificate must match the host name. Empty: a trusted certificate may belong to another host.")
+                        "Hostname verification. https: the certificate must match the host name. If empty, any"
+                                + " trusted certificate is accepted.")
                 .list(
                         names.get(HttpSetting.PROTOCOLS),
                         Importance.LOW,
-                        "The TLS versions to offer, as in TLSv1.3,TLSv1.2. Empty: those of the JVM.")
+                        "The enabled TLS versions, such as TLSv1.3,TLSv1.2; empty for the JVM's defaults.")
                 .list(
                         names.get(HttpSetting.CIPHER_SUITES),
                         Importance.LOW,
-                        "The cipher suites to offer. Empty: those of the JVM.");
+                        "The enabled cipher suites; empty for the JVM's defaults.");
     }
 
     private static void addTrust(OptionGroup group, Map<HttpSetting, String> names) {
@@ -62,56 +63,59 @@ public final class TlsOptions {
                         ParsingValidator.of(
                                 "a SHA-256 fingerprint in hexadecimal digits", FingerprintTrustManager::parse),
                         Importance.MEDIUM,
-                        "The SHA-256 fingerprint of the certificate authority, in hexadecimal digits with or without"
-                                + " colons. It replaces a trust store. The server must send that authority's"
-                                + " certificate.")
+                        "The SHA-256 fingerprint of the certificate authority (CA), in hex with or without colons."
+                                + " Use it instead of a truststore. The server must send the CA certificate.")
                 .password(
                         names.get(HttpSetting.TRUSTED_CERTIFICATES),
                         Importance.MEDIUM,
-                        "The trusted certificates in PEM format, instead of a file.")
+                        "Trusted certificates in PEM format, instead of a file.")
                 .text(
                         names.get(HttpSetting.TRUST_STORE),
                         Importance.MEDIUM,
-                        "The file of trusted certificates, on every worker; it is read again when it changes. By"
-                                + " default the JVM's authorities are trusted.")
+                        "The truststore file, which must exist on every worker and is reloaded when it changes. If"
+                                + " empty, the JVM's CAs are trusted.")
                 .password(
                         names.get(HttpSetting.TRUST_STORE_PASSWORD),
                         Importance.LOW,
-                        "The password of the trust store. A PEM file has none.")
+                        "The truststore password. Not used for PEM files.")
                 .add(
                         names.get(HttpSetting.TRUST_STORE_TYPE),
                         ConfigDef.Type.STRING,
                         HttpSetting.TRUST_STORE_TYPE.defaultValue(),
                         STORE_TYPES,
                         Importance.LOW,
-                        "The format of the trust store. JKS reads PKCS12 as well.");
+                        "The truststore format. JKS also reads PKCS12.");
     }
 
     private static void addKey(OptionGroup group, Map<HttpSetting, String> names) {
         group.text(
                         names.get(HttpSetting.KEY_STORE),
                         Importance.LOW,
-                        "The file with the client's key and certificate, if the server asks for one; it is read again when it changes.")
+                        "The keystore file with the client key and certificate for mutual TLS. It is reloaded when it"
+                                + " changes.")
                 .password(
                         names.get(HttpSetting.KEY_STORE_PASSWORD),
                         Importance.LOW,
-                        "The password of the key store. A PEM file has none.")
+                        "The keystore password. Not used for PEM files.")
                 .add(
                         names.get(HttpSetting.KEY_STORE_TYPE),
                         ConfigDef.Type.STRING,
                         HttpSetting.KEY_STORE_TYPE.defaultValue(),
                         STORE_TYPES,
                         Importance.LOW,
-                        "The format of the key store. A PEM file has the key and its certificates.")
+                        "The keystore format. A PEM file contains the key and its certificates.")
                 .password(
                         names.get(HttpSetting.KEY_PASSWORD),
                         Importance.LOW,
-                        "The password of the client's key; by default that of the key store.")
+                        "The private key's password. Defaults to the keystore password.")
                 .password(
                         names.get(HttpSetting.CERTIFICATE_CHAIN),
                         Importance.LOW,
-                        "The client's certificate and the certificates that signed it, in PEM format. Use it with "
-                                + names.get(HttpSetting.PRIVATE_KEY) + " instead of a file.")
-                .password(names.get(HttpSetting.PRIVATE_KEY), Importance.LOW, "The client's key in PEM (PKCS #8).");
+                        "The client certificate chain in PEM format. Use it with " + names.get(HttpSetting.PRIVATE_KEY)
+                                + " instead of a file.")
+                .password(
+                        names.get(HttpSetting.PRIVATE_KEY),
+                        Importance.LOW,
+                        "The client's private key in PEM format" + " (PKCS #8).");
     }
 }

@@ -10,12 +10,13 @@ import java.util.stream.Stream;
 
 /** The metrics of a sink that writes in batches: transactions or bulk requests. This class is thread-safe. */
 public final class BatchMetrics {
-    private static final Metric TOTAL = Metric.of("batches-total", "Batches of records that the server has confirmed.");
+    private static final Metric TOTAL = Metric.of("batches-total", "Batches acknowledged by the server.");
     private static final Metric MS_AVG =
-            Metric.of("batch-ms-avg", "Average milliseconds from sending a batch to its confirmation.");
+            Metric.of("batch-ms-avg", "Average batch latency from send to acknowledgement, in milliseconds.");
     private static final Metric MS_MAX =
-            Metric.of("batch-ms-max", "Longest milliseconds from sending a batch to its confirmation.");
-    private static final Metric RECORDS_AVG = Metric.of("batch-records-avg", "Average records of a confirmed batch.");
+            Metric.of("batch-ms-max", "Maximum batch latency from send to acknowledgement, in milliseconds.");
+    private static final Metric RECORDS_AVG =
+            Metric.of("batch-records-avg", "Average number of records per" + " acknowledged batch.");
 
     private final LongAdder total = new LongAdder();
     private final WindowedStat millis = new WindowedStat();

@@ -16,20 +16,22 @@ import java.util.concurrent.atomic.LongAdder;
  * an outcome.
  */
 public final class OutcomeMetrics {
-    private static final Metric RECORDS = Metric.by("outcome", "records-total", "Records that ended in this outcome.");
+    private static final Metric RECORDS = Metric.by("outcome", "records-total", "Processed records, by outcome.");
     private static final Metric DEAD_LETTERS = Metric.by(
             "reason",
             "dead-letters-total",
-            "Rejected records, by the server's code, or record if they could not be read.");
+            "Rejected records, by the server's error code. The reason is record if the sink could not read them.");
     private static final Metric OLDEST_PENDING =
-            Metric.of("oldest-pending-ms", "How long the task has had its oldest pending record.");
+            Metric.of("oldest-pending-ms", "How long the oldest pending record has been in the task.");
     private static final Metric RECORD_AGE = Metric.of(
             "pending-record-age-ms",
-            "Age of the oldest pending record by its timestamp. Kafka may remove it at the topic's retention.ms.");
+            "Age of the oldest pending record, by its timestamp. Kafka may delete it at the topic's retention.ms.");
     private static final Metric WATERMARK_LAG = Metric.of(
-            "watermark-lag", "Most offsets of a partition from its first pending record to its last delivered one.");
+            "watermark-lag",
+            "Largest offset distance, in any partition, from the first pending record to the last"
+                    + " delivered record.");
 
-    private static final Metric PENDING_BYTES = Metric.of("pending-bytes", "Memory that the pending records take.");
+    private static final Metric PENDING_BYTES = Metric.of("pending-bytes", "Memory used by pending records.");
     private static final Metric PENDING_BYTES_LIMIT =
             Metric.of("pending-bytes-limit", "The value of pending-bytes at which the task pauses its partitions.");
 

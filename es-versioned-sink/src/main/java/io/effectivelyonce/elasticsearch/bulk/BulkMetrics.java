@@ -25,8 +25,8 @@ public final class BulkMetrics {
             Metric.of("batches-in-flight", "Bulk requests in flight, at most max.in.flight.requests.");
     private static final Metric SUPERSEDED = Metric.of(
             "superseded-total",
-            "Records that were not sent because a newer one for the same document was waiting as well. They count as"
-                    + " applied or stale.");
+            "Records that the sink did not have to send, because it wrote a newer record for the same document"
+                    + " instead. They also count in records-total, as applied or stale.");
     private static final Metric RETRIES =
             Metric.by("cause", "retries-total", "Retried operations, by their status, or none without a response.");
 

@@ -14,39 +14,39 @@ import org.apache.kafka.common.config.ConfigException;
  */
 public enum Risk {
     WORKER_ISOLATION_LEVEL(
-            "the sink reads with the worker's consumer.isolation.level, which you have set to read_committed"),
+            "the sink relies on the worker's consumer.isolation.level, which you have set to read_committed"),
 
-    REPLACED_NULLS("a converter or a transform may have replaced a null by its field's default"),
+    REPLACED_NULLS("a converter or transform may replace a null with the field's default"),
 
-    UNTYPED_RECORDS("a record without a type is in no list of types, instead of being invalid"),
+    UNTYPED_RECORDS("a record without an event type matches no type list, instead of being invalid"),
     SIMILAR_TYPES(
-            "a type may be skipped although it differs from a listed one only in case, punctuation or its package"),
-    SHADOWED_FIELDS("a name such as timestamp means that part of the Kafka record, even beside a field of that name"),
-    CLAIM_CHECK_MARKERS("a marker of Debezium's EnforceRecordSize is written in place of the value that it refers to"),
-    COMPACTED_TOPICS("compaction may remove events before the sink has read them"),
-    UNCLEAN_LEADER_ELECTION("an unclean leader election may lose records of the sink's topics or dead letter queue"),
+            "an event type may be skipped although it differs from a listed type only in case, punctuation or package"),
+    SHADOWED_FIELDS("a name such as timestamp refers to the Kafka record's metadata, even if a field has that name"),
+    CLAIM_CHECK_MARKERS("a marker from Debezium's EnforceRecordSize is written instead of the value it refers to"),
+    COMPACTED_TOPICS("log compaction may remove events before the sink reads them"),
+    UNCLEAN_LEADER_ELECTION("an unclean leader election may lose records in the sink's topics or DLQ"),
     MISDIRECTED_DELETES(
-            "a delete is addressed by its timestamp, or by columns that Debezium sends only with REPLICA IDENTITY FULL"),
+            "a delete is routed by its timestamp, or by columns that Debezium sends only with REPLICA IDENTITY FULL"),
     RESTORED_DOCUMENTS("an older event may restore a deleted document"),
 
     UNGUARDED_INDICES(
-            "the sink may not write an index's _meta, so it doesn't notice edited IDs or versions, a recreated topic,"
-                    + " or the loss of its stored deletes"),
+            "the sink cannot write an index's _meta, so it cannot detect changed IDs or versions, a recreated topic,"
+                    + " or lost delete versions"),
     ROUNDED_NUMBERS("a number may lose its fraction, its last digits or its leading zeros"),
 
     NON_FINITE_NUMBERS(
             "NaN or infinity is stored in a numeric column, although the record is not a change from Debezium"),
 
-    ROLLOVER_DUPLICATES("an event that is repeated after a rollover gets a second document"),
+    ROLLOVER_DUPLICATES("an event that is redelivered after a rollover creates a second document"),
 
-    REPEATED_REQUESTS("a request is sent again after a timeout, a crash or a replay"),
+    REPEATED_REQUESTS("a request is resent after a timeout, a crash or a replay"),
 
-    LITERAL_PLACEHOLDERS("text such as {{name}} is no placeholder of the sink, and is sent or stored as it stands"),
+    LITERAL_PLACEHOLDERS("text such as {{name}} is not a placeholder, and is sent or stored literally"),
 
-    EXISTING_OUTBOX_TABLE("the source takes over a table that may be meant for another way of publishing"),
+    EXISTING_OUTBOX_TABLE("the source takes over a table that another publisher may be using"),
 
-    RAW_COLUMNS("binary columns and a payload that is a number are published as they are, so the converters must keep"
-            + " bytes, and the number must not be that of a large object");
+    RAW_COLUMNS("binary columns and numeric payloads are published unchanged, so the converters must preserve bytes,"
+            + " and the number must not be a large object's OID");
 
     public static final String OPTION = "accept.risks";
 
@@ -64,7 +64,7 @@ public enum Risk {
                 "",
                 new Names(risks.stream().map(Risk::word).toList()),
                 Importance.LOW,
-                "The risks that you accept, as a refusal names them."
+                "The risks that you accept. Add one only when an error asks for it."
                         + risks.stream()
                                 .map(risk -> " " + risk.word() + ": " + risk.meaning + ".")
                                 .collect(Collectors.joining()));

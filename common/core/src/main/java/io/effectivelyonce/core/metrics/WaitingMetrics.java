@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 /** Shows whether any part of a task waits for a server, and since when. This class is thread-safe. */
 public final class WaitingMetrics {
     public static final Metric WAITING = Metric.of(
-            "waiting", "1 while records wait for a failing server, index or request, or for a slow transaction.");
-    public static final Metric SINCE =
-            Metric.of("waiting-since-ms", "When that wait began, in milliseconds since 1970.");
+            "waiting",
+            "1 while records are waiting for a failing server, index or request, or for a slow" + " transaction.");
+    public static final Metric SINCE = Metric.of("waiting-since-ms", "When the wait began, in epoch milliseconds.");
 
     /** Records count as waiting once their transaction has taken this long. */
     public static final Duration SLOW_TRANSACTION = Duration.ofSeconds(30);

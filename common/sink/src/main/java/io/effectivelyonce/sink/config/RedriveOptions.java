@@ -14,8 +14,8 @@ public final class RedriveOptions {
         group.flag(
                 REDRIVE,
                 Importance.LOW,
-                "Whether the connector's topics are dead letter queues that it re-drives. Each dead letter is then"
-                        + " written with its original topic, partition and offset.");
+                "Whether the connector's topics are DLQs to redrive. Each dead letter is then processed with its"
+                        + " original topic, partition and offset.");
     }
 
     /** Returns whether a task's configuration enables the option. */

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class ConflictCheck<E> implements OutcomeCheck<E> {
     public static final Metric CONFLICTS = Metric.of(
             "conflicting-versions-total",
-            "Records with the key and the version of a recent record, but with other contents. A busy task finds"
+            "Records with the same key and version as a recent record but different contents. A busy task detects"
                     + " only some.");
 
     private static final Logger LOG = LoggerFactory.getLogger(ConflictCheck.class);

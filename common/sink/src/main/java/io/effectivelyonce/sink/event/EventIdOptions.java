@@ -34,23 +34,22 @@ public final class EventIdOptions {
                 DEFAULT_FROM,
                 selectors,
                 Importance.HIGH,
-                "The selector of the event id, such as value.eventId, or several selectors whose values together form"
-                        + " the id. If ids are unique only within a topic, add topic. For topics without ids, use"
-                        + " topic,partition,offset, provided that the topic is never recreated or moved to another"
+                "The selector for the event ID, such as value.eventId. Several selectors form a composite ID. If IDs"
+                        + " are unique only within a topic, add topic. For events without IDs, use"
+                        + " topic,partition,offset, but only if the topic is never recreated or moved to another"
                         + " cluster.");
         group.choice(
                 TYPE,
                 EventIdType.UUID,
                 Importance.MEDIUM,
-                "The type of the event ids. uuid: an id must be a UUID, in any of the usual"
-                        + " formats, or the record is invalid; an id from several selectors is hashed to a"
-                        + " UUID. text: an id is any text of up to 1024 bytes, and is used unchanged.");
+                "The event ID format. uuid: a UUID in any common notation; other values are invalid, and a composite"
+                        + " ID is hashed to a UUID. text: any string of up to 1024 bytes, used unchanged.");
         group.choice(
                 ON_MISSING,
                 Reaction.REJECT,
                 Importance.MEDIUM,
-                "What happens to a record that lacks an event id although the sink needs one. reject: the record is"
-                        + " invalid. fail: the task stops.");
+                "How to handle a record that lacks a required event ID. reject: the record is invalid. fail: the task"
+                        + " fails.");
     }
 
     /** An empty list of selectors counts as not set, because without a selector all events would have the same id. */

@@ -62,10 +62,10 @@ public final class RetryFields {
         group.list(
                 OPTION,
                 Importance.LOW,
-                "The names of fields, at any depth, or of headers in which a producer's retry may differ from its first"
-                        + " attempt, such as attempt. A record that differs only in them is a duplicate, and not another"
-                        + " event with the same ID or version. Between records with the same event ID, timestamps that"
-                        + " no other option mentions are always ignored.");
+                "Fields (at any depth) or headers that may change when a producer retries, such as attempt. A record"
+                        + " that differs only in these is a duplicate rather than a conflicting event with the same"
+                        + " ID or version. For records with the same event ID, timestamps that no other option refers"
+                        + " to are always ignored.");
     }
 
     private static List<String> words(String text) {

@@ -54,10 +54,9 @@ public final class EventFilter<E> implements RecordConverter<E> {
         group.list(
                         IN,
                         Importance.MEDIUM,
-                        "The types of event that the sink handles, such as OrderPlaced,OrderPaid; empty for"
-                                + " all. Other records are counted as filtered. A tombstone without a type is always"
-                                + " handled, and any other record without one is invalid. Put backticks around a type"
-                                + " that contains a comma.")
+                        "The event types to process, such as OrderPlaced,OrderPaid; empty for all. Other records"
+                                + " count as filtered. A record without a type is invalid, unless it is a tombstone,"
+                                + " which is always processed. Enclose a type that contains a comma in backticks.")
                 .add(
                         FROM,
                         ConfigDef.Type.STRING,
@@ -65,7 +64,8 @@ public final class EventFilter<E> implements RecordConverter<E> {
                         SelectorValidator.startingAt(
                                 SelectorRoot.KEY, SelectorRoot.VALUE, SelectorRoot.HEADER, SelectorRoot.TOPIC),
                         Importance.LOW,
-                        "The selector of the event type that is compared with when.in, such as header.eventType or value.type.");
+                        "The selector for the event type that when.in matches, such as header.eventType or"
+                                + " value.type.");
     }
 
     /**

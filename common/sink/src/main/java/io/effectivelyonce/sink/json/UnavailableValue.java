@@ -79,9 +79,7 @@ public final class UnavailableValue {
                 "__debezium_unavailable_value",
                 ParsingValidator.of("text, or hex: and hexadecimal bytes", UnavailableValue::bytesOf),
                 ConfigDef.Importance.LOW,
-                "What the Debezium source sends for a large value that an update didn't change; empty turns the check"
-                        + " off. "
-                        + effect);
+                "Debezium's placeholder for an unchanged large (TOASTed) value; empty disables the check. " + effect);
     }
 
     public static UnavailableValue of(OptionValues values) {

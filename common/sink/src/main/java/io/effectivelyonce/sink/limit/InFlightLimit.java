@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class InFlightLimit {
     public static final Metric METRIC = Metric.of(
-            "in-flight-limit", "Records that the task may have at its server at once. Timeouts and refusals lower it.");
+            "in-flight-limit", "Current limit on the task's in-flight records. Timeouts and throttling lower it.");
 
     private static final Logger LOG = LoggerFactory.getLogger(InFlightLimit.class);
 

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class ReusedOffsetDetector {
     public static final Metric METRIC = Metric.of(
             "reused-offsets-total",
-            "Records that counted as duplicate or stale by their offset, but seem to be new events of a"
+            "Records treated as duplicate or stale because of their offset that appear to be new events from a"
                     + " recreated or renamed topic.");
 
     private static final Logger LOG = LoggerFactory.getLogger(ReusedOffsetDetector.class);

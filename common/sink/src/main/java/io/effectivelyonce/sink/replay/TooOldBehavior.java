@@ -21,8 +21,8 @@ public enum TooOldBehavior {
     public static final String OPTION = "behavior.on.too.old";
 
     private static final String CHOICES =
-            " fail: the task stops. skip: the record is counted as filtered. reject: the record is invalid. apply: the"
-                    + " record is applied, perhaps for the second time.";
+            " fail: the task fails. skip: the record counts as filtered. reject: the record is invalid. apply: the"
+                    + " record is applied, possibly a second time.";
 
     /**
      * Adds the option with the default {@code fail}.

@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  * handler, which is thread-safe.
  */
 public final class TooOldRecordHandler {
-    public static final Metric METRIC = Metric.of("too-old-total", "Records to which behavior.on.too.old applied.");
+    public static final Metric METRIC = Metric.of(
+            "too-old-total", "Records outside the deduplication window, handled" + " by behavior.on.too.old.");
 
     private static final Logger LOG = LoggerFactory.getLogger(TooOldRecordHandler.class);
     private static final String UNKNOWN = ", so it is unknown whether the event was applied. ";

@@ -96,8 +96,8 @@ public record CommitMetadata(
         group.enabledFlag(
                 OPTION,
                 ConfigDef.Importance.LOW,
-                "Whether a task writes a note into the metadata of its committed offsets, from which effectively-once"
-                        + " status learns why the task waits, and which records Kafka removed unread.");
+                "Whether tasks store their status in the metadata of committed offsets. The CLI's status command uses"
+                        + " it to report why a task is waiting and which records expired unread.");
     }
 
     /** Parses the metadata of a committed offset. Returns empty if the metadata has another format. */

@@ -47,8 +47,8 @@ import org.slf4j.LoggerFactory;
 public final class LostRecordDetector {
     public static final Metric METRIC = Metric.of(
             "lost-records-total",
-            "Offsets that Kafka removed before the task read them. Gaps of one offset don't count, but aborted"
-                    + " transactions can.");
+            "Offsets that Kafka deleted before the task read them. Single-offset gaps are excluded, but aborted"
+                    + " transactions can be counted.");
 
     private static final Logger LOG = LoggerFactory.getLogger(LostRecordDetector.class);
     private static final long UNKNOWN = -1;

@@ -84,13 +84,13 @@ public final class StoredOptions {
         group.text(
                 PREVIOUS + NAME,
                 Importance.LOW,
-                "The connector's earlier names, separated by semicolons. They confirm a rename, and the CLI finds the"
-                        + " decisions that were made under them.");
+                "After a rename, set this to the connector's old names, separated by semicolons. This confirms the"
+                        + " rename and lets the CLI find earlier decisions.");
         Stream.concat(Stream.of(options), Decoding.OPTIONS.stream())
                 .forEach(option -> group.text(
                         PREVIOUS + option,
                         Importance.LOW,
-                        "Confirms a change of " + option + ". The error that requires this option prints its value."));
+                        "Confirms a change to " + option + ". Copy the value from the error message."));
     }
 
     /** Returns the values in the text of a {@code previous.OPTION}. */

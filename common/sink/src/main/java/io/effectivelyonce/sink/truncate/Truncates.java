@@ -77,15 +77,15 @@ public final class Truncates {
                 "",
                 positions,
                 ConfigDef.Importance.LOW,
-                "The truncates of a copied table whose rows you remove from the copy too, as the stopped task prints"
-                        + " them. The sink skips them and the earlier records of their partitions.");
+                "Source truncates that you apply to the CDC replica yourself, as printed by the failed task. The sink"
+                        + " skips them and all earlier records in their partitions.");
         group.add(
                 IGNORED,
                 ConfigDef.Type.LIST,
                 "",
                 positions,
                 ConfigDef.Importance.LOW,
-                "The truncates of a copied table whose rows the copy keeps.");
+                "Source truncates to ignore. The CDC replica keeps its rows.");
     }
 
     public static Truncates of(OptionValues values) {

@@ -17,6 +17,9 @@ public final class OptionPage extends OptionFile {
     /** A group of so few options gets no heading of its own if all of them are shared. */
     private static final int SMALL_GROUP = 4;
 
+    private static final String CONNECT_OPTIONS = " The sink also requires [some of Connect's own options]("
+            + SharedOptionPage.NAME + ".md#connect-options).";
+
     /**
      * @param plugin the name of the page and of the module
      * @param introduction the text before the options
@@ -27,9 +30,15 @@ public final class OptionPage extends OptionFile {
 
     private static String text(String plugin, String introduction, ConfigDef options) {
         StringBuilder page = new StringBuilder(introduction);
-        page.append("Options are strings unless they name a type. [%1$s.json](%1$s.json) lists them for programs.\n"
-                .formatted(plugin));
-        page.append(mainOptions(options));
+        Map<String, String> conditions = ConditionalOptions.of(plugin);
+        if (!options.names().containsAll(conditions.keySet())) {
+            throw new IllegalArgumentException("ConditionalOptions lists an option that " + plugin + " does not have");
+        }
+        page.append("[%1$s.json](%1$s.json) has the options in machine-readable form.\n".formatted(plugin));
+        page.append("\n## Summary\n\nThe main options are in bold.");
+        page.append(plugin.endsWith("-sink") ? CONNECT_OPTIONS : "").append("\n\n");
+        page.append("| Option | Type | Default | Required |\n| --- | --- | --- | --- |\n");
+        inOrder(options).forEach(key -> page.append(row(key, requirement(key, conditions))));
         Map<String, List<ConfigKey>> groups = inOrder(options).stream()
                 .collect(Collectors.groupingBy(key -> key.group, LinkedHashMap::new, Collectors.toList()));
         List<ConfigKey> rest = new ArrayList<>();
@@ -43,7 +52,7 @@ public final class OptionPage extends OptionFile {
             if (!shared.isEmpty()) {
                 page.append("\nShared options: ").append(links(shared));
             }
-            keys.stream().filter(key -> !SharedOptionPage.has(key)).forEach(key -> page.append(entry(key)));
+            keys.stream().filter(key -> !SharedOptionPage.has(key)).forEach(key -> page.append(entry(key, conditions)));
         });
         if (!rest.isEmpty()) {
             page.append("\n## Other shared options\n\n").append(links(rest));
@@ -55,18 +64,31 @@ public final class OptionPage extends OptionFile {
         return keys.stream().map(OptionPage::link).collect(Collectors.joining(", ", "", ".\n"));
     }
 
-    static String entry(ConfigKey key) {
-        List<String> facts = facts(key);
+    static String entry(ConfigKey key, Map<String, String> conditions) {
+        List<String> facts = facts(key, requirement(key, conditions));
         String line = facts.isEmpty() ? "" : String.join(", ", facts) + "\n\n";
         return "\n### `%s`\n\n%s%s\n".formatted(key.name, line, description(key));
     }
 
-    /** Links to the options of high importance. */
-    private static String mainOptions(ConfigDef options) {
-        return "\nThe main options are "
-                + links(inOrder(options).stream()
-                        .filter(key -> key.importance == ConfigDef.Importance.HIGH)
-                        .toList());
+    /** When the option is required; empty if it is optional. */
+    private static String requirement(ConfigKey key, Map<String, String> conditions) {
+        return key.hasDefault() ? conditions.getOrDefault(key.name, "") : ConditionalOptions.ALWAYS;
+    }
+
+    /** A row of the summary. A required option shows no default, which would suggest that it can be omitted. */
+    private static String row(ConfigKey key, String requirement) {
+        String name = key.importance == ConfigDef.Importance.HIGH ? "**" + link(key) + "**" : link(key);
+        String defaultValue = requirement.isEmpty() ? cell(shown(key.defaultValue)) : "";
+        return "| %s | %s | %s | %s |\n"
+                .formatted(name, key.type.name().toLowerCase(Locale.ROOT), defaultValue, requirement);
+    }
+
+    /** GitHub and the site escape a vertical bar in a code span differently, but both accept the HTML entity. */
+    private static String cell(String value) {
+        if (value.contains("|")) {
+            return "<code>" + value.replace("|", "&#124;") + "</code>";
+        }
+        return value.isEmpty() ? "" : "`" + value + "`";
     }
 
     /** The documentation, in which each sentence that begins with a value and a colon begins a paragraph. */
@@ -92,13 +114,13 @@ public final class OptionPage extends OptionFile {
     }
 
     /** The type unless it is string, the default, the range, and its choices unless the description lists them all. */
-    private static List<String> facts(ConfigKey key) {
+    private static List<String> facts(ConfigKey key, String requirement) {
         List<String> facts = new ArrayList<>();
         if (key.type != ConfigDef.Type.STRING) {
             facts.add(key.type.name().toLowerCase(Locale.ROOT));
         }
-        if (!key.hasDefault()) {
-            facts.add("required");
+        if (!requirement.isEmpty()) {
+            facts.add(requirement.equals(ConditionalOptions.ALWAYS) ? "required" : "required " + requirement);
         } else if (!shown(key.defaultValue).isEmpty()) {
             facts.add("default `" + shown(key.defaultValue) + "`");
         }

@@ -5,6 +5,7 @@ import io.effectivelyonce.core.config.Risk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
@@ -19,17 +20,25 @@ public final class SharedOptionPage extends OptionFile {
     private static final String INTRODUCTION = """
             # Shared options
 
-            These options mean the same in each plugin whose page links to them.
-            In the options for TLS, `PREFIX` is `https` for the HTTP sink, `elastic.https` for the Elasticsearch sink, and `smtp` for the SMTP sink.
+            These options have the same meaning in every plugin that links to them. Each plugin's page shows when they are required.
+            In the TLS options, `PREFIX` is `https` for the HTTP sink, `elastic.https` for the Elasticsearch sink, and `smtp` for the SMTP sink.
 
-            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/production-checklist.md#dead-letter-queues), work as with any sink. An *invalid* record goes to that queue, or without one stops the task. Give passwords as [references](deployment.md#secrets).
+            An *invalid* record goes to the [dead letter queue](../operating/production-checklist.md#dead-letter-queues) (DLQ). Without a DLQ, it fails the task. Supply passwords through [config providers](deployment.md#secrets).
+
+            ## Connect options
+
+            Connect's own options, such as `topics` and `tasks.max`, work as with any sink. A sink cannot see the worker's defaults, so it requires these in the connector configuration:
+
+            * `key.converter` and `value.converter`
+            * `header.converter`, if the sink reads a header
+            * `consumer.override.isolation.level`, normally `read_committed`
             """;
 
     private static final Pattern TLS_PREFIX = Pattern.compile("(elastic\\.https|https|smtp)\\.(?=ssl\\.|ca\\.)");
 
     private static final List<Section> SECTIONS = List.of(
             new Section("Choosing events", "when\\..*"),
-            new Section("Event ids", "event\\.id\\.(from|type)|behavior\\.on\\.missing\\.id"),
+            new Section("Event IDs", "event\\.id\\.(from|type)|behavior\\.on\\.missing\\.id"),
             new Section("Duplicates", "duplicates\\..*"),
             new Section("Accepting a change", "previous\\.(name|event\\.id\\..*|.*converter|transforms)"),
             new Section("Retries", "retry\\.(backoff\\..*|timeout\\.ms)|record\\.max\\.attempts"),
@@ -90,7 +99,7 @@ public final class SharedOptionPage extends OptionFile {
     }
 
     private static String entry(ConfigKey key) {
-        return withoutTlsPrefix(OptionPage.entry(key));
+        return withoutTlsPrefix(OptionPage.entry(key, Map.of()));
     }
 
     private static String withoutTlsPrefix(String text) {
