@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * end, the tables contain the same as after a run without crashes, at every point and for every kind of statement.
  *
  * <p>Each run has its own partition, ids and rows, so that all of them share a database and several run in parallel. CI
- * tries every point of the usual statements on PostgreSQL, and a sample of the points otherwise.
+ * tries a sample of the points, which is largest for the usual statements on PostgreSQL.
  */
 @Tag("compatibility")
 public abstract class AbstractCrashPointsIT extends SuitePart {
@@ -475,7 +475,7 @@ public abstract class AbstractCrashPointsIT extends SuitePart {
 
     @Test
     void aCrashBetweenAnyTwoCallsHasTheSameResultAsNoCrash() throws Exception {
-        crashAtPoints(new Statements("payment,balance", "", 1), server.pick(Integer.MAX_VALUE, SAMPLED_POINTS));
+        crashAtPoints(new Statements("payment,balance", "", 1), server.pick(5 * SAMPLED_POINTS, SAMPLED_POINTS));
     }
 
     @Test

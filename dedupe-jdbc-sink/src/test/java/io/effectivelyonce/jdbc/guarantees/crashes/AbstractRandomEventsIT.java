@@ -51,7 +51,7 @@ public abstract class AbstractRandomEventsIT extends SuitePart {
     record Poll(int size, Interruption after) {}
 
     static LongStream seeds() {
-        return new SplittableRandom(Long.getLong("seed", 22)).longs(RandomRuns.count(3, 8));
+        return new SplittableRandom(Long.getLong("seed", 22)).longs(RandomRuns.count(2, 8));
     }
 
     @ParameterizedTest

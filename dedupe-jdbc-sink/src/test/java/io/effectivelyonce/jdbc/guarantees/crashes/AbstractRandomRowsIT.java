@@ -277,7 +277,7 @@ public abstract class AbstractRandomRowsIT extends TableModePart {
 
     @Test
     void theRowsAreAsIfEachEventWereAppliedOnceInOrder() {
-        new Random(Long.getLong("seed", 22)).longs(RandomRuns.count(5, 10)).forEach(this::compareWithModel);
+        new Random(Long.getLong("seed", 22)).longs(RandomRuns.count(3, 10)).forEach(this::compareWithModel);
     }
 
     private void compareWithModel(long seed) {

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.integration.performance;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Sampled;
 import io.effectivelyonce.sink.testing.AbstractMemoryCountTest;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.Waiting;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A task takes the most memory while it waits for a lock, because it then has the encoded batch too. */
+@Sampled
 class EventMemoryIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension("""

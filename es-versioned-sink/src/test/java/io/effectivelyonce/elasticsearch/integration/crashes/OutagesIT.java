@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -97,6 +98,7 @@ class OutagesIT {
     }
 
     @Test
+    @Tag("slow") // in CI, KilledNodeIT kills the server, and ElasticsearchSinkIT waits out an outage
     void survivesKilledServer() {
         int products = 300;
         SinkRecords late = SinkRecords.newTopic();
