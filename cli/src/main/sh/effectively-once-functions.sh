@@ -52,7 +52,7 @@ config_of() {
     if ."connector.class" | test("DedupeJdbc") then keep("dedupe.consumer") else . end'
 }
 
-# check_replay NAME: fails if the configuration lets events have a second effect
+# check_replay NAME: fails if the configuration can apply events twice
 check_replay() {
   local config option='def option($key): .[$key] // "" | ascii_downcase | gsub(" "; "");'
   config=$(connect GET "$(connector_path "$1")/config") || return
@@ -222,13 +222,13 @@ resume_on_new_slot() (
 )
 
 # The remaining functions move the connectors $SOURCES and $SINKS from $OLD_CONNECT to $CONNECT, and the topics that
-# match $TOPICS from $OLD_KAFKA to $KAFKA. They keep their files in the current folder.
+# match $TOPICS from $OLD_KAFKA to $KAFKA. They keep their files in the current directory.
 
 # start_mirror [FILE]: starts MirrorMaker as the connector "mirror", with the further options of a JSON file
 start_mirror() (
   set -u
   # The defaults of the policy, the isolation level and the converters would rename the topics, copy aborted records
-  # and change event ids, so the file can't replace these options.
+  # and change event IDs, so the file can't replace these options.
   config=$(jq -n --arg old "$OLD_KAFKA" --arg new "$KAFKA" --arg topics "$TOPICS" --slurpfile further "${1-/dev/null}" '
     $further[0] + {
       "connector.class": "org.apache.kafka.connect.mirror.MirrorSourceConnector",

@@ -26,10 +26,10 @@ class PreviewTest {
             request.body=["${header.shop}"]        | --header shop=7
             http.api.url=http://localhost/${key}   | --key 7
             """)
-    void aFileThatLacksAKeyOrHeaderIsToldTheOptionsThatSupplyThem(String option, String remedy) throws IOException {
+    void aFileThatLacksAKeyOrHeaderIsToldTheOptionsThatSupplyThem(String option, String fix) throws IOException {
         preview(option).exits(1).prints("--key TEXT or --header NAME=TEXT");
 
-        preview(option, remedy.split(" ", -1)).exits(0);
+        preview(option, fix.split(" ", -1)).exits(0);
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Detects that a file would take the events of a deployed sink, because it has the same consumer group. No task can see
- * that, whereas a task stops by itself if it has the consumer name of another sink.
+ * that, whereas a task fails by itself if it has the consumer name of another sink.
  */
 public final class CopiedSinkCheck {
     private CopiedSinkCheck() {}

@@ -41,7 +41,7 @@ public final class RefusedOptions {
 
     private static List<String> of(Sink file, Set<String> hiddenByConnect) {
         Map<String, Sink.Problem> problems = file.problems(/* withServers= */ false);
-        if (file.cluster().usesOperatorsLogin()) {
+        if (file.cluster().usesOperatorCredentials()) {
             // The operator's login has other privileges than the sink's, so it would find problems that the sink lacks.
             file.skipped("the server", "with --command-config, the credentials may not be the sink's");
         } else if (writesToServer(file) && validatesOnServer(file)) {
@@ -61,7 +61,7 @@ public final class RefusedOptions {
         return messages;
     }
 
-    /** The rest of an HTTP or SMTP sink's validation would contact its receiver. */
+    /** The rest of an HTTP or SMTP sink's validation would contact its endpoint. */
     private static List<String> changedOptions(Sink file) {
         return file.storedOptions().stream()
                 .flatMap(options -> options.problems(file.changedOptions()).values().stream())
@@ -75,7 +75,8 @@ public final class RefusedOptions {
     }
 
     /**
-     * Only a database or a search cluster is asked, so that a preview never contacts the receiver of requests or mails.
+     * Only a database or a search cluster is asked, so that a preview never contacts the endpoint of requests or
+     * emails.
      */
     private static boolean writesToServer(Sink file) {
         ConnectorKind kind = file.connector().kind();

@@ -22,7 +22,7 @@ final class SecurityRules {
     private static final String NAMES_SECRET = "(?is).*(password|secret|token|authorization|api-key)\\s*[=:].*";
     /** Matches a list of loopback addresses, which need no TLS, and also an empty text. */
     private static final String SAME_MACHINE = "(?i)((localhost|127(\\.\\d+){3}|\\[?::1]?)(:\\d+)?(,|$))*";
-    /** Begins an advice that a remedy completes. FILE stands for the certificate of the authority. */
+    /** Begins an advice that a fix completes. FILE stands for the certificate of the authority. */
     private static final String IMPOSTOR_RISK =
             "another server could pose as the database; once the database has a certificate for"
                     + " its host name and the workers' owner has installed the CA certificate as FILE, ";
@@ -62,7 +62,7 @@ final class SecurityRules {
             return Optional.empty();
         }
         if (trustsAll(source, "database.") || trustsAll(source, "driver.")) {
-            return Optional.of(IMPOSTOR_RISK + REMOVE_FACTORY + remedyByOptions(prefix));
+            return Optional.of(IMPOSTOR_RISK + REMOVE_FACTORY + fixByOptions(prefix));
         }
         // With the JVM's trust store, verify-ca would accept a certificate that anybody can obtain.
         boolean trustsOnlyOwnCa = source.is(prefix + "sslmode", "verify-ca")
@@ -75,10 +75,10 @@ final class SecurityRules {
             return Optional.of(IMPOSTOR_RISK + "set " + prefix + "sslmode=verify-full");
         }
         return adviseIf(
-                !hasFactory(source, prefix) && !hasFactory(source, "driver."), IMPOSTOR_RISK + remedyByOptions(prefix));
+                !hasFactory(source, prefix) && !hasFactory(source, "driver."), IMPOSTOR_RISK + fixByOptions(prefix));
     }
 
-    /** Following this advice too early loses no mail, because mails wait while the server doesn't offer STARTTLS. */
+    /** Following this advice too early loses no email, because emails wait while the server doesn't offer STARTTLS. */
     static Optional<String> tlsOfMailServer(Settings sink) {
         return adviseIf(
                 sink.is("smtp.security", "none") && !sink.is("smtp.host", SAME_MACHINE),
@@ -86,7 +86,7 @@ final class SecurityRules {
                         + " certificate that the workers trust, set smtp.security=starttls");
     }
 
-    private static String remedyByOptions(String prefix) {
+    private static String fixByOptions(String prefix) {
         return "set " + prefix + "sslmode=verify-full and " + prefix + "sslrootcert=FILE";
     }
 

@@ -29,7 +29,7 @@ final class SinkRules {
 
     /**
      * Validation asks for a missing consumer name, but can only suggest the file's own name. The deployed connector is
-     * the sink itself, or the one that its file is to replace. A connector that re-drives dead letters needs the
+     * the sink itself, or the one that its file is to replace. A connector that redrives dead letters needs the
      * consumer name of another connector, so it gets no advice.
      */
     static Optional<String> consumer(Settings sink, Connector deployed) {
@@ -42,7 +42,7 @@ final class SinkRules {
                 "without its current consumer name the sink can apply events again; set " + option + "=" + inUse);
     }
 
-    /** Without a dead letter queue, the time limit would stop the task or drop the record. */
+    /** Without a dead letter queue, the time limit would fail the task or drop the record. */
     static Optional<String> retryTime(Settings sink) {
         boolean hasQueue = sink.has(QUEUE) && sink.is("errors.tolerance", "all");
         return adviseIf(

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The {@link Rule rules} for the settings of a sink's topics and of its dead letter queue. No remedy lets Kafka remove
- * a record earlier than it would have.
+ * The {@link Rule rules} for the settings of a sink's topics and of its dead letter queue. No fix lets Kafka remove a
+ * record earlier than it would have.
  */
 public final class TopicAdvice {
     /** This is the highest value of {@code dedupe.retention.ms}, which can be raised but not removed. */
@@ -118,7 +118,7 @@ public final class TopicAdvice {
     }
 
     /**
-     * Advises a sink that forgets event ids while its topics still have the records. A connector that re-drives dead
+     * Advises a sink that forgets event IDs while its topics still have the records. A connector that redrives dead
      * letters gets no advice, because it reads a queue, which is meant to keep them forever.
      */
     private Optional<String> retentionOfIds(Settings sink) {
@@ -129,7 +129,7 @@ public final class TopicAdvice {
         if (ids.toDays() < 1 || ids.compareTo(MAX_CLAIM_RETENTION) >= 0 || sink.is("redrive.dead.letters", "true")) {
             return Optional.empty();
         }
-        // Kafka removes whole segments, so a record outlives a retention that only equals that of the ids.
+        // Kafka removes whole segments, so a record outlives a retention that only equals that of the IDs.
         return topics.stream()
                 .filter(topic -> lifetime(topic).compareTo(ids) >= 0)
                 .max(Comparator.comparing(TopicAdvice::lifetime))
@@ -176,11 +176,11 @@ public final class TopicAdvice {
         String override = "producer.override.max.request.size";
         String configured = sink.has(override) ? sink.value(override) : sink.ofWorker("producer.max.request.size");
         long limit = configured.matches("\\d{1,10}") ? Long.parseLong(configured) : DEFAULT_REQUEST_BYTES;
-        String remedy = sink.mayOverride(override) ? "set " + override : Rule.ASK_OWNER + "producer.max.request.size";
+        String fix = sink.mayOverride(override) ? "set " + override : Rule.ASK_OWNER + "producer.max.request.size";
         return adviseIf(
                 limit + BATCH_OVERHEAD_BYTES < largestRecord(),
                 "the DLQ producer rejects large records that the sink's topics accept, and Connect drops"
-                        + " such a record if it is unreadable; " + remedy + "=" + largestDeadLetter());
+                        + " such a record if it is unreadable; " + fix + "=" + largestDeadLetter());
     }
 
     private long largestRecord() {

@@ -44,10 +44,10 @@ public final class TransactionProtocolAdvice {
         AdviceList advice = new AdviceList(new Settings(source, cluster.worker()), cluster.report());
         advice.check("the worker's transaction protocol", rules::worker);
         advice.check("the brokers' transaction protocol", rules::brokers);
-        List<String> remedies = advice.lines();
-        return remedies.isEmpty()
+        List<String> fixes = advice.lines();
+        return fixes.isEmpty()
                 ? List.of()
-                : List.of(RISK + "; " + String.join(", and ", remedies) + ". Until then, run verify after each failure"
+                : List.of(RISK + "; " + String.join(", and ", fixes) + ". Until then, run verify after each failure"
                         + " of the source; see " + PAGE);
     }
 

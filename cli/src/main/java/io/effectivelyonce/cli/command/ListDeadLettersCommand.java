@@ -41,14 +41,14 @@ import picocli.CommandLine.Mixin;
 final class ListDeadLettersCommand extends AbstractQueryCommand {
     /**
      * The dead letters of a connector are counted by the reason of their last rejection, which may have been that of a
-     * re-drive.
+     * redrive.
      */
     private record Cause(String connector, String reason) {}
 
     /**
      * An open dead letter, without its contents.
      *
-     * @param waits whether it is a follower, which is counted with its head and not by its reason
+     * @param waits whether it is a waiting record, which is counted with its blocking record and not by its reason
      */
     private record Open(
             Sink sink, Rejection rejection, Optional<String> id, RecordState state, long timestamp, boolean waits) {
@@ -125,7 +125,7 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
         return ExitCodes.okIf(all.isEmpty() && held.isEmpty() && known);
     }
 
-    /** Returns a row for each held key of which a record is selected, the oldest first. */
+    /** Returns a row for each blocked key of which a record is selected, the oldest first. */
     private List<ReportRow> heldKeys(Sink sink, SinkEvidence evidence, Set<HeldRecord> selected) {
         Holds holds = evidence.holds();
         List<HeldRecord> heads =

@@ -45,7 +45,7 @@ final class ListUnknownCommand extends AbstractQueryCommand {
         if (!values) {
             return row;
         }
-        // Of a mail, the delivery table has only some headers, which aren't made from the templates of its body.
+        // Of an email, the delivery table has only some headers, which aren't made from the templates of its body.
         String body = sink.requestsInDoubt().bodyOf(request);
         return sink.deliveryKind() == DeliveryKind.MAIL
                 ? row.below("headers", sink.secrets().mask(body))

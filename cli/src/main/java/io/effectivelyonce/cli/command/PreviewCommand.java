@@ -154,10 +154,10 @@ final class PreviewCommand extends AbstractCommand {
     private static void requireEmptyTopics(Sink sink) {
         List<OffsetRange> ranges = sink.ranges();
         Cluster cluster = sink.cluster();
-        Optional<String> fault =
-                new EmptyTopics(sink, ranges, () -> CapturedTables.topicsOf(cluster.deployed(), cluster)).fault();
-        if (fault.isPresent() || sink.topics().isEmpty() || ranges.stream().anyMatch(range -> range.size() > 0)) {
-            throw new CommandException(fault.orElse(sink.topics() + " has no recent record")
+        Optional<String> problem =
+                new EmptyTopics(sink, ranges, () -> CapturedTables.topicsOf(cluster.deployed(), cluster)).problem();
+        if (problem.isPresent() || sink.topics().isEmpty() || ranges.stream().anyMatch(range -> range.size() > 0)) {
+            throw new CommandException(problem.orElse(sink.topics() + " has no recent record")
                     + " (to preview a record anyway, specify --record or --value-file)");
         }
     }

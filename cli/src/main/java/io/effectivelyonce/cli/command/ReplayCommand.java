@@ -81,7 +81,7 @@ final class ReplayCommand extends AbstractRepairCommand {
         if (!note.isEmpty()) {
             report.warn("--note is ignored, because copying offsets stores no decision");
         }
-        BiConsumer<String, String> onRisk = (risk, remedy) -> refuseUnlessForced(risk, remedy, report);
+        BiConsumer<String, String> onRisk = (risk, fix) -> refuseUnlessForced(risk, fix, report);
         Predicate<String> confirms = plan -> execute.confirms(plan, report);
         if (position.fromGroup == null) {
             new SwitchToGroup(sink, group, onRisk, report).run(confirms);
@@ -90,9 +90,9 @@ final class ReplayCommand extends AbstractRepairCommand {
         }
     }
 
-    private void refuseUnlessForced(String risk, String remedy, Report report) {
+    private void refuseUnlessForced(String risk, String fix, Report report) {
         if (!risks.force) {
-            throw CommandException.refused(risk + "; " + remedy + ", or accept the risk with --force");
+            throw CommandException.refused(risk + "; " + fix + ", or accept the risk with --force");
         }
         report.message("Accepted with --force: " + risk + ".");
     }

@@ -32,11 +32,11 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  *
  * <p>An event has expired if Kafka has removed its record.
  *
- * @param search the operator's selection, by position, key or event id
+ * @param search the operator's selection, by position, key or event ID
  * @param values whether the rows also show the records' values
  */
 record SinkTrace(Sink sink, EventSearch search, boolean values) {
-    /** This bounds the memory if a wrong event.id.from gives very many records one id. */
+    /** This bounds the memory if a wrong event.id.from gives very many records one ID. */
     private static final int MAX_RELATED = 5 * EventSearch.MAX_RESULTS;
 
     /** The order in which {@code verify} reads records, so that both subcommands take the same one for the first. */
@@ -80,14 +80,14 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
         Optional<String> unreadable = record.evidence().inspected().unreadable();
         ReportRow row = row(Optional.of(record.position()), record)
                 .below("invalid", unreadable.filter(why -> !record.why().contains(why)))
-                .below("held", followersOf(record))
+                .below("held", waitingRecordsOf(record))
                 .below("first", new RepairAdvice(record).precaution(sink.name()))
-                .below("next", new RepairAdvice(record).remedy(sink.name()));
+                .below("next", new RepairAdvice(record).fix(sink.name()));
         new RepairAdvice(record).alternative(sink.name()).ifPresent(other -> row.below("or", other));
         return values ? sink.records().addValues(row, record.raw()) : row;
     }
 
-    private static Optional<String> followersOf(Assessment record) {
+    private static Optional<String> waitingRecordsOf(Assessment record) {
         return record.hold()
                 .filter(row -> record.evidence().heldBehind().isEmpty())
                 .map(row -> "it blocks its key; waiting records: "
@@ -99,7 +99,7 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
      * those that only the sink's table knows.
      *
      * @param found the records that have their rows already
-     * @param idsWithoutRecord the selected ids that none of those records has
+     * @param idsWithoutRecord the selected IDs that none of those records has
      */
     private List<ReportRow> rowsOfExpiredEvents(
             SinkEvidence evidence, Set<RecordPosition> found, Set<String> idsWithoutRecord) {
@@ -128,7 +128,7 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
     /**
      * Returns the evidence for the selected records, in their order. A claim doesn't say which record has made it. So
      * if any of them has a claim, they are assessed again, together with the related records, which have the same event
-     * ids.
+     * IDs.
      */
     private List<Assessment> assessWithRelated(
             SinkEvidence evidence, Map<RecordPosition, ConsumerRecord<byte[], byte[]>> selected) {

@@ -50,7 +50,7 @@ final class TraceCommand extends AbstractQueryCommand {
                         .filter(each -> each.kind() != ConnectorKind.POLLING_SOURCE)
                         .map(cluster::requireSink)
                         .toList();
-        // An outbox can be searched by id or key, but not by a record's position in Kafka.
+        // An outbox can be searched by ID or key, but not by a record's position in Kafka.
         List<OutboxTrace> outboxes = chosen.stream()
                 .filter(each -> each.kind() == ConnectorKind.POLLING_SOURCE
                         && !(search.ids().isEmpty() && search.keys().isEmpty()))

@@ -26,7 +26,7 @@ public final class ConnectHttp {
     /** Connect's text for a request that a worker could not forward to the leader. It doesn't name the address. */
     public static final String LEADER_UNREACHABLE = "IO Error trying to forward REST request";
 
-    public static final String LEADER_REMEDY =
+    public static final String LEADER_FIX =
             "give each worker a rest.advertised.host.name and a rest.advertised.port that the other workers can reach";
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -152,7 +152,7 @@ public final class ConnectHttp {
         }
         if (message.contains(LEADER_UNREACHABLE)) {
             throw failure("can't reach another worker, such as the leader; run the command again, and if that doesn't"
-                    + " help, " + LEADER_REMEDY);
+                    + " help, " + LEADER_FIX);
         }
         if (status >= 300) {
             throw failure("responds with status " + status + ": " + Texts.withoutInvalidValue(message));

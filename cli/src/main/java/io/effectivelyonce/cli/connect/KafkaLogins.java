@@ -9,9 +9,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Chooses the address and the login of each Kafka client. As in Connect, a connector's overrides replace the worker's
- * settings, and {@code --command-config} replaces both. References are resolved last, so a replaced setting needs no
- * secret.
+ * Chooses the address and the credentials of each Kafka client. As in Connect, a connector's overrides replace the
+ * worker's settings, and {@code --command-config} replaces both. References are resolved last, so a replaced setting
+ * needs no secret.
  */
 public final class KafkaLogins {
 

@@ -42,11 +42,11 @@ public final class Plugins {
     /** Null until {@link #installed()} has searched the plugin path. */
     private List<ClassLoader> installed;
 
-    /** @param libs the folders besides the plugin path that may contain the worker's own Kafka jars */
+    /** @param libs the directories besides the plugin path that may contain the worker's own Kafka jars */
     Plugins(List<Path> path, List<Path> libs) {
         this.path = path;
         this.ofWorker = Stream.concat(path.stream(), libs.stream())
-                .flatMap(folder -> WorkerKafkaJars.among(files(folder, 1, Plugins::isJar)).stream())
+                .flatMap(directory -> WorkerKafkaJars.among(files(directory, 1, Plugins::isJar)).stream())
                 .findFirst();
     }
 
@@ -148,22 +148,22 @@ public final class Plugins {
         } catch (LinkageError e) {
             throw unloadable(name, e);
         } catch (ClassNotFoundException | ServiceConfigurationError e) {
-            return Optional.empty(); // This folder lacks the plugin, or another plugin in it is broken.
+            return Optional.empty(); // This directory lacks the plugin, or another plugin in it is broken.
         } catch (ClassCastException e) {
             throw new CommandException(name + " is not a " + kind.getSimpleName() + "; correct the configuration");
         }
     }
 
     /**
-     * Returns a class loader for each folder in an entry of the plugin path, and one for the entry's own jars, in case
-     * the entry is itself a plugin.
+     * Returns a class loader for each directory in an entry of the plugin path, and one for the entry's own jars, in
+     * case the entry is itself a plugin.
      */
     private synchronized List<ClassLoader> installed() {
         if (installed == null) {
             List<ClassLoader> loaders = new ArrayList<>();
             for (Path entry : path) {
-                for (Path folder : files(entry, 1, child -> Files.isDirectory(child) && !child.equals(entry))) {
-                    loaders.add(new PluginLoader(files(folder, Integer.MAX_VALUE, Plugins::isJar)));
+                for (Path directory : files(entry, 1, child -> Files.isDirectory(child) && !child.equals(entry))) {
+                    loaders.add(new PluginLoader(files(directory, Integer.MAX_VALUE, Plugins::isJar)));
                 }
                 List<Path> jars = new ArrayList<>(files(entry, 1, Plugins::isJar));
                 if (!jars.isEmpty()) {

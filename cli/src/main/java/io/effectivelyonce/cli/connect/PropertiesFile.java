@@ -44,10 +44,10 @@ final class PropertiesFile {
         }
     }
 
-    private static CommandException garbled(Path file, String part, String remedy) {
+    private static CommandException garbled(Path file, String part, String fix) {
         return CommandException.usage(
                 file + " is rejected, because Kafka reads properties as ISO 8859-1 and would garble " + part + "; "
-                        + remedy + ", and write each character outside of ASCII as an escape such as \\u00fc");
+                        + fix + ", and write each character outside of ASCII as an escape such as \\u00fc");
     }
 
     private static Map<String, String> load(Path file, String text) {

@@ -3,20 +3,20 @@ package io.effectivelyonce.cli.connect;
 import io.effectivelyonce.core.MessageParts;
 
 /**
- * The advice for a sink whose ids or versions are offsets, after its topic was recreated or has moved to another
+ * The advice for a sink whose IDs or versions are offsets, after its topic was recreated or has moved to another
  * cluster. The repair depends on what the new topic contains, which only the operator knows, so the advice leads to the
  * runbook.
  */
 public final class ReusedOffsets {
     public static final String PAGE = MessageParts.REUSED_OFFSETS;
 
-    public static final String REMEDY = "follow \"Reused offsets\" in " + PAGE;
+    public static final String FIX = "follow \"Reused offsets\" in " + PAGE;
 
     /** Ends the precaution for a sink that has not stopped, because the sinks can't notice every change of a topic. */
     public static final String PRECAUTION =
             ". If the topic was recreated, renamed, moved to another cluster or given more partitions, don't continue,"
                     + " but "
-                    + REMEDY;
+                    + FIX;
 
     /**
      * Replaces {@link #PRECAUTION} for a copy of a table. The bytes of a record's key contain its schema, so a new
@@ -26,11 +26,11 @@ public final class ReusedOffsets {
             ". If the topic was recreated, renamed, moved to another cluster or given more partitions, or if it has"
                     + " several partitions and the name, type or default of a key column has changed, don't continue,"
                     + " but "
-                    + REMEDY;
+                    + FIX;
 
     private ReusedOffsets() {}
 
-    /** Returns whether a task has stopped because of reused offsets. */
+    /** Returns whether a task has failed because of reused offsets. */
     public static boolean haveStopped(Connector connector) {
         return connector.failedWith(MessageParts.REUSED_OFFSETS);
     }

@@ -52,7 +52,7 @@ public final class WorkerConfig {
         }
         this.hasFile = file.isPresent();
         List<Path> configured = RawOptions.list(props, "plugin.path").stream()
-                .map(folder -> ConfigFiles.path("plugin.path", folder))
+                .map(directory -> ConfigFiles.path("plugin.path", directory))
                 .toList();
         List<Path> libs = new ArrayList<>();
         Optional.ofNullable(System.getenv("KAFKA_HOME")).ifPresent(home -> libs.add(Path.of(home, "libs")));
@@ -134,7 +134,7 @@ public final class WorkerConfig {
     public synchronized Map<String, String> resolve(Map<String, String> config) {
         Map<String, String> needed = new HashMap<>(config);
         needed.keySet().removeIf(KAFKA_LOGIN.asMatchPredicate());
-        // A provider is loaded at its first use, because its jar or its folder may exist only on the workers.
+        // A provider is loaded at its first use, because its jar or its directory may exist only on the workers.
         for (String name : providerNames) {
             if (needed.values().stream().anyMatch(value -> value.contains("${" + name + ":"))) {
                 providers.computeIfAbsent(name, this::provider);
@@ -159,12 +159,12 @@ public final class WorkerConfig {
         Matcher reference = REFERENCE.matcher(written);
         while (reference.find()) {
             if (resolved.contains(reference.group()) && mayBeProvider(reference.group(1))) {
-                throw new CommandException(reference.group() + " in " + option + " has no value here; " + remedy());
+                throw new CommandException(reference.group() + " in " + option + " has no value here; " + fix());
             }
         }
     }
 
-    private String remedy() {
+    private String fix() {
         if (hasFile && providerNames.isEmpty()) {
             return "--worker-config has no config.providers, and a worker without them treats the reference as a"
                     + " literal value. Ask the worker's owner to add the provider, or write the value itself";

@@ -69,7 +69,7 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
 
     /**
      * @param before what the target showed of each record before the test
-     * @param results gets each result at once, so that it is printed even if a later record stops the task
+     * @param results gets each result at once, so that it is printed even if a later record fails the task
      */
     private void deliverAll(
             DetachedTask task, List<TestRecord> records, List<InspectedRecord> before, List<RecordResult> results) {
@@ -79,9 +79,9 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
             TestRecord record = records.get(i);
             Optional<String> id = sink.records().id(record.record());
             Result first = deliver(task, record, record.record());
-            Optional<String> fault = sharedIds.check(record.line(), before.get(i), first.outcome());
+            Optional<String> problem = sharedIds.check(record.line(), before.get(i), first.outcome());
             results.add(new RecordResult(
-                    record, id, fault, first, /* retry= */ Optional.empty(), /* repetition= */ Optional.empty()));
+                    record, id, problem, first, /* retry= */ Optional.empty(), /* repetition= */ Optional.empty()));
         }
         if (results.stream().noneMatch(result -> result.first().outcome() == Outcome.APPLIED)) {
             results.replaceAll(RecordResult::inTestWithoutEffect);

@@ -25,8 +25,8 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 final class RecordLine {
     /** Says what is wrong with a line, without quoting its values. */
     static final class InvalidLineException extends RuntimeException {
-        InvalidLineException(String problemAndRemedy) {
-            super(problemAndRemedy);
+        InvalidLineException(String problemAndFix) {
+            super(problemAndFix);
         }
     }
 
@@ -170,9 +170,9 @@ final class RecordLine {
         return parser.getLongValue();
     }
 
-    private static void require(boolean holds, String problemAndRemedy) {
+    private static void require(boolean holds, String problemAndFix) {
         if (!holds) {
-            throw new InvalidLineException(problemAndRemedy);
+            throw new InvalidLineException(problemAndFix);
         }
     }
 }

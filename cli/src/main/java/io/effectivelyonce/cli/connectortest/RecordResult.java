@@ -11,13 +11,13 @@ import java.util.function.Supplier;
 /**
  * The outcome of one record of a test, and the outcome of its second delivery.
  *
- * @param fault why the event lacks its effect, although the sink has not rejected it
+ * @param problem why the event was not applied, although the sink has not rejected it
  * @param repetition why the sink took the second delivery for a new event, if it did
  */
 record RecordResult(
         TestRecord record,
         Optional<String> id,
-        Optional<String> fault,
+        Optional<String> problem,
         Result first,
         Optional<Result> retry,
         Optional<UnrecognisedRetry> repetition) {
@@ -37,23 +37,23 @@ record RecordResult(
 
     /**
      * Adds the outcome of the second delivery. If the sink applies or rejects an event that it had already processed,
-     * it has not recognised the duplicate. A constraint that rejects the second delivery only hides that fault.
+     * it has not recognised the duplicate. A constraint that rejects the second delivery only hides that problem.
      */
     RecordResult retried(Result result, Supplier<UnrecognisedRetry> cause) {
         boolean wasDone = first.outcome() != Outcome.REJECTED && first.outcome() != Outcome.FILTERED;
         boolean isNew = result.outcome() == Outcome.APPLIED || result.outcome() == Outcome.REJECTED;
         Optional<UnrecognisedRetry> found = wasDone && isNew ? Optional.of(cause.get()) : Optional.empty();
-        return new RecordResult(record, id, fault, first, Optional.of(result), found);
+        return new RecordResult(record, id, problem, first, Optional.of(result), found);
     }
 
-    /** A line may state that its record is dropped or rejected. Stating that it is applied doesn't excuse a fault. */
+    /** A line may state that its record is dropped or rejected. Stating that it is applied doesn't excuse a problem. */
     boolean isAsExpected() {
         return record.expected()
-                .map(expected -> expected == first.outcome() && (expected != Outcome.APPLIED || fault.isEmpty()))
-                .orElse(first.outcome() != Outcome.REJECTED && fault.isEmpty());
+                .map(expected -> expected == first.outcome() && (expected != Outcome.APPLIED || problem.isEmpty()))
+                .orElse(first.outcome() != Outcome.REJECTED && problem.isEmpty());
     }
 
-    /** Returns whether the second delivery had a second effect or was rejected. */
+    /** Returns whether the second delivery had a duplicate side effect or was rejected. */
     boolean isRepeated() {
         return repetition
                 .filter(cause -> !cause.withSameKey() || retry.orElseThrow().outcome() == Outcome.REJECTED)
@@ -76,6 +76,6 @@ record RecordResult(
 
     private String why() {
         boolean known = first.outcome() == Outcome.DUPLICATE || first.outcome() == Outcome.STALE;
-        return isAsExpected() ? first.reason() : fault.orElse(known ? ALREADY_THERE : first.reason());
+        return isAsExpected() ? first.reason() : problem.orElse(known ? ALREADY_THERE : first.reason());
     }
 }

@@ -12,13 +12,13 @@ import java.util.Optional;
 
 /**
  * Finds the records of a test that lose their effect because the target already has them, or because another event has
- * their idempotency key. The task itself rejects another event with the id or the version of an earlier line.
+ * their idempotency key. The task itself rejects another event with the ID or the version of an earlier line.
  */
 final class SharedIdCheck {
     private record Line(int number, InspectedRecord record) {}
 
     private final Sink sink;
-    /** The first line that the sink has accepted for each event id. */
+    /** The first line that the sink has accepted for each event ID. */
     private final Map<String, Line> firstLines = new HashMap<>();
 
     SharedIdCheck(Sink sink) {

@@ -39,12 +39,12 @@ public record DeadLetter(
 
     private static final String PREFIX = "__connect.errors.";
 
-    /** Matches the beginning of a sink's error message that names an event id, which is group 1. */
+    /** Matches the beginning of a sink's error message that names an event ID, which is group 1. */
     private static final Pattern EVENT =
             Pattern.compile("(?s)^" + MessageParts.EVENT + "(?!" + MessageParts.WITHOUT_ID + ": )(.*?): ");
 
     /**
-     * Parses a record of the queue. Returns empty if the record lacks the headers in which Connect names the original
+     * Parses a record of the DLQ. Returns empty if the record lacks the headers in which Connect names the original
      * record.
      */
     static Optional<DeadLetter> of(ConsumerRecord<byte[], byte[]> queued) {
@@ -89,7 +89,7 @@ public record DeadLetter(
     }
 
     /**
-     * Returns the event id that the sink's error message names. An id that contains a colon and a space is cut off
+     * Returns the event ID that the sink's error message names. An ID that contains a colon and a space is cut off
      * there.
      */
     Optional<String> eventId() {
@@ -126,7 +126,7 @@ public record DeadLetter(
         return reasonIn(header(queued, "exception.message"));
     }
 
-    /** Returns a sink's error message without the record's position, event id and values. */
+    /** Returns a sink's error message without the record's position, event ID and values. */
     public static String reasonIn(String message) {
         String withoutValues = message.split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0];
         return RecordPosition.removedFrom(withoutValues).replaceFirst("(?s)^" + MessageParts.EVENT + ".*?: ", "");

@@ -29,7 +29,7 @@ public final class DeadLetterPages {
     private DeadLetterPages() {}
 
     /**
-     * Returns the dead letters in pages, each of which is a short range of the queue, and is read only when the stream
+     * Returns the dead letters in pages, each of which is a short range of the DLQ, and is read only when the stream
      * reaches it. The records of each original partition are in offset order, although a retried record may have been
      * rejected after a later one.
      */

@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
  * {@link Rejection} is kept of each, with which {@link DeadLetterPages} reads its contents.
  */
 public final class DeadLetterQueue {
-    /** This is the memory for one dead letter, without its event id and its reason. */
+    /** This is the memory for one dead letter, without its event ID and its reason. */
     private static final long BYTES_EACH = 250;
 
     /** A command also keeps lists of the dead letters that it wants, and searches for their later records. */
@@ -154,12 +154,12 @@ public final class DeadLetterQueue {
         }
     }
 
-    /** Returns the offset at which each partition of the queue ended when it was read. */
+    /** Returns the offset at which each partition of the DLQ ended when it was read. */
     public Map<String, Long> ends() {
         return ends;
     }
 
-    /** Returns how many records of the queue lack the headers that name their original topic, partition and offset. */
+    /** Returns how many records of the DLQ lack the headers that name their original topic, partition and offset. */
     public long withoutHeaders() {
         return withoutHeaders;
     }

@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
  * A summary of all dead letters of one record.
  *
  * @param original the position of the record in its topic
- * @param queuedAt the position of the last dead letter in the queue. Only this shows its age, because its timestamp is
+ * @param queuedAt the position of the last dead letter in the DLQ. Only this shows its age, because its timestamp is
  *     the record's
  * @param bytes about how much memory the last dead letter takes when it is read
- * @param eventId the event id that the sink read, if the error message names it
+ * @param eventId the event ID that the sink read, if the error message names it
  * @param doubt the strongest sign in any of the dead letters that the service has carried out the request
  */
 public record Rejection(
@@ -59,7 +59,7 @@ public record Rejection(
     }
 
     /** Returns whether the record was not tried, because its key was held. */
-    public boolean isOfFollower() {
+    public boolean isOfWaitingRecord() {
         return reason.startsWith(RecordException.FOLLOWS);
     }
 

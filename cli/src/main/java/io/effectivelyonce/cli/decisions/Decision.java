@@ -17,7 +17,7 @@ import java.util.UUID;
  *
  * @param key the decision's unique record key in its topic
  * @param recordFingerprint the record's {@link DeadLetter#fingerprint}; empty for a request in doubt, of which only the
- *     event id is known
+ *     event ID is known
  * @param author is empty if version 0.2.0 stored the decision
  * @param value the corrected value that replaces the record's value
  * @param consumerName the name under which the sink recorded events at that time
@@ -170,7 +170,7 @@ public record Decision(
         return finished && (kind.writes() || kind == Kind.DISMISSED);
     }
 
-    /** Returns whether version 0.2.0 stored the decision, which kept no author, event id, claim or corrected value. */
+    /** Returns whether version 0.2.0 stored the decision, which kept no author, event ID, claim or corrected value. */
     public boolean lacksDetails() {
         return author.isEmpty();
     }

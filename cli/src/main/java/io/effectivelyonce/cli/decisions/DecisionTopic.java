@@ -34,7 +34,7 @@ public final class DecisionTopic implements AutoCloseable {
 
     private static final String SUFFIX = ".resolved";
 
-    /** This is the memory for one decision in {@link Decisions}, without its event id and its corrected value. */
+    /** This is the memory for one decision in {@link Decisions}, without its event ID and its corrected value. */
     private static final long BYTES_EACH = 600;
 
     private final Sink sink;

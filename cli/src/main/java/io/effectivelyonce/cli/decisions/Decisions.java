@@ -34,7 +34,7 @@ public final class Decisions {
     /** Why the skips and losses of a sink without a dead letter queue, which have their own topic, can't be read. */
     private final Optional<String> skipsReadError;
 
-    /** The indices into {@link #all}, by the record's fingerprint and by event id, without the failed writes. */
+    /** The indices into {@link #all}, by the record's fingerprint and by event ID, without the failed writes. */
     private final Map<String, List<Integer>> byRecord = new HashMap<>();
 
     private final Map<String, List<Integer>> byId = new HashMap<>();
@@ -122,7 +122,7 @@ public final class Decisions {
 
     /**
      * Returns the last value with which an operator has corrected the record, or an identical record with the same
-     * event id.
+     * event ID.
      */
     public Optional<byte[]> correction(ConsumerRecord<byte[], byte[]> record, Optional<String> eventId) {
         if (all.isEmpty()) {

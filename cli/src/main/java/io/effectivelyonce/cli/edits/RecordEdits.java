@@ -33,7 +33,7 @@ import org.apache.kafka.common.TopicPartition;
  * {@code optionsOf…} returns the edited options of one kind. Only if there are any does the caller ask the matching
  * method {@code of…} for the harmful edits.
  *
- * <p>A server <em>knows</em> a record if it has the record's event id or version, or a newer version. An edit that the
+ * <p>A server <em>knows</em> a record if it has the record's event ID or version, or a newer version. An edit that the
  * records can't show to be harmless is returned too, as <em>unchecked</em>.
  *
  * @param before the sink with its configuration before the edit
@@ -58,7 +58,7 @@ record RecordEdits(Sink before, Sink after) {
     }
 
     /**
-     * Returns the edits that give a record another event id, key or version.
+     * Returns the edits that give a record another event ID, key or version.
      *
      * @param given records that the operator has supplied, which are tried too
      */
@@ -95,7 +95,7 @@ record RecordEdits(Sink before, Sink after) {
     }
 
     /**
-     * Reads one part of what a sink makes of a record, such as its event id. It is empty if the sink filters or rejects
+     * Reads one part of what a sink makes of a record, such as its event ID. It is empty if the sink filters or rejects
      * the record.
      */
     private interface Reading extends BiFunction<RecordInspector, ConsumerRecord<byte[], byte[]>, Optional<?>> {
@@ -178,7 +178,7 @@ record RecordEdits(Sink before, Sink after) {
         if (newServerKnowsAll) {
             return List.of();
         }
-        Optional<Set<RecordPosition>> knownToOld = askOldServer(committed);
+        Optional<Set<RecordPosition>> knownToOld = queryOldServer(committed);
         if (committed.isEmpty()) {
             return uncheckedWithoutEffects();
         }
@@ -189,7 +189,7 @@ record RecordEdits(Sink before, Sink after) {
     }
 
     /** Returns the records that the old server knows, or empty if it doesn't answer, as after a failover. */
-    private Optional<Set<RecordPosition>> askOldServer(List<ConsumerRecord<byte[], byte[]>> records) {
+    private Optional<Set<RecordPosition>> queryOldServer(List<ConsumerRecord<byte[], byte[]>> records) {
         return before.check(
                 "the old server",
                 () -> Optional.of(knownAmong(before.records().lookUp(records))),

@@ -116,8 +116,9 @@ public record Assessment(RecordEvidence evidence, Judgement judgement, boolean i
     }
 
     /**
-     * Returns whether the record is known to have had no effect. An effect would go unseen if the target records none,
-     * or if the record had another event ID at that time. Then only an unreadable record is known to have had none.
+     * Returns whether the record is known not to have been applied. An effect would go unseen if the target records
+     * none, or if the record had another event ID at that time. Then only an unreadable record is known to have had
+     * none.
      */
     boolean certainlyHadNoEffect() {
         boolean targetWouldShowEffect =

@@ -27,7 +27,7 @@ final class ClaimDismissal {
     private ClaimDismissal() {}
 
     static Optional<Decision> certain(RecordEvidence record) {
-        // Once the record has expired, a dismissal without an event id may be about another event.
+        // Once the record has expired, a dismissal without an event ID may be about another event.
         return find(record, SAME_MOMENT)
                 .filter(dismissal -> record.readState() != ReadState.EXPIRED || !dismissal.lacksDetails());
     }

@@ -98,11 +98,11 @@ final class ConfigHistory {
         }
     }
 
-    private static ConfigHistory unreadable(Sink sink, String cause, String remedy) {
+    private static ConfigHistory unreadable(Sink sink, String cause, String fix) {
         ConfigHistory empty = new ConfigHistory();
         String text = "the workers' config topic can't be read (" + cause
                 + "), so it is unknown whether an earlier configuration of " + sink.name()
-                + " filtered a record; " + remedy;
+                + " filtered a record; " + fix;
         empty.isKnown = false;
         empty.present = sink;
         empty.warning = Optional.of(text);
@@ -174,7 +174,7 @@ final class ConfigHistory {
     }
 
     /**
-     * Most logins can't read the config topic, so this warns only if the history matters, that is, if the sink has
+     * Most principals can't read the config topic, so this warns only if the history matters, that is, if the sink has
      * committed past a record without an effect.
      *
      * @param finding what the target shows of a record that the sink has committed past

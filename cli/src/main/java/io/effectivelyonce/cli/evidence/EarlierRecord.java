@@ -60,7 +60,7 @@ public enum EarlierRecord {
         return isObstacle() && this != UNREADABLE;
     }
 
-    /** Returns why the record is an obstacle, with the remedy. */
+    /** Returns why the record is an obstacle, with the fix. */
     public String obstacle() {
         return obstacle;
     }

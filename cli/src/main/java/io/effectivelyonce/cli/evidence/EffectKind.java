@@ -11,7 +11,7 @@ enum EffectKind {
     /** Only {@code skip} has this effect, because it moves the offset past such a record without writing it. */
     LEFT_OPEN(Verdict.SAFE, "be skipped, and remain open dead letters"),
     INVALID(Verdict.SAFE, "be rejected, as they would be anyway"),
-    /** The sink has no claim for the record, but may have applied it under another event id or consumer name. */
+    /** The sink has no claim for the record, but may have applied it under another event ID or consumer name. */
     MAY_REPEAT(
             Verdict.CANNOT_KNOW,
             "be applied, which duplicates their side effects if the sink has applied them under another consumer name"

@@ -23,7 +23,7 @@ interface EvidenceSource {
     /** Returns what the target shows of each record, in the order of the records. */
     List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records);
 
-    /** Returns what the sink's table of claims or deliveries has for an event id. */
+    /** Returns what the sink's table of claims or deliveries has for an event ID. */
     Optional<Evidence> stored(String id);
 
     /**
@@ -52,7 +52,7 @@ interface EvidenceSource {
     /** Returns what the version of its row shows about each of these valid records. */
     List<RowVersion> rowVersions(List<ConsumerRecord<byte[], byte[]>> records);
 
-    /** Returns the error with which a task has stopped at this record, if a task has. */
+    /** Returns the error with which a task has failed at this record, if a task has. */
     Optional<String> failure(InspectedRecord record);
 
     /** Returns whether the connector has {@code errors.tolerance=all}. */

@@ -8,20 +8,23 @@ import java.util.function.Supplier;
 final class Findings {
     private Findings() {}
 
-    /** The sink's table lacks the event id, whether or not the table reaches back to the record's time. */
+    /** The sink's table lacks the event ID, whether or not the table reaches back to the record's time. */
     static boolean lacksClaim(Finding finding) {
         return finding == Finding.NOT_APPLIED || finding == Finding.UNCOVERED;
     }
 
-    /** The sink has nothing to prevent a second effect, or the record is too old for it to recognise a duplicate. */
+    /**
+     * The sink has nothing to prevent a duplicate side effect, or the record is too old for it to recognise a
+     * duplicate.
+     */
     static boolean cannotRecogniseDuplicate(Finding finding) {
         return finding == Finding.UNPROTECTED || finding == Finding.TOO_OLD || finding == Finding.STOPS_TASK;
     }
 
     /**
-     * The target would show the same even if the record had had its effect.
+     * The target would show the same even if the record had been applied.
      *
-     * @param consumerName is present if the sink would store the event's id as a claim
+     * @param consumerName is present if the sink would store the event's ID as a claim
      */
     static boolean hidesEffect(Finding finding, Supplier<Optional<String>> consumerName) {
         return switch (finding) {
@@ -31,7 +34,7 @@ final class Findings {
             case NOT_APPLIED, ABSENT, ABSENT_OR_DELETED, DELETED -> false;
             // The sink doesn't write the record, so only a claim could show an earlier effect.
             case INVALID, FILTERED -> consumerName.get().isEmpty();
-            // The record is older than all claims, or too old for the sink.
+            // The record is older than all claims, or outside the sink's deduplication window.
             case UNCOVERED, TOO_OLD, STOPS_TASK -> true;
             // The sink records nothing.
             case REPEATABLE, OVERWRITES, UNPROTECTED -> true;

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Judges the records of a period. If a record owes its claim to a record that hasn't been read, this class searches the
- * topics for that first record, because only their values can tell a duplicate from a different event with the same id.
+ * topics for that first record, because only their values can tell a duplicate from a different event with the same ID.
  */
 public final class FirstRecordSearch {
     /** Most records get their claim within this time, so the search reads older records only if it has to. */
@@ -29,7 +29,7 @@ public final class FirstRecordSearch {
     private final Instant since;
     private final SharedIdComparison comparison = new SharedIdComparison();
     private final Set<RecordPosition> postponed = new HashSet<>();
-    /** The time of the claim of each event id whose first record has not been found yet. */
+    /** The time of the claim of each event ID whose first record has not been found yet. */
     private final Map<String, Instant> sought = new HashMap<>();
 
     public FirstRecordSearch(Sink sink, SinkEvidence evidence, Instant since) {

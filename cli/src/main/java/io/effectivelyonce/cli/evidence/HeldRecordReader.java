@@ -68,7 +68,7 @@ public final class HeldRecordReader {
         return pages(rows).flatMap(List::stream);
     }
 
-    /** A page is a short range of the queue. Without dead letters, records of the same age are close together. */
+    /** A page is a short range of the DLQ. Without dead letters, records of the same age are close together. */
     public Stream<List<Held>> pages(List<HeldRecord> rows) {
         ToIntFunction<HeldRecord> bytes = row ->
                 deadLettersOf(row).stream().mapToInt(Rejection::bytes).max().orElse(UNKNOWN_BYTES);

@@ -73,7 +73,7 @@ public final class Holds {
         return byKey.getOrDefault(key, List.of());
     }
 
-    /** Returns the row that all other rows of a held key wait for. */
+    /** Returns the row that all other rows of a blocked key wait for. */
     public HeldRecord first(HeldKey key) {
         return of(key).get(0);
     }
@@ -92,7 +92,7 @@ public final class Holds {
     }
 
     /**
-     * Returns the first row of its key if a record that has no row would overtake it. A record with the id of that row
+     * Returns the first row of its key if a record that has no row would overtake it. A record with the ID of that row
      * takes its place.
      */
     Optional<HeldRecord> before(HeldKey key, RecordEvidence record) {
@@ -104,22 +104,22 @@ public final class Holds {
     }
 
     /** Returns the chosen rows in the order of a repair, with all rows of each key whose first event is chosen. */
-    public List<HeldRecord> withFollowers(Set<HeldRecord> chosen) {
-        return inOrder(chosen, /* addsFollowers= */ true);
+    public List<HeldRecord> withWaitingRecords(Set<HeldRecord> chosen) {
+        return inOrder(chosen, /* addsWaitingRecords= */ true);
     }
 
     /** Returns the chosen rows in the order of a repair. */
     public List<HeldRecord> inOrder(Set<HeldRecord> chosen) {
-        return inOrder(chosen, /* addsFollowers= */ false);
+        return inOrder(chosen, /* addsWaitingRecords= */ false);
     }
 
     /** An event that has several rows, as after its producer has corrected it, has the place of its first row. */
-    private List<HeldRecord> inOrder(Set<HeldRecord> chosen, boolean addsFollowers) {
+    private List<HeldRecord> inOrder(Set<HeldRecord> chosen, boolean addsWaitingRecords) {
         Set<HeldRecord> ordered = new LinkedHashSet<>();
         for (List<HeldRecord> rows : byKey.values()) {
             Map<Object, HeldRecord> chosenByEvent = new HashMap<>();
             rows.stream().filter(chosen::contains).forEach(row -> chosenByEvent.putIfAbsent(eventOf(row), row));
-            boolean takesAll = addsFollowers && chosenByEvent.containsKey(eventOf(rows.get(0)));
+            boolean takesAll = addsWaitingRecords && chosenByEvent.containsKey(eventOf(rows.get(0)));
             for (HeldRecord row : rows) {
                 Optional.ofNullable(chosenByEvent.get(eventOf(row))).ifPresent(ordered::add);
                 if (takesAll || chosen.contains(row)) {
@@ -137,7 +137,7 @@ public final class Holds {
                 all().stream().filter(row -> !events.contains(eventOf(row))).toList());
     }
 
-    /** Returns all rows of those of the keys that wait for no rejected record, but only for their re-drive. */
+    /** Returns all rows of those of the keys that wait for no rejected record, but only for their redrive. */
     public List<HeldRecord> readyAmong(Set<HeldKey> keys) {
         return byKey.values().stream()
                 .filter(rows -> keys.contains(rows.get(0).key()) && rows.get(0).isFollower())

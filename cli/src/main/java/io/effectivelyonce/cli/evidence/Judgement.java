@@ -113,7 +113,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
     }
 
     private static Optional<Judgement> inDoubt(RecordEvidence record, String evidence) {
-        return is(RecordState.UNKNOWN, record.sink().source().deliveryKind().noClearAnswer() + ": " + evidence);
+        return is(RecordState.UNKNOWN, record.sink().source().deliveryKind().noClearResponse() + ": " + evidence);
     }
 
     /** The dead letter says that the service may have carried out the request, and the target doesn't deny it. */
@@ -132,7 +132,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
     }
 
     private static Optional<Judgement> byDeadLetter(RecordEvidence record) {
-        // A follower's dead letter names the head of its time, which may have been repaired since.
+        // A waiting record's dead letter names the blocking record of its time, which may have been repaired since.
         return reasonOfCurrentDeadLetter(record)
                 .flatMap(reason -> record.hold().isPresent() && reason.startsWith(RecordException.FOLLOWS)
                         ? byHold(record)
@@ -158,7 +158,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
     }
 
     /**
-     * The last finished decision is a replay, whose effect the target can't show: it records nothing, or the event id
+     * The last finished decision is a replay, whose effect the target can't show: it records nothing, or the event ID
      * or the consumer name has changed since.
      */
     private static Optional<Judgement> byReplayWithoutTrace(RecordEvidence record) {
@@ -173,7 +173,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
 
     /**
      * Of the finished dismissals and writes, the last one counts. A write is believed only if the target would show
-     * nothing even after an effect. But a record that still holds its key has lost that write, as in a restore.
+     * nothing even after an effect. But a record that still blocks its key has lost that write, as in a restore.
      */
     private static Optional<Judgement> byDismissalOrWrite(RecordEvidence record) {
         Optional<Decision> last = record.lastWriteOrDismissal();

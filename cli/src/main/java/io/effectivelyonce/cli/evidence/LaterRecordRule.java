@@ -11,12 +11,12 @@ import org.apache.kafka.common.TopicPartition;
  * the other record decides:
  *
  * <pre>
- * it has had no effect, and the repair doesn't write it     no
+ * it has not been applied, and the repair doesn't write it  no
  * it is not later                                           no
  * its order is unknown                                      yes, as the repair may write the two in the wrong order
  * it is later, and the repair doesn't write it              yes
  * it is later, and the repair writes it after the candidate no, unless it is applied and no version orders the two
- * it is later, and may be written before the candidate      yes, unless it has had no effect so far
+ * it is later, and may be written before the candidate      yes, unless it is still unapplied
  * </pre>
  */
 class LaterRecordRule {
@@ -103,7 +103,7 @@ class LaterRecordRule {
     }
 
     /**
-     * Such a delete looks unapplied if the sink keeps deleted documents today. It may have had its effect all the same,
+     * Such a delete looks unapplied if the sink keeps deleted documents today. It may have been applied all the same,
      * under earlier settings with which the sink removed them.
      */
     private static boolean isDeleteOfAbsentDocument(Assessment record, WriteSet writes) {

@@ -60,7 +60,7 @@ final class LiveEvidenceSource implements EvidenceSource {
             // Every verdict and every repair of a single record would rest on the claim or version of another record.
             throw CommandException.refused(sink.name()
                     + " has failed because the offsets in its target belong to other records; "
-                    + ReusedOffsets.REMEDY);
+                    + ReusedOffsets.FIX);
         }
         return sink.records().lookUp(records);
     }
@@ -162,7 +162,7 @@ final class LiveEvidenceSource implements EvidenceSource {
     }
 
     /**
-     * Connect names no record when a converter or a transform stops a task, so then any unreadable record counts as the
+     * Connect names no record when a converter or a transform fails a task, so then any unreadable record counts as the
      * cause.
      */
     @Override

@@ -24,7 +24,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  *
  * <p>A {@link Decision} that is unfinished was interrupted. A dismissal writes a claim too, but has no effect.
  *
- * @param inKafka is empty if only the id of the event is left, because Kafka has removed its record. The methods that
+ * @param inKafka is empty if only the ID of the event is left, because Kafka has removed its record. The methods that
  *     need it then throw
  * @param correction the value that an operator has given the record in place of the topic's
  * @param target what the target shows of the record, with its corrected value if it has one
@@ -82,7 +82,7 @@ public record RecordEvidence(
     }
 
     /**
-     * A recreated topic has other records at the same positions. A dead letter may have another id than its row has,
+     * A recreated topic has other records at the same positions. A dead letter may have another ID than its row has,
      * because the connector has been changed since.
      */
     private static boolean isRowOf(
@@ -148,7 +148,7 @@ public record RecordEvidence(
 
     /**
      * Returns the consumer name under which the sink would record the event, or empty if the sink has no table or the
-     * event no id.
+     * event no ID.
      */
     public Optional<String> consumerName() {
         return id.flatMap(known -> sink.source().consumerName());
@@ -178,7 +178,7 @@ public record RecordEvidence(
         return target.finding() == finding;
     }
 
-    /** Returns whether the sink's table lacks the event id, and has no row that is as old as the record. */
+    /** Returns whether the sink's table lacks the event ID, and has no row that is as old as the record. */
     boolean isOlderThanAllClaims() {
         return shows(Finding.UNCOVERED);
     }
@@ -188,7 +188,7 @@ public record RecordEvidence(
         return shows(Finding.APPLIED) && consumerName().isPresent();
     }
 
-    /** Returns whether the delivery table has a request or mail for the event, but no result of it. */
+    /** Returns whether the delivery table has a request or email for the event, but no result of it. */
     public boolean hasAttemptWithoutResult() {
         return shows(Finding.IN_DOUBT);
     }
@@ -198,7 +198,7 @@ public record RecordEvidence(
         return target.rejected() && !sink.source().resendsRejected();
     }
 
-    /** Returns whether the record's event id has had its claim or its delivery since before this time. */
+    /** Returns whether the record's event ID has had its claim or its delivery since before this time. */
     public boolean isClaimedBefore(Instant time) {
         return isClaimed() && target.at().filter(time::isAfter).isPresent();
     }
@@ -230,7 +230,7 @@ public record RecordEvidence(
                 && isCommittedPast();
     }
 
-    /** Returns whether the target would show nothing even if the record had had its effect. */
+    /** Returns whether the target would show nothing even if the record had been applied. */
     boolean targetIsSilent() {
         return Findings.hidesEffect(target.finding(), this::consumerName);
     }
@@ -240,10 +240,10 @@ public record RecordEvidence(
     /** Returns whether the sink has never tried the record, because its key was held. */
     public boolean isFollower() {
         return hold().map(HeldRecord::isFollower)
-                .orElseGet(() -> rejection.filter(Rejection::isOfFollower).isPresent());
+                .orElseGet(() -> rejection.filter(Rejection::isOfWaitingRecord).isPresent());
     }
 
-    /** Returns the first record that holds the key, if this one would overtake it. This needs the record's value. */
+    /** Returns the first record that blocks the key, if this one would overtake it. This needs the record's value. */
     public Optional<HeldRecord> heldBehind() {
         Holds holds = sink.holds();
         if (hold().isPresent()) {

@@ -10,13 +10,13 @@ import java.util.Optional;
  * Says what a record's dead letter and the operators' decisions still show, given what the target shows today.
  *
  * <p>A decision was interrupted unless it is finished. One that {@code lacksDetails} was stored by version 0.2.0,
- * without an event id, a consumer name or the time of a claim. The finding {@code ABSENT} means that the target itself
+ * without an event ID, a consumer name or the time of a claim. The finding {@code ABSENT} means that the target itself
  * shows that the effect is absent, and {@code INVALID} that the sink can't read the record.
  */
 record RecordHistory(RecordEvidence record) {
     /**
      * Returns whether the target would show an effect that followed the decision. It would not after a change of the
-     * ids or consumer.
+     * IDs or consumer.
      */
     boolean targetCovers(Decision decision) {
         return !record.targetIsSilent() && (decision.lacksDetails() || hasIdAndConsumerOf(decision));
@@ -27,14 +27,14 @@ record RecordHistory(RecordEvidence record) {
     }
 
     /**
-     * Returns whether the record had another event id when it was rejected or written. It may have had its effect under
-     * that id.
+     * Returns whether the record had another event ID when it was rejected or written. It may have been applied under
+     * that ID.
      */
     boolean hadAnotherId() {
         if (record.consumerName().isEmpty()) {
             return false;
         }
-        // A dead letter's message gives an id only up to its first ": ", so the beginnings are compared.
+        // A dead letter's message gives an ID only up to its first ": ", so the beginnings are compared.
         String today = record.id().orElseThrow() + ": ";
         boolean wasRejectedUnderAnotherId = record.rejection()
                 .flatMap(Rejection::eventId)
@@ -59,7 +59,7 @@ record RecordHistory(RecordEvidence record) {
                 .filter(write -> !targetCovers(write) || mayHaveRemovedClaim(write));
     }
 
-    /** If {@code reapply} has removed the claim, a missing claim doesn't show that the event has had no effect. */
+    /** If {@code reapply} has removed the claim, a missing claim doesn't show that the event has not been applied. */
     private static boolean mayHaveRemovedClaim(Decision write) {
         return write.kind() == Kind.REAPPLIED && (write.claimedAt().isPresent() || write.lacksDetails());
     }
@@ -106,7 +106,7 @@ record RecordHistory(RecordEvidence record) {
 
     /**
      * The skip itself says that the sink didn't write the record, so a missing claim is enough here, even if the record
-     * is older than all claims. But the event id and the consumer name must still be those of the skip.
+     * is older than all claims. But the event ID and the consumer name must still be those of the skip.
      */
     private boolean showsNoEffectAfter(Decision skip) {
         boolean lacksClaim = Findings.lacksClaim(record.target().finding());

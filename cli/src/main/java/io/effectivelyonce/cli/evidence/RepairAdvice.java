@@ -17,7 +17,7 @@ import java.util.Optional;
  * decisions.
  */
 public record RepairAdvice(Assessment record) {
-    /** The subcommand that the operator should run next. Both the remedy and its precaution follow from it. */
+    /** The subcommand that the operator should run next. Both the fix and its precaution follow from it. */
     private enum Step {
         LIST_UNKNOWN,
         LIST_BLOCKED_KEYS,
@@ -35,7 +35,7 @@ public record RepairAdvice(Assessment record) {
 
     /**
      * Returns whether a task may have stopped at the record because an earlier record had the same offset, as in a
-     * recreated topic. No task stops for that at a record that is invalid, or whose effect is absent or in doubt.
+     * recreated topic. No task fails for that at a record that is invalid, or whose effect is absent or in doubt.
      */
     public boolean mayHaveReusedOffset() {
         return !shows(Finding.INVALID) && !shows(Finding.ABSENT) && !shows(Finding.IN_DOUBT);
@@ -53,7 +53,7 @@ public record RepairAdvice(Assessment record) {
         if (record.state() == RecordState.CONFLICTING) {
             return Step.PREVIEW;
         }
-        // An open record has a dead letter, and has since neither had its effect nor been dismissed.
+        // An open record has a dead letter, and has since neither been applied nor dismissed.
         if (record.isOpen()) {
             return Step.REDRIVE;
         }
@@ -71,7 +71,7 @@ public record RepairAdvice(Assessment record) {
      * Returns the command line that repairs the record or shows more. It accepts no risk, so it refuses to do anything
      * unsafe.
      */
-    public Optional<String> remedy(String connector) {
+    public Optional<String> fix(String connector) {
         Optional<PrintedCommand> command = switch (nextStep()) {
             case LIST_UNKNOWN -> Optional.of(PrintedCommand.of("unknown list", connector));
             case LIST_BLOCKED_KEYS -> Optional.of(PrintedCommand.of("dead-letters list", connector));
@@ -88,7 +88,7 @@ public record RepairAdvice(Assessment record) {
         return command.map(PrintedCommand::toString);
     }
 
-    /** A follower is re-driven with the first record of its key. */
+    /** A waiting record is redriven with the first record of its key. */
     private Optional<HeldRecord> head() {
         return record.hold().flatMap(row -> record.evidence().heldBehind());
     }
@@ -98,8 +98,8 @@ public record RepairAdvice(Assessment record) {
     }
 
     /**
-     * Returns what the operator must check before running the {@link #remedy}, if the evidence doesn't show that the
-     * remedy is right.
+     * Returns what the operator must check before running the {@link #fix}, if the evidence doesn't show that the fix
+     * is right.
      */
     public Optional<String> precaution(String connector) {
         return switch (nextStep()) {
@@ -152,7 +152,7 @@ public record RepairAdvice(Assessment record) {
         return record.evidence().shows(finding);
     }
 
-    /** Returns the remedy for another cause than the one that {@link #remedy} assumes, with that cause. */
+    /** Returns the fix for another cause than the one that {@link #fix} assumes, with that cause. */
     public Optional<String> alternative(String connector) {
         if (!isLostByIndex()) {
             return Optional.empty();
@@ -162,7 +162,7 @@ public record RepairAdvice(Assessment record) {
 
     /**
      * Returns whether an index lacks a write that the sink has committed past, as it does after a restore from a
-     * snapshot. Only an index can show that an effect is absent without having a table of event ids, that is, a
+     * snapshot. Only an index can show that an effect is absent without having a table of event IDs, that is, a
      * consumer name.
      */
     private boolean isLostByIndex() {

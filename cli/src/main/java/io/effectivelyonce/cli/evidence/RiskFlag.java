@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.evidence;
 /** The flag with which an operator accepts the risks of a plan. Each includes those before it. */
 public enum RiskFlag {
     NONE(""),
-    /** Accepts a late write, and no second effect. */
+    /** Accepts a late write, and no duplicate side effect. */
     OUT_OF_ORDER("--out-of-order"),
     FORCE("--force");
 

@@ -17,12 +17,12 @@ import java.util.stream.IntStream;
  * Compares the records that share one claim. The first record that can have made the claim counts as applied, and the
  * others as dropped.
  *
- * <p>The first record of an id is the one that is given to {@link #compare} first. So callers must hold back the
+ * <p>The first record of an ID is the one that is given to {@link #compare} first. So callers must hold back the
  * records that can't be trusted to have made the claim: see {@link #comesLast} and {@link #followsItsClaim}. A record
- * is <i>filtered</i> if the connector's configuration drops it before the sink claims its id.
+ * is <i>filtered</i> if the connector's configuration drops it before the sink claims its ID.
  */
 final class SharedIdComparison {
-    /** Only this many event ids are remembered, so records that are further apart are not compared. */
+    /** Only this many event IDs are remembered, so records that are further apart are not compared. */
     static final int REMEMBERED = 100_000;
 
     /** The clock of a producer may be this far ahead of the database's. */
@@ -63,7 +63,7 @@ final class SharedIdComparison {
         }
     }
 
-    /** The contents of the first record of each event id, the oldest id first. */
+    /** The contents of the first record of each event ID, the oldest ID first. */
     private final Map<String, Content> contents = new LinkedHashMap<>();
 
     /**
@@ -71,7 +71,7 @@ final class SharedIdComparison {
      * records.
      */
     static boolean comesLast(RecordEvidence record) {
-        // A decision is what an operator did about a record or its event id, such as a skip, a dismissal or a redrive.
+        // A decision is what an operator did about a record or its event ID, such as a skip, a dismissal or a redrive.
         List<Decision> ofRecord = record.decisions().stream()
                 .filter(each -> each.position().equals(Optional.of(record.position())))
                 .toList();
@@ -121,8 +121,8 @@ final class SharedIdComparison {
         EventContent converted = record.inspected().content();
         Content first = contents.get(id);
         if (first == null) {
-            // A filtered record has made no claim, even if it shares the id. For example, all events of an order may
-            // have the order's id, while the sink takes only the one that says that it was paid.
+            // A filtered record has made no claim, even if it shares the ID. For example, all events of an order may
+            // have the order's ID, while the sink takes only the one that says that it was paid.
             if (!record.inspected().filtered()) {
                 long timestamp = record.raw().timestamp();
                 remember(id, new Content(written, converted, followsItsClaim(record), record.position(), timestamp));
@@ -153,7 +153,7 @@ final class SharedIdComparison {
                 "it was dropped as a duplicate, but an earlier record with its ID has another value");
     }
 
-    /** An earlier record can't be the repair of a skipped one, whose event therefore has had no effect. */
+    /** An earlier record can't be the repair of a skipped one, whose event therefore has not been applied. */
     private static boolean isOnlySkipped(RecordEvidence record) {
         return record.lastDecision()
                 .filter(last -> last.kind() == Decision.Kind.SKIPPED)

@@ -20,7 +20,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Compares the records that give one row the same version. The JDBC sink stores the ids of all of them and writes only
+ * Compares the records that give one row the same version. The JDBC sink stores the IDs of all of them and writes only
  * the first, so only the records themselves show that a change was dropped.
  */
 public final class SharedVersionComparison {
@@ -123,8 +123,8 @@ public final class SharedVersionComparison {
                 record.evidence().inspected().content());
         Compared first = firstByRowAndVersion.putIfAbsent(write.rowAndVersionHash(), compared);
         highestByRow.merge(write.rowHash(), write.supersedesUpTo(), Math::max);
-        forgetOldest(firstByRowAndVersion);
-        forgetOldest(highestByRow);
+        evictOldest(firstByRowAndVersion);
+        evictOldest(highestByRow);
         if (first != null && !first.matches(compared)) {
             return record.with(new Judgement(
                     RecordState.CONFLICTING,
@@ -152,7 +152,7 @@ public final class SharedVersionComparison {
         return isWritten ? sink.records().versionedWrite(record.raw()) : Optional.empty();
     }
 
-    private static void forgetOldest(Map<Long, ?> remembered) {
+    private static void evictOldest(Map<Long, ?> remembered) {
         if (remembered.size() > REMEMBERED) {
             remembered.remove(remembered.keySet().iterator().next());
         }

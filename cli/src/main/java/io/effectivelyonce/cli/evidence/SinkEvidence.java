@@ -40,7 +40,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         queue().requireWhole();
     }
 
-    /** Prepares for checking the wanted records, whose dead letters the queue notes as wanted. */
+    /** Prepares for checking the wanted records, whose dead letters the DLQ notes as wanted. */
     public SinkEvidence(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
         this(
                 new LiveEvidenceSource(sink),
@@ -108,7 +108,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     public Optional<Assessment> expired(Optional<String> fingerprint, Optional<String> id) {
         Optional<Evidence> stored = id.flatMap(source::stored);
         List<Decision> related = new ArrayList<>();
-        // The dismissals of version 0.2.0 have no event id, so only their time connects them with a claim.
+        // The dismissals of version 0.2.0 have no event ID, so only their time connects them with a claim.
         stored.flatMap(Evidence::at)
                 .ifPresent(at -> decisions.all().stream()
                         .filter(old -> old.lacksDetails() && old.kind() == Decision.Kind.DISMISSED)
@@ -137,8 +137,8 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     }
 
     /**
-     * Returns the skipped records that have since neither had their effect nor been given up. Kafka may have removed
-     * some of them.
+     * Returns the skipped records that have since neither been applied nor given up. Kafka may have removed some of
+     * them.
      */
     public List<RecordPosition> pendingSkips(TopicReader reader) {
         LostOffsets losses = new LostOffsets(decisions);
@@ -169,7 +169,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     /**
      * Reads like {@link #read}.
      *
-     * @param postpone gets each record whose id is new to this read, and returns true if the caller judges it later
+     * @param postpone gets each record whose ID is new to this read, and returns true if the caller judges it later
      */
     void readPostponing(List<OffsetRange> ranges, Predicate<RecordEvidence> postpone, Consumer<Assessment> action) {
         LaterRecordSearch search = LaterRecordSearch.withoutWriting(this);
@@ -186,7 +186,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     }
 
     /**
-     * An index has no event ids that connect the duplicates of an event. So the correction of an equal record counts
+     * An index has no event IDs that connect the duplicates of an event. So the correction of an equal record counts
      * for a record if the index has exactly that correction under the record's version.
      */
     private RecordEvidence withCorrectionOfDuplicate(RecordEvidence record) {

@@ -88,7 +88,7 @@ final class WriteRules {
                 && !waitsForItsTurn;
     }
 
-    /** Returns whether a record that would be written is known to have had no effect yet. */
+    /** Returns whether a record that would be written is known not to have been applied yet. */
     boolean isCertainlyFirst() {
         return byFinding().kind().isSafe() && assessment.state() != RecordState.CANNOT_KNOW;
     }
@@ -183,7 +183,7 @@ final class WriteRules {
         if (whyDecisionsAreUnreadable().isPresent() || (unread && record.readState() == ReadState.STARTING)) {
             return mayRepeat(assessment.why());
         }
-        // A missing claim proves nothing if the ids have changed since a task wrote the record without committing it.
+        // A missing claim proves nothing if the IDs have changed since a task wrote the record without committing it.
         if (unread && record.consumerName().isPresent()) {
             return new Result(
                     EffectKind.UNCOMMITTED,
@@ -227,7 +227,7 @@ final class WriteRules {
     // The target lacks the record's claim or effect, whoever writes it.
 
     /**
-     * A missing claim doesn't prove that the record had no effect, as its ID may have changed. So the state decides.
+     * A missing claim doesn't prove that the record was not applied, as its ID may have changed. So the state decides.
      */
     private Result ofUnclaimed() {
         if (wasRejectedBeforeTheTable() || record.history().hadAnotherId()) {

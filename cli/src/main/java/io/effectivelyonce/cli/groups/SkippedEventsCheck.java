@@ -25,7 +25,7 @@ import org.apache.kafka.common.TopicPartition;
  * in question are {@link OffsetCopy#committedOnlyBySink}, from the group's offset to the sink's. Skipping them is
  * harmless only if the sink has given them their effect.
  *
- * @param onRisk gets each risk with its remedy, and throws unless the operator has accepted risks
+ * @param onRisk gets each risk with its fix, and throws unless the operator has accepted risks
  */
 record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, String> onRisk, Report report) {
     private static final String PAGE = "docs/guides/from-listeners.md#correct-a-sink";

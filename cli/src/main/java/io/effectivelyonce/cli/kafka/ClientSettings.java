@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The address and the login of a Kafka client.
+ * The address and the credentials of a Kafka client.
  *
  * @param origin says where the login is configured. Messages name this and not the user, whose name may be an API key
  */

@@ -29,7 +29,7 @@ public record ConsumerGroup(KafkaAdmin admin, String name) {
         admin.commit(name, offsets);
     }
 
-    /** Returns the client id and the host of each member. */
+    /** Returns the client ID and the host of each member. */
     public List<String> members() {
         return describe().stream()
                 .flatMap(group -> group.members().stream())

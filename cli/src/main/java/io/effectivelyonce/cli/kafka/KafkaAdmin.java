@@ -38,8 +38,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Wraps Kafka's admin client for topics and consumer groups, and turns its failures into one-line messages with a
- * remedy.
+ * Wraps Kafka's admin client for topics and consumer groups, and turns its failures into one-line messages with a fix.
  */
 public final class KafkaAdmin implements AutoCloseable {
     /**

@@ -28,7 +28,7 @@ public record KafkaTransactions(KafkaAdmin admin) {
      * An open transaction. A consumer with {@code read_committed} can't read past its first offset.
      *
      * @param since the time at which the transaction began; empty if the brokers don't report it
-     * @param id the producer's transactional id; empty if no coordinator knows it, or if this principal may not see it
+     * @param id the producer's transactional ID; empty if no coordinator knows it, or if this principal may not see it
      */
     public record Open(OffsetRange heldBack, Optional<Instant> since, Optional<String> id) {}
 
@@ -84,7 +84,7 @@ public record KafkaTransactions(KafkaAdmin admin) {
             if (producer.currentTransactionStartOffset().equals(OptionalLong.of(heldBack.from()))) {
                 Optional<Instant> lastRecord = Optional.of(Instant.ofEpochMilli(producer.lastTimestamp()));
                 Optional<Open> known = admin.report.check(
-                        "Kafka's transactions", () -> askCoordinator(heldBack, producer), Optional.empty());
+                        "Kafka's transactions", () -> queryCoordinator(heldBack, producer), Optional.empty());
                 return known.orElse(new Open(heldBack, lastRecord, Optional.empty()));
             }
         }
@@ -92,7 +92,7 @@ public record KafkaTransactions(KafkaAdmin admin) {
     }
 
     /** Returns empty if no coordinator knows the transaction, which is the case when it hangs. */
-    private Optional<Open> askCoordinator(OffsetRange heldBack, ProducerState producer) {
+    private Optional<Open> queryCoordinator(OffsetRange heldBack, ProducerState producer) {
         ListTransactionsOptions filter =
                 new ListTransactionsOptions().filterProducerIds(List.of(producer.producerId()));
         for (TransactionListing listed :

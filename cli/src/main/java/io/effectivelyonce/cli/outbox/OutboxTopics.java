@@ -49,7 +49,7 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
     public Set<String> names() {
         Set<String> topics = new TreeSet<>(List.of(RawOptions.text(router, "route.topic.replacement"), quarantine()));
         topics.removeIf(topic -> topic.isEmpty() || topic.contains("$"));
-        // A file often describes a deployed connector, with the operator's own database login.
+        // A file often describes a deployed connector, with the operator's own database credentials.
         if (connector.isDeployed()
                 || cluster.deployed().stream().map(Connector::name).anyMatch(connector.name()::equals)) {
             try {
@@ -82,7 +82,7 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
     }
 
     /**
-     * Returns the event id of the row behind a record, also in the quarantine topic. It removes the quotes that
+     * Returns the event ID of the row behind a record, also in the quarantine topic. It removes the quotes that
      * JsonConverter puts around headers.
      */
     public Optional<String> idOf(ConsumerRecord<byte[], byte[]> record) {
@@ -95,7 +95,7 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
     }
 
     /** Returns the reason for which the router sent a record to the quarantine topic; empty for any other record. */
-    public static Optional<String> faultOf(ConsumerRecord<byte[], byte[]> record) {
+    public static Optional<String> problemOf(ConsumerRecord<byte[], byte[]> record) {
         return Texts.header(record, "outbox.fault.reason");
     }
 }

@@ -80,10 +80,10 @@ public final class OutboxTrace {
         for (ConsumerRecord<byte[], byte[]> record :
                 search.matching(topics, cluster.reader(connector, topics, /* committedOnly= */ true), chosen)) {
             Optional<String> id = outboxTopics.idOf(record);
-            Optional<String> fault = OutboxTopics.faultOf(record);
+            Optional<String> problem = OutboxTopics.problemOf(record);
             boolean pending = id.isPresent() && inTable.get(id.get()) == OutboxRowState.WAITING;
-            RowOutcome outcome = fault.isPresent() ? RowOutcome.QUARANTINED : RowOutcome.PUBLISHED;
-            String why = fault.orElse(pending ? "its row is not marked as published yet" : "");
+            RowOutcome outcome = problem.isPresent() ? RowOutcome.QUARANTINED : RowOutcome.PUBLISHED;
+            String why = problem.orElse(pending ? "its row is not marked as published yet" : "");
             add(id, outcome, Optional.of(RecordPosition.of(record)), why);
             id.ifPresent(withoutRecord::remove);
         }

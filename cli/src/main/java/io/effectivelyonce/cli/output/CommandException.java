@@ -11,8 +11,8 @@ import org.apache.kafka.common.KafkaException;
 public final class CommandException extends RuntimeException {
     private final int exitCode;
 
-    public CommandException(String problemAndRemedy) {
-        this(problemAndRemedy, ExitCodes.FAILED);
+    public CommandException(String problemAndFix) {
+        this(problemAndFix, ExitCodes.FAILED);
     }
 
     private CommandException(String message, int exitCode) {
@@ -25,8 +25,8 @@ public final class CommandException extends RuntimeException {
         return new CommandException(reason, ExitCodes.ATTENTION);
     }
 
-    public static CommandException usage(String remedy) {
-        return new CommandException(remedy, ExitCodes.USAGE);
+    public static CommandException usage(String fix) {
+        return new CommandException(fix, ExitCodes.USAGE);
     }
 
     /**

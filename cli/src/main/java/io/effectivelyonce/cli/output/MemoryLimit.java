@@ -8,16 +8,16 @@ public final class MemoryLimit {
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 2;
 
     private final String what;
-    private final String remedy;
+    private final String fix;
     private long bytes;
 
     /**
      * @param what names the contents of the collection, in the plural
-     * @param remedy is empty if only a larger heap helps
+     * @param fix is empty if only a larger heap helps
      */
-    public MemoryLimit(String what, String remedy) {
+    public MemoryLimit(String what, String fix) {
         this.what = what;
-        this.remedy = remedy;
+        this.fix = fix;
     }
 
     /** Counts the bytes and returns true, unless they exceed the limit. */
@@ -36,7 +36,7 @@ public final class MemoryLimit {
     public CommandException exceeded() {
         long gigabytes = 4 * MAX_BYTES / (1 << 30) + 1;
         return new CommandException(what + " need more than " + (MAX_BYTES >> 20)
-                + " MB, which is half of the CLI's heap; " + (remedy.isEmpty() ? "" : remedy + ", or ")
+                + " MB, which is half of the CLI's heap; " + (fix.isEmpty() ? "" : fix + ", or ")
                 + "raise the heap, for example with JAVA_OPTS=-Xmx" + gigabytes + "g");
     }
 }

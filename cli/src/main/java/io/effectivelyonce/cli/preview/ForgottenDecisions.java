@@ -16,7 +16,7 @@ import org.apache.kafka.common.KafkaException;
 
 /**
  * The topic of a sink's decisions is named after its dead letter queue, so another queue leaves them behind. The topic
- * can have decisions although the queue is empty or new.
+ * can have decisions although the DLQ is empty or new.
  */
 final class ForgottenDecisions {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";

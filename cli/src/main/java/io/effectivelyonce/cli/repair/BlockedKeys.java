@@ -76,7 +76,7 @@ final class BlockedKeys {
                         .filter(any -> !keys.isEmpty()));
     }
 
-    /** Returns steps 2 to 4. A rehearsal changes no row and no connector, so it has none of them. */
+    /** Returns steps 2 to 4. A test run changes no row and no connector, so it has none of them. */
     List<Step> finish() {
         Step arrivals = new Step.Replan(failed -> planArrivals(failed, /* round= */ 0));
         return request.isRehearsal()

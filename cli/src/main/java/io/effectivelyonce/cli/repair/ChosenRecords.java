@@ -174,9 +174,9 @@ record ChosenRecords(
                     .ifPresent(key -> starts.merge(key, each.deadLetter().original(), ChosenRecords::later));
         }
         if (starts.keySet().stream().anyMatch(key -> stored.of(key).stream().allMatch(HeldRecord::isFollower))) {
-            // The selected record may have blocked its key earlier, and only the queue shows the latest block.
+            // The selected record may have blocked its key earlier, and only the DLQ shows the latest block.
             List<Rejection> blocking = deadLetters.sink().queue().all().stream()
-                    .filter(each -> !each.precedesSink() && !each.isOfFollower())
+                    .filter(each -> !each.precedesSink() && !each.isOfWaitingRecord())
                     .toList();
             deadLetters
                     .pages(blocking)

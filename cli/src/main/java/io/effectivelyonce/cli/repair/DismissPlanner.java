@@ -51,8 +51,9 @@ public record DismissPlanner(RepairRequest request, DeadLetterSelection selectio
                                     () -> item.reportRow().cell("afterwards", "it is lost, as Kafka has removed it"))));
         }
         BlockedKeys keys = new BlockedKeys(request, chosen);
-        int followers = chosen.sequences().without(rows).readyAmong(keys.keys()).size();
-        if (records.size() == 0 && followers == 0) {
+        int waitingRecords =
+                chosen.sequences().without(rows).readyAmong(keys.keys()).size();
+        if (records.size() == 0 && waitingRecords == 0) {
             return keys.finishAfter(noneIsOpen(chosen, named));
         }
         List<Step> steps = new ArrayList<>(List.of(new Step.RequireDecisions()));
@@ -68,7 +69,7 @@ public record DismissPlanner(RepairRequest request, DeadLetterSelection selectio
             steps.add(keys.writeBacklog());
         }
         steps.addAll(keys.finish());
-        return Plan.of(List.of(), summary(records.size(), followers, keys), steps);
+        return Plan.of(List.of(), summary(records.size(), waitingRecords, keys), steps);
     }
 
     /** A record that is named with --record can be dismissed without a dead letter, for example if it was skipped. */
@@ -94,14 +95,15 @@ public record DismissPlanner(RepairRequest request, DeadLetterSelection selectio
         return chosen.noneIsOpen(states, isLeftByEarlierRun);
     }
 
-    private static String summary(int count, int followers, BlockedKeys keys) {
+    private static String summary(int count, int waitingRecords, BlockedKeys keys) {
         List<String> parts = new ArrayList<>();
         if (count > 0) {
             parts.add("close " + (count == 1 ? "this record" : "these " + count + " records")
                     + " without applying or undoing anything");
         }
-        if (followers > 0) {
-            parts.add("apply " + (followers == 1 ? "the waiting record" : "the " + followers + " waiting records")
+        if (waitingRecords > 0) {
+            parts.add("apply "
+                    + (waitingRecords == 1 ? "the waiting record" : "the " + waitingRecords + " waiting records")
                     + " from this machine");
         }
         keys.summary().ifPresent(parts::add);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Finds the records at which a sink's tasks have stopped. */
+/** Finds the records at which a sink's tasks have failed. */
 final class FailedRecords {
     /**
      * Connect doesn't name the record on which a converter failed, so this many offsets after the committed one are
@@ -24,7 +24,7 @@ final class FailedRecords {
     private FailedRecords() {}
 
     /**
-     * Returns the records, which is none if no task has stopped at a record. A record that this machine can't read
+     * Returns the records, which is none if no task has failed at a record. A record that this machine can't read
      * counts only if a task has failed with the same cause, because a schema registry that only this machine can't
      * reach makes every record unreadable.
      */

@@ -13,7 +13,7 @@ import java.util.Optional;
 public enum FileTarget {
     UNSTATED,
     SAME,
-    /** The repair is a rehearsal, so no decision is stored and no key is released. */
+    /** The repair is a test run, so no decision is stored and no key is released. */
     COPY;
 
     private static final String CHOICE = ". If the file reaches the real target, add --same-target, which closes the"

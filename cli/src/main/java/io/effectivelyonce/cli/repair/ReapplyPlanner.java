@@ -167,7 +167,8 @@ public record ReapplyPlanner(
         if (toWrite.stream().anyMatch(each -> !each.evidence().decisions().isEmpty())) {
             steps.add(new Step.RequireDecisions());
         }
-        // The risks let a record that is too old for the sink through only as a repeat or with --force.
+        // The risks let a record that is outside the sink's deduplication window through only as a repeat or with
+        // --force.
         steps.add(new Step.StartTask(TaskPurpose.REPAIR, /* appliesTooOld= */ true));
         steps.addAll(write(
                 request.sink(),
@@ -226,7 +227,7 @@ public record ReapplyPlanner(
                 + " --execute";
     }
 
-    /** Records are merged by id only if the sink stores their ids, in which case they have a consumer name. */
+    /** Records are merged by ID only if the sink stores their IDs, in which case they have a consumer name. */
     private static List<AssessedWrite> firstOfEachEvent(List<AssessedWrite> possible) {
         Map<Object, AssessedWrite> toWrite = new LinkedHashMap<>();
         possible.forEach(each -> toWrite.putIfAbsent(
@@ -246,7 +247,7 @@ public record ReapplyPlanner(
                 && !search.names(record.raw(), sink.records())) {
             return Optional.of("it was " + record.dismissal().get() + ". To revoke that, select it with --record");
         }
-        // Such a record had no effect, and its event was sent again under the same id with another value.
+        // Such a record was not applied, and its event was sent again under the same ID with another value.
         if (record.isClaimed() && assessed.state() == RecordState.SUPERSEDED) {
             return Optional.of(assessed.why());
         }

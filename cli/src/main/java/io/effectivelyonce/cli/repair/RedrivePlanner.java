@@ -38,9 +38,7 @@ import java.util.stream.Stream;
  * catches up with the records that have arrived meanwhile.
  */
 public final class RedrivePlanner {
-    /**
-     * @param restamped the records whose timestamp the queue may have replaced, although the sink needs the original
-     */
+    /** @param restamped the records whose timestamp the DLQ may have replaced, although the sink needs the original */
     private record Totals(RiskCount risks, Map<RecordState, Long> states, List<RecordPosition> restamped) {}
 
     private final RepairRequest request;
@@ -59,7 +57,7 @@ public final class RedrivePlanner {
         this.selection = selection;
         this.correction = valueFile.map(file -> new Correction(request, file));
         this.chosen = ChosenRecords.of(sink, selection, correction.isPresent() ? Purpose.CORRECT : Purpose.REDRIVE);
-        this.records = withRows(chosen.sequences().withFollowers(chosen.rows()));
+        this.records = withRows(chosen.sequences().withWaitingRecords(chosen.rows()));
         this.rowsToCorrect = chosen.withoutUnnamedWaiting(sink);
     }
 
@@ -184,9 +182,9 @@ public final class RedrivePlanner {
     private String summary(boolean corrects, BlockedKeys keys) {
         String what = records.size() == 1 ? "this record" : "these " + records.size() + " records";
         if (corrects) {
-            int followers = records.rows().size() - rowsToCorrect.size();
+            int waitingRecords = records.rows().size() - rowsToCorrect.size();
             what = "this record with the value in " + correction.orElseThrow().file
-                    + (followers == 0 ? "" : ", and then the " + followers + " waiting behind it");
+                    + (waitingRecords == 0 ? "" : ", and then the " + waitingRecords + " waiting behind it");
         }
         String writer = ". The CLI writes from this machine with the configuration of " + sink.name();
         return "apply " + what
@@ -259,7 +257,7 @@ public final class RedrivePlanner {
     /** Returns whether two records are equal, and the sink would give only one of their corrections an effect. */
     private boolean areDuplicates(Assessment one, Assessment other, byte[] value) {
         Optional<Long> hash = rowAndVersionHash(one, value);
-        // A sink with a consumer name drops a duplicate by its event id, and any other sink by its version.
+        // A sink with a consumer name drops a duplicate by its event ID, and any other sink by its version.
         boolean hasOneEffect = one.evidence().consumerName().isPresent()
                 ? one.id().equals(other.id())
                 : hash.isPresent() && hash.equals(rowAndVersionHash(other, value));

@@ -93,8 +93,8 @@ public final class RewindPlanner {
     }
 
     /**
-     * Returns the harmful edits of the configuration since the oldest record. Most logins can't read the config topic,
-     * so this warns of that only if versions are the sink's sole protection.
+     * Returns the harmful edits of the configuration since the oldest record. Most principals can't read the config
+     * topic, so this warns of that only if versions are the sink's sole protection.
      */
     private Optional<Section> editsSince(long oldestTimestamp) {
         Optional<List<String>> edits = evidence.editsSince(oldestTimestamp);

@@ -71,13 +71,13 @@ public final class SkipPlanner {
     /** The offsets that Kafka had when the command began. */
     private final SinkOffsets kafkaOffsets;
 
-    /** The records at which tasks have stopped. An interrupted correction counts as such a failure. */
+    /** The records at which tasks have failed. An interrupted correction counts as such a failure. */
     private final List<RecordPosition> failedRecords;
 
     /**
      * Finds the record.
      *
-     * @param given is empty to choose the record at which a task has stopped
+     * @param given is empty to choose the record at which a task has failed
      * @param corrects whether the operator corrects the record, and so would rather not skip an earlier one
      */
     private SkipPlanner(RepairRequest request, Optional<RecordPosition> given, boolean corrects) {
@@ -296,7 +296,7 @@ public final class SkipPlanner {
                 .before(position.offset());
         List<Step> steps = new ArrayList<>();
         // A sink's claims begin at the first offset that it stores, and a task can fail before it has stored one. The
-        // record would then lie before the claims, and nobody could know later that it has had no effect.
+        // record would then lie before the claims, and nobody could know later that it has not been applied.
         if (sink.inspector().table().isPresent()
                 && sink.inspector().storedOffsets(List.of(position.partition())).isEmpty()) {
             steps.add(new Step.MoveOffsets(List.of(earlier.first())));
@@ -388,7 +388,7 @@ public final class SkipPlanner {
         return Optional.of("nothing was changed: " + connector
                 + " isn't running, so Connect doesn't show whether it failed on a reused offset at " + position
                 + ". A skip would then lose a new event. Add --force only if the topic was neither recreated nor moved; otherwise "
-                + ReusedOffsets.REMEDY);
+                + ReusedOffsets.FIX);
     }
 
     private String blockedBy(RecordPosition earlier, String obstacle) {

@@ -44,7 +44,7 @@ final class Writes implements AutoCloseable {
     private final Report report;
     private final LiveRepairSteps changes;
     private final Set<HeldKey> failedKeys = new HashSet<>();
-    private final List<HeldRecord> rejectedFollowers = new ArrayList<>();
+    private final List<HeldRecord> rejectedWaitingRecords = new ArrayList<>();
 
     /** Null until the first step. */
     private ReportTable outcomes;
@@ -114,7 +114,7 @@ final class Writes implements AutoCloseable {
             throw new IllegalStateException("unknown action " + action.getClass());
         }
         if (result.outcome() == Outcome.REJECTED) {
-            record.hold().filter(HeldRecord::isFollower).ifPresent(rejectedFollowers::add);
+            record.hold().filter(HeldRecord::isFollower).ifPresent(rejectedWaitingRecords::add);
         }
         add(
                 record.row()
@@ -145,7 +145,7 @@ final class Writes implements AutoCloseable {
      * a dismissal by --key that is repeated after an interruption would choose it too.
      */
     int finish() {
-        rejectedFollowers.forEach(changes::markRejected);
+        rejectedWaitingRecords.forEach(changes::markRejected);
         return ExitCodes.okIf(done == expected);
     }
 

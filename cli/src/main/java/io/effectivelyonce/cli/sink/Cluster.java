@@ -53,7 +53,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Returns whether the operator has given a Kafka login, and so isn't expected to have the worker's secrets. */
-    public boolean usesOperatorsLogin() {
+    public boolean usesOperatorCredentials() {
         return options.commandConfig.isPresent();
     }
 
@@ -140,7 +140,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Returns a login that may read a source's topics. A source only writes them, so the source's login may lack that
+     * Returns settings that may read a source's topics. A source only writes them, so the source's login may lack that
      * right.
      */
     public ClientSettings loginToRead(Connector source, Collection<String> topics) {
@@ -148,7 +148,7 @@ public final class Cluster implements AutoCloseable {
                 topics, List.of(() -> logins.consumer(source), () -> logins.producer(source), logins::defaultConsumer));
     }
 
-    /** If no login may read the topics, returns the first one, so that its use fails with the reason. */
+    /** If no principal may read the topics, returns the first one, so that its use fails with the reason. */
     public ClientSettings firstThatMayRead(Collection<String> topics, List<Supplier<ClientSettings>> candidates) {
         // The candidates are often the same login, and each question to a broker that hangs takes a whole timeout.
         List<ClientSettings> usable = candidates.stream()

@@ -9,7 +9,7 @@ import java.util.Optional;
  * Tells whether a sink takes the offsets of one topic for those of another. Unlike validation, this check knows the
  * topics that a pattern has in Kafka, and also sees running connectors, which are not validated again.
  *
- * @param findings a sentence with a remedy for each option by which topics collide
+ * @param findings a sentence with a fix for each option by which topics collide
  * @param urgent false if the findings are only warnings, because the sink is right while no two topics share a key
  * @param whyUnchecked why further topics may collide; empty if all of them were checked
  */

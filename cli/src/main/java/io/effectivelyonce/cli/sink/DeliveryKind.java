@@ -24,7 +24,7 @@ public enum DeliveryKind {
     }
 
     /** Says why a record's outcome is unknown. */
-    public String noClearAnswer() {
+    public String noClearResponse() {
         return "its " + noun + " has no clear " + answer;
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Option;
 
-/** The options that select events by key, id or position, and the search of a topic for those events. */
+/** The options that select events by key, ID or position, and the search of a topic for those events. */
 public final class EventSearch {
     /** A search fails if more records than this match. */
     public static final int MAX_RESULTS = 1_000;
@@ -60,12 +60,12 @@ public final class EventSearch {
     /** Caches the results of {@link #ids(RecordInspector)}. */
     private final Map<RecordInspector, Set<String>> storedIds = new HashMap<>();
 
-    /** Returns the ids as the operator typed them. */
+    /** Returns the IDs as the operator typed them. */
     public Set<String> ids() {
         return ids;
     }
 
-    /** Returns the ids in the form in which this sink stores them. */
+    /** Returns the IDs in the form in which this sink stores them. */
     public Set<String> ids(RecordInspector sink) {
         return storedIds.computeIfAbsent(
                 sink, absent -> ids.stream().map(sink::storedId).collect(Collectors.toCollection(LinkedHashSet::new)));
@@ -103,7 +103,7 @@ public final class EventSearch {
     }
 
     /**
-     * Returns the selected records of a topic, in offset order within each partition. A key or an id matches if any of
+     * Returns the selected records of a topic, in offset order within each partition. A key or an ID matches if any of
      * the sinks decodes the record to it.
      */
     public List<ConsumerRecord<byte[], byte[]>> in(String topic, TopicReader reader, List<RecordInspector> sinks) {
@@ -166,7 +166,7 @@ public final class EventSearch {
                                 sink.id(record).filter(ids(sink)::contains).isPresent());
     }
 
-    /** Returns a UUID in lower case, because its case has no meaning, and any other id unchanged. */
+    /** Returns a UUID in lower case, because its case has no meaning, and any other ID unchanged. */
     public static String canonical(String id) {
         return id.contains("-") ? UuidParser.parse(id).map(Object::toString).orElse(id) : id;
     }

@@ -10,11 +10,11 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * A record of a topic, with its event id and what one sink's target shows of it.
+ * A record of a topic, with its event ID and what one sink's target shows of it.
  *
  * @param unreadable the error of the converter or transform that fails on the record, whatever the target shows
  * @param content the hashes of what the sink gets after conversion
- * @param filtered whether today's configuration excludes the record, even if its event id has a claim
+ * @param filtered whether today's configuration excludes the record, even if its event ID has a claim
  */
 public record InspectedRecord(
         ConsumerRecord<byte[], byte[]> raw,
@@ -34,7 +34,7 @@ public record InspectedRecord(
                 raw.value(), Texts.header(raw, EventContent.TYPE_HEADER).orElse(null));
     }
 
-    /** Returns whether the target has the record's id or version, or a newer version. */
+    /** Returns whether the target has the record's ID or version, or a newer version. */
     public boolean isKnownToTarget() {
         return evidence.finding().isDone();
     }

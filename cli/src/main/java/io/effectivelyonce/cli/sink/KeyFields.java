@@ -47,7 +47,7 @@ final class KeyFields {
                 : valueText(key);
     }
 
-    /** Bytes get the text that they have as a document id. */
+    /** Bytes get the text that they have as a document ID. */
     private static String valueText(Object value) {
         return ConnectValues.isBytes(value) ? ConnectValues.idText(ConnectValues.bytes(value)) : String.valueOf(value);
     }

@@ -42,7 +42,7 @@ import org.apache.kafka.connect.transforms.predicates.Predicate;
 final class RecordDecoder {
     static final String VALUE = "value.converter";
 
-    /** A registry's converter for JSON Schema usually reads bytes that begin with the id of the schema. */
+    /** A registry's converter for JSON Schema usually reads bytes that begin with the ID of the schema. */
     private static final Pattern TEXT_CONVERTER = Pattern.compile("(?i)json(?!schema)|string|bytearray");
 
     private static final int MAX_CAUSES = 20;
@@ -107,8 +107,8 @@ final class RecordDecoder {
     }
 
     /**
-     * Returns the record without its value, for reading an id from its key or headers. It is empty if a transform could
-     * change the id.
+     * Returns the record without its value, for reading an ID from its key or headers. It is empty if a transform could
+     * change the ID.
      */
     Optional<SinkRecord> withoutValue(ConsumerRecord<byte[], byte[]> raw) {
         return transforms.isEmpty()
@@ -143,7 +143,7 @@ final class RecordDecoder {
                         .allMatch(option -> option.getValue().strip().matches("(?i)UTF-?8"));
     }
 
-    /** Returns whether values are read as JSON Schema, whose id can be in the value or in a header. */
+    /** Returns whether values are read as JSON Schema, whose ID can be in the value or in a header. */
     boolean readsJsonSchema() {
         return converterName(VALUE).toLowerCase(Locale.ROOT).contains("jsonschema");
     }

@@ -101,7 +101,7 @@ public final class RecordInspector {
         }
     }
 
-    /** Returns whether the sink needs the timestamp of a dead letter's record, which the queue may have replaced. */
+    /** Returns whether the sink needs the timestamp of a dead letter's record, which the DLQ may have replaced. */
     public boolean refusesTimestampOf(ConsumerRecord<byte[], byte[]> raw) {
         return RecordPosition.isRestamped(raw)
                 && RecordDecoder.unlessInvalid(() -> decoder.decode(raw))
@@ -117,7 +117,7 @@ public final class RecordInspector {
         return RecordDecoder.unlessInvalid(() -> decoder.decode(raw)).or(() -> decoder.withoutValue(raw));
     }
 
-    /** Returns the record's event id. The value is decoded only if the key and the headers don't give the id. */
+    /** Returns the record's event ID. The value is decoded only if the key and the headers don't give the ID. */
     public Optional<String> id(ConsumerRecord<byte[], byte[]> raw) {
         return inspector.readsIds()
                 ? decoder.withoutValue(raw)
@@ -161,7 +161,7 @@ public final class RecordInspector {
     }
 
     /**
-     * Returns whether the record's {@link #key} is one of the texts that the operator has typed. Refuses a text that
+     * Returns whether the record's {@link #key} is one of the texts that the operator has typed. Refuses a string that
      * fits two different keys of a topic, as when producers order the fields differently, or a value has a comma.
      */
     boolean hasKey(ConsumerRecord<byte[], byte[]> raw, Set<String> typed) {
@@ -235,7 +235,7 @@ public final class RecordInspector {
         return batch;
     }
 
-    /** Returns what the sink's table of claims or deliveries has for an event id. */
+    /** Returns what the sink's table of claims or deliveries has for an event ID. */
     public Optional<Evidence> stored(String id) {
         return inspector
                 .table()
@@ -282,7 +282,7 @@ public final class RecordInspector {
         }
     }
 
-    /** Returns the form in which the sink stores an id that the operator has typed. */
+    /** Returns the form in which the sink stores an ID that the operator has typed. */
     public String storedId(String typed) {
         return inspector.storedId(typed);
     }
@@ -316,7 +316,7 @@ public final class RecordInspector {
                     /* withSameKey= */ false);
         }
         Evidence evidence = lookUp(List.of(retry)).get(0).evidence();
-        // REPEATABLE means that the target keeps no id of the record. Only an idempotency key has an end of protection.
+        // REPEATABLE means that the target keeps no ID of the record. Only an idempotency key has an end of protection.
         if (evidence.finding() == Finding.REPEATABLE
                 && evidence.protectedUntil().isPresent()) {
             return new UnrecognisedRetry(
@@ -339,7 +339,7 @@ public final class RecordInspector {
             Optional<SinkRecord> record = decoder.decode(raw);
             return new Decoded(raw, record, record.flatMap(inspector::eventId), Optional.empty());
         } catch (RecordException e) {
-            // The id of such a record may still be readable, and stored.
+            // The ID of such a record may still be readable, and stored.
             Optional<String> id = id(raw);
             Evidence evidence = id.flatMap(this::stored).orElseGet(() -> new Evidence(Finding.INVALID, e.getMessage()));
             return new Decoded(raw, Optional.empty(), id, Optional.of(new Failure(e.getMessage(), evidence)));

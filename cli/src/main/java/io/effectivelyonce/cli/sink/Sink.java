@@ -106,7 +106,7 @@ public final class Sink implements AutoCloseable {
         cluster.report().skipped(subject + " of " + name(), reason);
     }
 
-    /** Returns whether a rejected record holds its key. This needs none of the sink's secrets. */
+    /** Returns whether a rejected record blocks its key. This needs none of the sink's secrets. */
     public boolean holdsKeys() {
         return settings.is("preserve.key.order", "true");
     }
@@ -224,9 +224,9 @@ public final class Sink implements AutoCloseable {
                         .toList();
     }
 
-    /** Kafka lists only the topics that a login may describe, and the operator's login isn't the sink's. */
+    /** Kafka lists only the topics that a principal may describe, and the operator's login isn't the sink's. */
     public boolean mayHaveHiddenTopics() {
-        return settings.has("topics.regex") && cluster.usesOperatorsLogin();
+        return settings.has("topics.regex") && cluster.usesOperatorCredentials();
     }
 
     /** Returns false only if the two sinks are known to read different topics. */

@@ -13,7 +13,7 @@ public record TargetSpelling(Sink file, Sink running) {
     private static final List<String> TARGET_OPTIONS =
             List.of("http.api.url", "smtp.host", "smtp.port", "index.name.format", "topic.index.map");
 
-    /** Returns whether both name the same target, and the same table of event ids if they have one. */
+    /** Returns whether both name the same target, and the same table of event IDs if they have one. */
     public boolean isSame() {
         return hasSameAddress() && areEqual(TargetSpelling::idTable);
     }

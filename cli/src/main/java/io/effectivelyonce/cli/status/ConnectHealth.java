@@ -28,26 +28,25 @@ final class ConnectHealth {
             if (connector.failedWith(ConnectHttp.LEADER_UNREACHABLE)) {
                 why = "its worker can't reach the leader worker: " + why;
             }
-            return Optional.of(new Health(Health.State.FAILED, why, withPrecaution(connector, remedy(connector, why))));
+            return Optional.of(new Health(Health.State.FAILED, why, withPrecaution(connector, fix(connector, why))));
         }
         if (connector.is("PAUSED") || connector.is("STOPPED")) {
-            String remedy = "run an interrupted command again, or PUT " + connector.path("resume");
+            String fix = "run an interrupted command again, or PUT " + connector.path("resume");
             if (connector.traits().filter(SinkTraits::reliesOnOffsets).isPresent()) {
-                remedy += ReusedOffsets.PRECAUTION;
+                fix += ReusedOffsets.PRECAUTION;
             }
             return Optional.of(new Health(
                     connector.is("PAUSED") ? Health.State.PAUSED : Health.State.STOPPED,
                     "",
-                    withPrecaution(connector, remedy)));
+                    withPrecaution(connector, fix)));
         }
         List<String> tasks = connector.taskStates();
         if (connector.is("RUNNING") && tasks.isEmpty()) {
             // A mirror has no task as long as it finds no topic, and no rebalance changes that.
-            String remedy =
-                    "check again in a moment. If it still has none, check that it has something to read, such as"
-                            + " a mirror's topics, and that its worker reaches the leader's rest.advertised.host.name;"
-                            + " see the worker's log";
-            return Optional.of(new Health(Health.State.UNASSIGNED, "the connector has no task", remedy));
+            String fix = "check again in a moment. If it still has none, check that it has something to read, such as"
+                    + " a mirror's topics, and that its worker reaches the leader's rest.advertised.host.name;"
+                    + " see the worker's log";
+            return Optional.of(new Health(Health.State.UNASSIGNED, "the connector has no task", fix));
         }
         if (connector.isDeployed() && (tasks.isEmpty() || tasks.contains("UNASSIGNED"))) {
             return Optional.of(new Health(Health.State.UNASSIGNED, "a task runs on no worker", WAIT_FOR_REBALANCE));
@@ -67,16 +66,16 @@ final class ConnectHealth {
     }
 
     /** A mirror that runs after a move appends old records to new ones, and can form a loop with the mirror back. */
-    private static String withPrecaution(Connector connector, String remedy) {
+    private static String withPrecaution(Connector connector, String fix) {
         return connector.kind() == ConnectorKind.MIRROR
                 ? "if the pipeline has left the mirror's source cluster, don't start the mirror again, but follow "
-                        + ReusedOffsets.PAGE + ". Otherwise " + remedy
-                : remedy;
+                        + ReusedOffsets.PAGE + ". Otherwise " + fix
+                : fix;
     }
 
-    private static String remedy(Connector connector, String failure) {
+    private static String fix(Connector connector, String failure) {
         if (ReusedOffsets.haveStopped(connector)) {
-            return ReusedOffsets.REMEDY;
+            return ReusedOffsets.FIX;
         }
         if (connector.failedWith(MessageParts.COLLIDING_TOPICS)) {
             return "follow " + MessageParts.COLLIDING_TOPICS;
@@ -85,17 +84,17 @@ final class ConnectHealth {
             return "see: " + PrintedCommand.of("unknown list", connector.name());
         }
         if (connector.failedWith(MessageParts.INVALID_ROW)) {
-            return SourceRemedies.ofInvalidRow(connector);
+            return SourceFixes.ofInvalidRow(connector);
         }
-        if (connector.failedWith(SourceRemedies.UNPARSED_DDL)) {
-            return SourceRemedies.ofUnparsedDdl(connector);
+        if (connector.failedWith(SourceFixes.UNPARSED_DDL)) {
+            return SourceFixes.ofUnparsedDdl(connector);
         }
         boolean isSink = connector.status().orElseThrow().path("type").asText().equals("sink");
         boolean atRecord = RecordPosition.namedIn(failure).isPresent();
         String restart =
                 connector.restarts().stream().map(connector::path).collect(Collectors.joining(" and ", "POST ", ""));
         if (connector.failedWith(ConnectHttp.LEADER_UNREACHABLE)) {
-            return "unless the leader was just restarting, " + ConnectHttp.LEADER_REMEDY + ". Then " + restart;
+            return "unless the leader was just restarting, " + ConnectHttp.LEADER_FIX + ". Then " + restart;
         }
         if (connector.isDeniedByKafka()) {
             return "check its Kafka credentials and ACLs (" + ClientSettings.GRANTS_PAGE + "), and " + restart;
@@ -104,7 +103,7 @@ final class ConnectHealth {
             return "redrive or dismiss the blocked keys, and " + restart + " if the task is still failed; see: "
                     + PrintedCommand.of("dead-letters list", connector.name());
         }
-        Optional<String> repair = connector.sendFailure().map(SourceRemedies::of);
+        Optional<String> repair = connector.sendFailure().map(SourceFixes::of);
         if (repair.isPresent()) {
             return repair.get() + ". Then " + restart;
         }

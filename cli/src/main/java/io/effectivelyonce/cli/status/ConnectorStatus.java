@@ -72,7 +72,7 @@ public final class ConnectorStatus {
         add(new Notice(kind, text, urgent));
     }
 
-    /** Names a check that is left out, because the CLI uses the operator's login and lacks the worker's files. */
+    /** Names a check that is left out, because the CLI uses the operator's credentials and lacks the worker's files. */
     void addUnchecked(String what) {
         addNonUrgent(Notice.Kind.NOT_CHECKED, what + ", without the worker's secrets and settings");
     }
@@ -118,7 +118,7 @@ public final class ConnectorStatus {
                 || !isFine()
                 || health.isAlwaysShown()
                 || notices.values().stream().anyMatch(Notice::isAlwaysShown)) {
-            row.below("why", health.why()).below("do", health.remedy());
+            row.below("why", health.why()).below("do", health.fix());
             notices.values().stream()
                     .filter(notice -> withAdvice || notice.isAlwaysShown() || notice.kind() == Notice.Kind.RATE)
                     .forEach(notice -> row.below(Texts.word(notice.kind()), notice.text()));

@@ -10,15 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks whether Kafka has removed dead letters from a sink's queue, or will. Connect creates the queue with the
- * brokers' default retention.
+ * Checks whether Kafka has removed dead letters from a sink's queue, or will. Connect creates the DLQ with the brokers'
+ * default retention.
  */
 public final class DeadLetterRetention {
     private DeadLetterRetention() {}
 
     /**
-     * Returns empty if the sink has no dead letter queue, or if the queue has lost nothing and keeps its records
-     * forever.
+     * Returns empty if the sink has no dead letter queue, or if the DLQ has lost nothing and keeps its records forever.
      */
     static Optional<Notice> of(Sink sink, boolean hasOpenDeadLetters) {
         List<OffsetRange> ranges = DeadLetterQueue.ranges(sink);
@@ -40,7 +39,7 @@ public final class DeadLetterRetention {
         return removalWarning(retention.get(), queue, urgent);
     }
 
-    /** Says how many dead letters Kafka has removed from the queue with these ranges, if it has removed any. */
+    /** Says how many dead letters Kafka has removed from the DLQ with these ranges, if it has removed any. */
     public static Optional<String> removed(Sink sink, List<OffsetRange> ranges) {
         long removed = ranges.stream().mapToLong(OffsetRange::from).sum();
         if (removed == 0) {

@@ -174,7 +174,7 @@ final class DebeziumHealth {
         }
         String why = "the replication slot " + slot + " is missing, or keeps more than 1 GB of log or half of"
                 + " max_slot_wal_keep_size";
-        return new Health(Health.State.STOPPED, why, reported.remedy());
+        return new Health(Health.State.STOPPED, why, reported.fix());
     }
 
     static String snapshotPage(Connector connector) {

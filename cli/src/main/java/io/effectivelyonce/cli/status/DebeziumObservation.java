@@ -53,9 +53,9 @@ record DebeziumObservation(Duration maxAge, OffsetSample before, OffsetSample af
         if (seen.size() > 1) {
             return Health.alwaysShown(Health.State.BEHIND, delay() + ", and is moving");
         }
-        String remedy = "wait if that lag is falling, because the connector is catching up; otherwise see "
+        String fix = "wait if that lag is falling, because the connector is catching up; otherwise see "
                 + DebeziumWatcher.PAGE + " before any restart";
-        return new Health(Health.State.BEHIND, delay(), remedy);
+        return new Health(Health.State.BEHIND, delay(), fix);
     }
 
     private Health stuck() {

@@ -63,7 +63,7 @@ record DebeziumOffset(Instant time, long lsn, boolean isInSnapshot) {
      */
     private static Optional<List<JsonNode>> read(Connector connector, Cluster cluster, Instant since) {
         String topic = RawOptions.text(cluster.worker().under("offset.storage."), "topic");
-        if (topic.isEmpty() || cluster.usesOperatorsLogin()) {
+        if (topic.isEmpty() || cluster.usesOperatorCredentials()) {
             return Optional.empty();
         }
         TopicReader reader = cluster.reader(cluster.logins().worker().with("isolation.level", "read_uncommitted"));

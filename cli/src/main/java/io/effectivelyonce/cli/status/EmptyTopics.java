@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 
 /**
  * Judges the topics of a sink that have never had a record. A source creates a topic only with its first event, so a
- * topic may be missing if it is left to a source. Such a topic is a fault only if it seems misspelt.
+ * topic may be missing if it is left to a source. Such a topic is a problem only if it seems misspelt.
  */
 public final class EmptyTopics {
     private final Sink sink;
     private final List<String> names;
     private final Set<String> existing;
-    private final Supplier<Set<String>> askSources;
+    private final Supplier<Set<String>> querySources;
     private Set<String> topicsOfTables;
 
     /** @param topicsOfTables asks the sources for the topics of their tables, also of those that have none yet */
@@ -32,7 +32,7 @@ public final class EmptyTopics {
         this.names =
                 sink.topics().stream().filter(Predicate.not(written::contains)).toList();
         this.existing = names.isEmpty() ? Set.of() : sink.admin().topics();
-        this.askSources = topicsOfTables;
+        this.querySources = topicsOfTables;
     }
 
     public List<String> names() {
@@ -45,16 +45,18 @@ public final class EmptyTopics {
                 || hasTable(topic);
     }
 
-    /** Returns the first fault. A sink that may not create topics also leaves them to a source that is unknown here. */
-    public Optional<String> fault() {
+    /**
+     * Returns the first problem. A sink that may not create topics also leaves them to a source that is unknown here.
+     */
+    public Optional<String> problem() {
         boolean createsNoTopics = sink.connector()
                 .written("consumer.override.allow.auto.create.topics")
                 .equalsIgnoreCase("false");
-        return faultIfLeftToSource(topic -> createsNoTopics || hasSource(topic));
+        return problemIfLeftToSource(topic -> createsNoTopics || hasSource(topic));
     }
 
-    /** Returns the first fault, if only these topics are left to a source. */
-    public Optional<String> faultIfLeftToSource(Predicate<String> isLeft) {
+    /** Returns the first problem, if only these topics are left to a source. */
+    public Optional<String> problemIfLeftToSource(Predicate<String> isLeft) {
         // A similar name proves nothing against a table, because tables such as orders_2026 and orders_2027 have them.
         return doubtful().stream()
                 .filter(topic -> isLeft.test(topic)
@@ -64,7 +66,7 @@ public final class EmptyTopics {
                 .map(this::describe);
     }
 
-    /** Returns what is worth knowing although there is no fault. */
+    /** Returns what is worth knowing although there is no problem. */
     Optional<String> remark() {
         return doubtful().stream()
                 .map(topic -> similarTopic(topic).isPresent()
@@ -101,7 +103,7 @@ public final class EmptyTopics {
 
     private boolean hasTable(String topic) {
         if (topicsOfTables == null) {
-            topicsOfTables = askSources.get();
+            topicsOfTables = querySources.get();
         }
         return topicsOfTables.contains(topic);
     }

@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The state of a connector, with its cause and the remedy.
+ * The state of a connector, with its cause and the fix.
  *
  * @param since the time at which the state began, if that is known
- * @param remedy empty if the state needs no attention
- * @param isAlwaysShown whether the cause is printed without {@code --verbose} even if there is no remedy
+ * @param fix empty if the state needs no attention
+ * @param isAlwaysShown whether the cause is printed without {@code --verbose} even if there is no fix
  */
-public record Health(State state, String why, String remedy, Optional<Instant> since, boolean isAlwaysShown) {
+public record Health(State state, String why, String fix, Optional<Instant> since, boolean isAlwaysShown) {
     /**
      * The states that {@code status} prints. RUNNING is Connect's word, for a connector of which the CLI can't see
      * whether it makes progress.
@@ -29,12 +29,12 @@ public record Health(State state, String why, String remedy, Optional<Instant> s
         STOPPED
     }
 
-    Health(State state, String why, String remedy, Optional<Instant> since) {
-        this(state, why, remedy, since, false);
+    Health(State state, String why, String fix, Optional<Instant> since) {
+        this(state, why, fix, since, false);
     }
 
-    Health(State state, String why, String remedy) {
-        this(state, why, remedy, Optional.empty());
+    Health(State state, String why, String fix) {
+        this(state, why, fix, Optional.empty());
     }
 
     /** Returns a state that needs neither attention nor an explanation. */
@@ -47,8 +47,8 @@ public record Health(State state, String why, String remedy, Optional<Instant> s
         return new Health(state, why, "", Optional.empty(), true);
     }
 
-    static Health stuck(String why, String remedy) {
-        return new Health(State.STUCK, why, remedy);
+    static Health stuck(String why, String fix) {
+        return new Health(State.STUCK, why, fix);
     }
 
     /**
@@ -61,14 +61,14 @@ public record Health(State state, String why, String remedy, Optional<Instant> s
 
     /** Returns this state of a stopped connector as one that needs no attention, but says how to end it. */
     Health onPurpose(String whyHarmless) {
-        return alwaysShown(state, whyHarmless + "; to start it, " + remedy);
+        return alwaysShown(state, whyHarmless + "; to start it, " + fix);
     }
 
     boolean needsAttention() {
-        return !remedy.isEmpty();
+        return !fix.isEmpty();
     }
 
     Health withSince(Instant time) {
-        return new Health(state, why, remedy, Optional.of(time), isAlwaysShown);
+        return new Health(state, why, fix, Optional.of(time), isAlwaysShown);
     }
 }

@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * A line that {@code status} prints below a connector's state, such as the number of open dead letters.
  *
- * @param text the finding and its remedy
+ * @param text the finding and its fix
  * @param urgent true if the finding makes {@code status} exit with 1, and false if it is only advice
  * @param isAlwaysShown false for advice, which the text output has only with {@code --verbose}
  */

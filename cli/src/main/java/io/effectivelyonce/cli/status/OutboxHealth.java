@@ -62,7 +62,7 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
             return reported;
         }
         String cause = reported.why().isEmpty() ? "" : reported.why() + "; ";
-        return withBacklog(state == Health.State.UNASSIGNED ? Health.State.STUCK : state, cause, reported.remedy());
+        return withBacklog(state == Health.State.UNASSIGNED ? Health.State.STUCK : state, cause, reported.fix());
     }
 
     /**
@@ -90,10 +90,10 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
             return withBacklog(Health.State.STUCK, problem.get() + "; ", "fix that, and see the worker's log");
         }
         // Connect keeps its tasks' states in Kafka, so during an outage a task that has ended still shows as RUNNING.
-        String remedy = "check the brokers, without which Connect can't start a task or report that one has ended. If"
+        String fix = "check the brokers, without which Connect can't start a task or report that one has ended. If"
                 + " they are healthy, check that the connector runs and that its worker reaches the database; see the"
                 + " worker's log";
-        return withBacklog(Health.State.STUCK, silence + "; ", remedy);
+        return withBacklog(Health.State.STUCK, silence + "; ", fix);
     }
 
     private Health flowing() {
@@ -130,7 +130,7 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
     /**
      * Returns a health that names the unpublished rows after the cause, and that began with the oldest of these rows.
      */
-    private Health withBacklog(Health.State state, String cause, String remedy) {
-        return new Health(state, cause + rows.line(), remedy, rows.oldest().map(Instant.now()::minus));
+    private Health withBacklog(Health.State state, String cause, String fix) {
+        return new Health(state, cause + rows.line(), fix, rows.oldest().map(Instant.now()::minus));
     }
 }

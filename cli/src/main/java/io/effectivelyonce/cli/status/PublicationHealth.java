@@ -118,14 +118,14 @@ final class PublicationHealth {
     private Health absent(List<Table> tables) throws SQLException {
         String sql = "CREATE PUBLICATION " + quotedName() + " FOR TABLE " + names(tables, table -> true)
                 + (needRoot(tables) ? " WITH " + VIA_ROOT : "");
-        String remedy = "correct publication.name, or " + adviceToRun(sql, tables);
+        String fix = "correct publication.name, or " + adviceToRun(sql, tables);
         String slot = new DebeziumOptions(options).slot();
         if (has("SELECT 1 FROM pg_replication_slots WHERE slot_name = ?", slot)) {
-            remedy += ". The slot can't send changes that are older than its publication, so then stop the connector,"
+            fix += ". The slot can't send changes that are older than its publication, so then stop the connector,"
                     + " run SELECT pg_drop_replication_slot('" + slot + "'), which loses the slot's unsent changes,"
                     + " and follow " + snapshotPage;
         }
-        return Health.stuck("publication " + publication + " doesn't exist", remedy);
+        return Health.stuck("publication " + publication + " doesn't exist", fix);
     }
 
     private static String adviceToRun(String sql, List<Table> tables) {

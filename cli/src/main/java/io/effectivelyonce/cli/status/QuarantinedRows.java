@@ -41,7 +41,7 @@ final class QuarantinedRows {
             }
         } catch (CommandException | KafkaException e) {
             boolean lacksAddress = e instanceof CommandException failure && failure.exitCode() == ExitCodes.USAGE;
-            if (lacksAddress || (cluster.usesOperatorsLogin() && configured.contains("${"))) {
+            if (lacksAddress || (cluster.usesOperatorCredentials() && configured.contains("${"))) {
                 status.addUnchecked("its quarantine");
             } else {
                 status.addUrgent(Notice.Kind.QUARANTINED, "the rows can't be counted: " + Texts.messageOf(e));
@@ -55,7 +55,7 @@ final class QuarantinedRows {
         AtomicLong rows = new AtomicLong();
         reader.readWhile(reader.ranges(topics, Instant.now().minus(PERIOD)), batch -> {
             long found = batch.stream()
-                    .filter(record -> OutboxTopics.faultOf(record).isPresent())
+                    .filter(record -> OutboxTopics.problemOf(record).isPresent())
                     .count();
             return rows.addAndGet(found) <= MAX_ROWS;
         });

@@ -7,7 +7,7 @@ import io.effectivelyonce.cli.sink.Sink;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AclOperation;
 
-/** Asks Kafka whether a sink may write its queue, because Connect drops a bad record that the queue refuses. */
+/** Asks Kafka whether a sink may write its queue, because Connect drops a bad record that the DLQ refuses. */
 final class QueueAccess {
     private static final String HARM = "Connect drops bad records while it can't write ";
 
@@ -21,7 +21,7 @@ final class QueueAccess {
     }
 
     private static Optional<Notice> check(Sink sink, String queue) {
-        if (sink.cluster().usesOperatorsLogin()) {
+        if (sink.cluster().usesOperatorCredentials()) {
             return unknown(queue, "run status with the sink's own credentials, on a worker's machine");
         }
         try {
@@ -43,8 +43,8 @@ final class QueueAccess {
         return Optional.of(new Notice(Notice.Kind.QUEUE, HARM + queue + "; " + why, /* urgent= */ true));
     }
 
-    private static Optional<Notice> unknown(String queue, String remedy) {
-        String text = "it isn't known whether the sink may write " + queue + "; " + remedy;
+    private static Optional<Notice> unknown(String queue, String fix) {
+        String text = "it isn't known whether the sink may write " + queue + "; " + fix;
         return Optional.of(new Notice(Notice.Kind.QUEUE, text, /* urgent= */ false));
     }
 }

@@ -28,7 +28,7 @@ public final class RemovedRecords {
      * The advice begins with a look at the target, because a task may have written a removed record without committing
      * its offset.
      */
-    public static final String REMEDY =
+    public static final String FIX =
             "check the target for these events, and republish the missing ones from their source";
 
     /** A mirror that begins above the offset that a sink has stored for the old cluster looks like a removal. */
@@ -165,7 +165,7 @@ public final class RemovedRecords {
     void report(ConnectorStatus status) {
         if (!lost().isEmpty()) {
             String text = "Kafka removed " + describe(lost()) + " before the sink had finished them" + OTHER_CAUSE
-                    + "; " + REMEDY + ", then run: " + PrintedCommand.of("acknowledge", sink.name());
+                    + "; " + FIX + ", then run: " + PrintedCommand.of("acknowledge", sink.name());
             status.addUrgent(Notice.Kind.LOST, text);
             storeNewLosses().ifPresent(warning -> status.addUrgent(Notice.Kind.LOST, warning));
         } else if (!maybeMarkers.isEmpty()) {

@@ -17,7 +17,7 @@ final class SharedQueue {
                 + " create it with retention.ms=-1 and message.timestamp.type=CreateTime" + precaution(sink);
     }
 
-    /** Returns an empty text if no other connector shares the queue. */
+    /** Returns an empty text if no other connector shares the DLQ. */
     private static String precaution(Sink sink) {
         String queue = sink.settings().comparable(QUEUE);
         List<String> others = sink.cluster().deployed().stream()

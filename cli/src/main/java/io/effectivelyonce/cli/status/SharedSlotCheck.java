@@ -25,7 +25,7 @@ record SharedSlotCheck(WorkerConfig worker) {
                 && !"initial_only".equalsIgnoreCase(connector.config().get("snapshot.mode"));
     }
 
-    /** Returns a sentence with the other connector and the remedy. A stopped connector takes no changes away. */
+    /** Returns a sentence with the other connector and the fix. A stopped connector takes no changes away. */
     Optional<String> conflict(Connector source, List<Connector> deployed) {
         return deployed.stream()
                 .filter(other -> !other.name().equals(source.name()) && !other.is("STOPPED") && usesSlot(other))

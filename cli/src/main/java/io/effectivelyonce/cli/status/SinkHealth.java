@@ -42,7 +42,7 @@ record SinkHealth(
     /** Resumed tasks get this much time to start and to join their consumer group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
 
-    private static final String MISSING_TOPIC_REMEDY =
+    private static final String MISSING_TOPIC_FIX =
             "correct topics. If the name is right, create the topic, or wait for the source to write its first event";
 
     /** Tries the diagnoses in turn. The first one that finds something decides. */
@@ -120,7 +120,7 @@ record SinkHealth(
                 .map(origin -> (origin.server() == WaitOrigin.Server.DATABASE ? " (error code " : " (status ")
                         + origin.code() + ")")
                 .orElse("");
-        return new Health(health.state(), health.why() + response, health.remedy()).withSince(wait.since());
+        return new Health(health.state(), health.why() + response, health.fix()).withSince(wait.since());
     }
 
     private Health missingSecret(WaitCause cause) {
@@ -200,15 +200,15 @@ record SinkHealth(
         }
         if (sink.connector().kind() == ConnectorKind.ELASTICSEARCH_SINK) {
             return IndexHealth.of(sink, record)
-                    .orElseGet(() -> takesNoWrites("an index", "a full disk, a missing shard or a missing master"));
+                    .orElseGet(() -> acceptsNoWrites("an index", "a full disk, a missing shard or a missing master"));
         }
-        return takesNoWrites(
+        return acceptsNoWrites(
                 "a table",
                 "a renamed column, a missing privilege or a full disk. The task then continues on its own. If the log"
                         + " says that the sink's own table or rows are gone, restore them before any restart");
     }
 
-    private Health takesNoWrites(String what, String examples) {
+    private Health acceptsNoWrites(String what, String examples) {
         return Health.stuck(
                 what + " on " + servers.storeName() + " accepts no writes"
                         + serverProblem().map(": "::concat).orElse(""),
@@ -243,14 +243,14 @@ record SinkHealth(
     private Optional<Health> hangingTransaction() {
         return backlog.transactions.stream().filter(backlog::hangs).findFirst().map(hanging -> {
             String why = "a producer hasn't ended its transaction, and the sink can't read past it";
-            String remedy = "if that producer is Debezium, see " + DebeziumWatcher.PAGE + ". Otherwise restart it,"
+            String fix = "if that producer is Debezium, see " + DebeziumWatcher.PAGE + ". Otherwise restart it,"
                     + " or stop it and wait for its transaction.timeout.ms. If the"
                     + " transaction outlasts that, run kafka-transactions.sh"
                     + " --bootstrap-server $KAFKA find-hanging --topic "
                     + PrintedCommand.quoted(hanging.heldBack().partition().topic())
                     + ". Aborting what it lists can lose confirmed events: first read \"A transaction that hangs\""
                     + " on the manual's page Troubleshooting";
-            return new Health(Health.State.STUCK, why, remedy, hanging.since());
+            return new Health(Health.State.STUCK, why, fix, hanging.since());
         });
     }
 
@@ -333,13 +333,13 @@ record SinkHealth(
     private Optional<Health> missingTopic() {
         if (sink.topics().isEmpty()) {
             // Kafka lists only the topics that a principal may see, and a consumer renews its list every five minutes.
-            String remedy = "correct the pattern, or create the topic, or grant Read on it to the sink and to the"
+            String fix = "correct the pattern, or create the topic, or grant Read on it to the sink and to the"
                     + " principal of this command. The tasks find a new topic within five minutes";
-            return Optional.of(Health.stuck("no topic matches topics.regex", remedy));
+            return Optional.of(Health.stuck("no topic matches topics.regex", fix));
         }
         EmptyTopics empty = new EmptyTopics(sink, backlog.ranges, topicsOfTables);
-        return empty.fault()
-                .map(why -> Health.stuck(why, MISSING_TOPIC_REMEDY))
+        return empty.problem()
+                .map(why -> Health.stuck(why, MISSING_TOPIC_FIX))
                 .or(() -> empty.remark().map(why -> Health.alwaysShown(idleOrMoving(), why)));
     }
 
@@ -366,8 +366,8 @@ record SinkHealth(
         }
         if (allHave(allMetadata, CommitMetadata.State.ALL_REJECTED) && !unresolved.areDeadLettersClosed) {
             String why = "records were rejected, and none applied, since the tasks started";
-            String remedy = "see: " + PrintedCommand.of("dead-letters list", sink.name());
-            return new Health(state, why, remedy, allMetadata.get(0).map(CommitMetadata::since));
+            String fix = "see: " + PrintedCommand.of("dead-letters list", sink.name());
+            return new Health(state, why, fix, allMetadata.get(0).map(CommitMetadata::since));
         }
         return Health.fine(state);
     }

@@ -65,11 +65,11 @@ final class SinkStatus {
         status.add(TopicAdvice.of(sink));
 
         if (sink.connector().is("STOPPED")) {
-            return new Health(health.state(), health.why(), remedyOfStop(health));
+            return new Health(health.state(), health.why(), fixForStop(health));
         }
         if (works && (status.isUrgent(Notice.Kind.LOST) || unresolved.countFailed)) {
             Health.State state = status.isUrgent(Notice.Kind.LOST) ? Health.State.LOST : Health.State.CANNOT_KNOW;
-            return new Health(state, health.why(), health.remedy(), health.since());
+            return new Health(state, health.why(), health.fix(), health.since());
         }
         return health;
     }
@@ -107,12 +107,12 @@ final class SinkStatus {
      * Nothing shows whether an application's Kafka listener has worked in the sink's place, and a resumed sink would
      * repeat that work.
      */
-    private String remedyOfStop(Health health) {
+    private String fixForStop(Health health) {
         PrintedCommand replay = PrintedCommand.of("replay", sink.name());
         String check = "before you resume it, see what that would repeat: " + replay.with("--from beginning");
         return "during a cutover from or to a listener, don't resume it: start it with "
                 + replay.with("--from-group GROUP") + ", or roll back with --to-group. Otherwise, "
-                + (status.isUrgent(Notice.Kind.OFFSETS) ? check : health.remedy());
+                + (status.isUrgent(Notice.Kind.OFFSETS) ? check : health.fix());
     }
 
     /** Reports the rate, and returns the time that the sink needs for its present backlog at this rate. */

@@ -23,15 +23,15 @@ import org.apache.kafka.common.KafkaException;
  * Diagnoses a connector that is none of our sinks. A source stays RUNNING in Connect while it retries, so its database
  * is queried too.
  *
- * <p>A {@link Health} has a state, a cause and a remedy, and needs attention exactly if it has a remedy. The state
- * RUNNING means that no check has found a problem. {@code reported} is the problem that Connect itself reports, such as
- * a failed or paused task, and is empty if there is none.
+ * <p>A {@link Health} has a state, a cause and a fix, and needs attention exactly if it has a fix. The state RUNNING
+ * means that no check has found a problem. {@code reported} is the problem that Connect itself reports, such as a
+ * failed or paused task, and is empty if there is none.
  */
 final class SourceHealth {
     /** Names in messages what can't be checked without a login to the database. */
     private static final String CHECKS_THAT_NEED_LOGIN = "its offset and its database";
 
-    private static final String NO_REMEDY = "";
+    private static final String NO_FIX = "";
 
     /** A plugin's first login also has to load its classes and to fetch a token. */
     private static final int FIRST_LOGIN_SECONDS = 30;
@@ -65,7 +65,7 @@ final class SourceHealth {
         Connector connector = status.connector;
         Optional<Health> reported = ConnectHealth.of(connector);
         // An operator who gives the CLI a separate Kafka login isn't expected to have the worker's secrets.
-        boolean lacksWorkersSecrets = cluster.usesOperatorsLogin()
+        boolean lacksWorkersSecrets = cluster.usesOperatorCredentials()
                 && connector.isDeployed()
                 && CommandException.fails(() -> SourceDatabase.login(connector, worker));
         if (lacksWorkersSecrets) {
@@ -85,8 +85,8 @@ final class SourceHealth {
             return reported.orElseGet(() -> explain(e, connector, cluster));
         } catch (CommandException | KafkaException e) {
             String why = "its database could not be checked: " + Texts.messageOf(e);
-            String remedy = "check the database, or run the CLI on a worker's machine";
-            return reported.orElse(new Health(Health.State.CANNOT_KNOW, why, remedy));
+            String fix = "check the database, or run the CLI on a worker's machine";
+            return reported.orElse(new Health(Health.State.CANNOT_KNOW, why, fix));
         }
     }
 
@@ -147,16 +147,16 @@ final class SourceHealth {
         Optional<Heartbeats> heartbeats = Heartbeats.of(options, cluster.worker());
         if (heartbeats.isEmpty()) {
             String text = "status can't tell whether this connector publishes; see " + DebeziumWatcher.PAGE;
-            // The remark has no remedy, because on MySQL no setting would make it go away.
-            return Optional.of(new Health(Health.State.RUNNING, text, NO_REMEDY));
+            // The remark has no fix, because on MySQL no setting would make it go away.
+            return Optional.of(new Health(Health.State.RUNNING, text, NO_FIX));
         }
         try (Connection database = ConnectionFactory.connect(login.get().within(ServerCheck.STEP_SECONDS))) {
             return new DebeziumWatcher(status.connector, cluster, heartbeats.get())
                     .check(database, new DebeziumOptions(options).slot());
         } catch (CommandException | KafkaException e) {
             status.addUrgent(Notice.Kind.STALLED, "no recent offset of the connector was found");
-            String remedy = "fix that, and check again; see also " + DebeziumWatcher.PAGE;
-            return Optional.of(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), remedy));
+            String fix = "fix that, and check again; see also " + DebeziumWatcher.PAGE;
+            return Optional.of(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), fix));
         }
     }
 

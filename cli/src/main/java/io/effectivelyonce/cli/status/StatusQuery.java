@@ -63,7 +63,7 @@ public final class StatusQuery {
     }
 
     ConnectorStatus of(Connector connector) {
-        ConnectorStatus status = askOnce(connector);
+        ConnectorStatus status = queryOnce(connector);
         boolean isRebalancing = status.lacksWorker();
         while (isRebalancing && Instant.now().isBefore(end)) {
             Polling.pause(PAUSE);
@@ -73,14 +73,14 @@ public final class StatusQuery {
             if (now.isEmpty()) {
                 break;
             }
-            status = askOnce(now.get());
+            status = queryOnce(now.get());
             // A sink that has found a worker is behind until its first commit there.
             isRebalancing = status.lacksWorker() || status.health.state() == Health.State.BEHIND;
         }
         return status;
     }
 
-    private ConnectorStatus askOnce(Connector connector) {
+    private ConnectorStatus queryOnce(Connector connector) {
         ConnectorStatus status = new ConnectorStatus(connector);
         try {
             status.health = cluster.asSink(connector)

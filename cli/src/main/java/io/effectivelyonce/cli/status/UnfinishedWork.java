@@ -28,7 +28,7 @@ public final class UnfinishedWork {
                 .of(sink.connector());
     }
 
-    /** Returns why the sink can't commit what it has read, as a text that follows the sink's name. */
+    /** Returns why the sink can't commit what it has read, as a string that follows the sink's name. */
     public Optional<String> obstacle() {
         return Optional.of(status.health)
                 .filter(health -> BLOCKED.contains(health.state()))

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Counts a sink's events that need an operator: open dead letters, skipped records, and requests or mails whose result
+ * Counts a sink's events that need an operator: open dead letters, skipped records, and requests or emails whose result
  * is in doubt.
  */
 final class UnresolvedEvents {
@@ -29,9 +29,9 @@ final class UnresolvedEvents {
 
     private static final String DELIVERY_URL = "delivery.connection.url";
 
-    /** The number of dead letters in the queue, open or not. */
+    /** The number of dead letters in the DLQ, open or not. */
     final long queued;
-    /** True if all dead letters of the queue were sent again or dismissed, or if the queue is new. */
+    /** True if all dead letters of the DLQ were sent again or dismissed, or if the DLQ is new. */
     final boolean areDeadLettersClosed;
     /** True if a count is missing because a server could not be queried. */
     boolean countFailed;
@@ -49,7 +49,7 @@ final class UnresolvedEvents {
         this.queued = queue.stream().mapToLong(OffsetRange::size).sum();
         Optional<Long> deadLetters = queued == 0 ? Optional.of(0L) : countDeadLettersInTurn();
         deadLetters.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.OPEN_DEAD_LETTERS, count));
-        // Operators are advised to create the queue again once they have closed its dead letters.
+        // Operators are advised to create the DLQ again once they have closed its dead letters.
         boolean isNew = !queue.isEmpty() && queue.stream().allMatch(range -> range.until() == 0);
         this.areDeadLettersClosed = isNew || (queued > 0 && deadLetters.equals(Optional.of(0L)));
         Decisions decisions = DecisionTopic.read(sink);
@@ -64,7 +64,7 @@ final class UnresolvedEvents {
     }
 
     private Optional<Long> countRequestsInDoubt() {
-        if (sink.cluster().usesOperatorsLogin() && CommandException.fails(sink::inspector)) {
+        if (sink.cluster().usesOperatorCredentials() && CommandException.fails(sink::inspector)) {
             status.addUnchecked("its " + sink.deliveryKind().pluralInDoubt());
             return Optional.empty();
         }
@@ -88,9 +88,9 @@ final class UnresolvedEvents {
         return count(Notice.Kind.REJECTED, "open dead letters", "dead-letters list", this::openDeadLetters);
     }
 
-    /** Returns whether the CLI has the operator's Kafka login, but not the sink's secrets or converters. */
+    /** Returns whether the CLI has the operator's Kafka credentials, but not the sink's secrets or converters. */
     private boolean hasOnlyKafka() {
-        return sink.cluster().usesOperatorsLogin() && CommandException.fails(sink::records);
+        return sink.cluster().usesOperatorCredentials() && CommandException.fails(sink::records);
     }
 
     /** Counts without the target, which alone would show that a replay has applied a dead letter's record since. */

@@ -1,5 +1,5 @@
 /**
- * Diagnoses for the subcommand {@code status} whether each connector makes progress, and finds the cause and the remedy
- * if it does not.
+ * Diagnoses for the subcommand {@code status} whether each connector makes progress, and finds the cause and the fix if
+ * it does not.
  */
 package io.effectivelyonce.cli.status;

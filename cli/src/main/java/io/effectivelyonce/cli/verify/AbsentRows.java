@@ -8,7 +8,7 @@ import io.effectivelyonce.cli.verify.Tally.Example;
 import io.effectivelyonce.cli.verify.Tally.Grade;
 import java.time.Instant;
 
-/** Grades the outbox rows whose records were not found in Kafka, and gives the reason and the remedy for each. */
+/** Grades the outbox rows whose records were not found in Kafka, and gives the reason and the fix for each. */
 final class AbsentRows {
     private final Connector connector;
     private final TopicSearch search;
@@ -29,11 +29,11 @@ final class AbsentRows {
 
     void countWhileSourceLags(OutboxReader outbox, OutboxEvent event) {
         String why = "it is not in " + event.topic() + ", and the source hasn't caught up";
-        countUnknown(outbox, event, why, CatchUpWaiter.remedyForLag(connector));
+        countUnknown(outbox, event, why, CatchUpWaiter.fixForLag(connector));
     }
 
     /**
-     * Counts a row that the source has finished. A row that isn't in Kafka may still have had its effect, so the advice
+     * Counts a row that the source has finished. A row that isn't in Kafka may still have been applied, so the advice
      * to send it again always begins with a look at the target.
      */
     void countAfterCatchUp(OutboxReader outbox, OutboxEvent event) {
@@ -43,26 +43,26 @@ final class AbsentRows {
             tally.leaveOut("rows whose records compaction may have removed");
         } else if (mayBeRemovedFromTopic(outbox, event)) {
             String why = absent + ", from which Kafka has removed records that may be from the same period";
-            String remedy = "look for the event in the target, or use a later --since";
+            String fix = "look for the event in the target, or use a later --since";
             String addTime = "add a created_at column to the outbox, and set --since to a time after that";
-            countUnknown(outbox, event, why, event.time().isPresent() ? remedy : addTime);
+            countUnknown(outbox, event, why, event.time().isPresent() ? fix : addTime);
         } else if (isOlderThanAllFoundRows(event)) {
             String why = absent + ", nor is an older row, so Kafka may have removed it with an earlier topic of that"
                     + " name, or an earlier relay may have sent it";
-            String remedy = "look for the event in the target. If you have recreated the topic or replaced a relay,"
+            String fix = "look for the event in the target. If you have recreated the topic or replaced a relay,"
                     + " set --since to a time after that";
-            countUnknown(outbox, event, why, remedy);
+            countUnknown(outbox, event, why, fix);
         } else {
             String why =
                     absent + (polled ? ", though it is marked as published" : ", though the source has read past it");
             String first = "look for the event in the target, because another relay may have sent it."
                     + " If it is there, change nothing. A repair comes too late for the order: the event will follow"
                     + " the later events of its aggregate, and overwrite their values unless the sink compares versions";
-            String remedy = "only if the event was not applied and is still wanted, "
+            String fix = "only if the event was not applied and is still wanted, "
                     + (polled
                             ? "clear the row's published column and reset any status"
                             : "copy the row, and in one transaction delete it and insert it again, with the same ID");
-            Example example = new Example(outbox.table.toString(), event.id(), why, first, remedy);
+            Example example = new Example(outbox.table.toString(), event.id(), why, first, fix);
             tally.add(Grade.WRONG, polled ? RowOutcome.MARKED : RowOutcome.MISSING, 1, example);
         }
     }
@@ -84,8 +84,8 @@ final class AbsentRows {
         return event.time().orElse(Instant.EPOCH);
     }
 
-    private void countUnknown(OutboxReader outbox, OutboxEvent event, String why, String remedy) {
-        Example example = new Example(outbox.table.toString(), event.id(), why, "", remedy);
+    private void countUnknown(OutboxReader outbox, OutboxEvent event, String why, String fix) {
+        Example example = new Example(outbox.table.toString(), event.id(), why, "", fix);
         tally.add(Grade.UNKNOWN, RowOutcome.CANNOT_KNOW, 1, example);
     }
 }

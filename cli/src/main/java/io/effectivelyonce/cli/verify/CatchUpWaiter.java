@@ -60,9 +60,9 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
     }
 
     /**
-     * Returns the remedy for a connector that hasn't caught up. On MySQL, status can't tell whether Debezium publishes.
+     * Returns the fix for a connector that hasn't caught up. On MySQL, status can't tell whether Debezium publishes.
      */
-    static String remedyForLag(Connector connector) {
+    static String fixForLag(Connector connector) {
         String status = PrintedCommand.of("status", connector.name()).toString();
         if (connector.kind() != ConnectorKind.DEBEZIUM_MYSQL || !connector.is("RUNNING")) {
             return status;

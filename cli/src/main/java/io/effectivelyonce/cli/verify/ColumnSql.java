@@ -56,7 +56,7 @@ final class ColumnSql {
         return postgres ? asTextInPostgres(column.kind(), sql(column)) : asTextInMySql(column.kind(), sql(column));
     }
 
-    /** Converts a text that {@link #asText} has read into the argument with which the server finds that value. */
+    /** Converts a string that {@link #asText} has read into the argument with which the server finds that value. */
     Object argument(Column column, String text) {
         if (column.kind() == ValueKind.BYTES) {
             return HexFormat.of().parseHex(text);
@@ -92,7 +92,7 @@ final class ColumnSql {
         };
     }
 
-    /** MySQL sorts an enum or a set by its number, but compares it with a text by its label. */
+    /** MySQL sorts an enum or a set by its number, but compares it with a string by its label. */
     boolean isSortedByNumber(Column column) {
         return !postgres && (column.type().equals(ENUM) || column.type().equals(SqlTable.SET));
     }

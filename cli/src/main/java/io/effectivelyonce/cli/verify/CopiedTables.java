@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Checks the source tables that a sink copies into a database without storing event ids. Their records leave no trace
+ * Checks the source tables that a sink copies into a database without storing event IDs. Their records leave no trace
  * but the rows, so the rows that those records have changed are compared with the source.
  */
 final class CopiedTables {

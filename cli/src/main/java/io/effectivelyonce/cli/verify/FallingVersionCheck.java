@@ -47,7 +47,7 @@ final class FallingVersionCheck {
     private final MemoryLimit memoryOfFalls =
             new MemoryLimit("the events that follow a higher version", "use a later --since");
 
-    /** The first fall of each event id, unless the same event is known to have been published before. */
+    /** The first fall of each event ID, unless the same event is known to have been published before. */
     private final Map<String, Fall> falls = new LinkedHashMap<>();
 
     private boolean hasUnreadableVersion;
@@ -81,7 +81,7 @@ final class FallingVersionCheck {
                 .limit(NAMED_FALLS)
                 .forEach(fall -> tally.addProblem(describe(fall.getKey(), fall.getValue())));
         if (!falls.isEmpty()) {
-            tally.addProblem(remedy());
+            tally.addProblem(fix());
         }
     }
 
@@ -135,7 +135,7 @@ final class FallingVersionCheck {
                 + ", and was published after version " + fall.earlierVersion() + " of its key";
     }
 
-    private String remedy() {
+    private String fix() {
         RecordPosition first = falls.values().iterator().next().position();
         return "Versions decrease in " + falls.size() + (falls.size() == 1 ? " event" : " events")
                 + ", so a sink may have applied a key's events in the wrong order. Correct the application as"

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The event ids of a period's first record in each partition of an outbox's topics. If no outbox has the row of such a
+ * The event IDs of a period's first record in each partition of an outbox's topics. If no outbox has the row of such a
  * sample, rows were deleted.
  */
 final class FirstRecordSamples {

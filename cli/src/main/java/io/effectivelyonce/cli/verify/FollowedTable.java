@@ -108,8 +108,8 @@ record FollowedTable(
             sources.removeIf(each -> !CapturedTables.isIncluded(
                     each.patterns(), "table", topic.substring(each.topicPrefix().length())));
         }
-        String remedy = "; specify its source connector, by name or file, after the sink";
-        refuseIf(sources.size() != 1, sources.size() + " Debezium connectors write " + topic + remedy);
+        String fix = "; specify its source connector, by name or file, after the sink";
+        refuseIf(sources.size() != 1, sources.size() + " Debezium connectors write " + topic + fix);
         return sources.get(0);
     }
 

@@ -26,13 +26,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads the index into which the Elasticsearch sink copies a source table. A document's id joins the values of the
+ * Reads the index into which the Elasticsearch sink copies a source table. A document's ID joins the values of the
  * key's columns, sorted by name.
  */
 final class IndexCopyReader implements CopyReader {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Matches one part of a composite id. A bar separates the parts, and a backslash escapes a character. */
+    /** Matches one part of a composite ID. A bar separates the parts, and a backslash escapes a character. */
     private static final Pattern ID_PART = Pattern.compile("(?s)(?:^|\\|)((?:[^|\\\\]|\\\\.)*+)");
 
     private final Sink sink;
@@ -45,7 +45,7 @@ final class IndexCopyReader implements CopyReader {
 
     private final IndexDefinition definition;
     private final IngestPipelines pipelines;
-    /** The columns of the primary key in the order in which a document's id has their values. */
+    /** The columns of the primary key in the order in which a document's ID has their values. */
     private final List<Column> idParts;
 
     /** Describes the entry of a delete for those keys of the last look-up that have one instead of a document. */
@@ -76,7 +76,7 @@ final class IndexCopyReader implements CopyReader {
         try {
             return IndexDefinition.read(cluster, index);
         } catch (SearchCluster.RefusedException e) {
-            // A login that may read only the documents can still compare them.
+            // A principal that may read only the documents can still compare them.
             return new IndexDefinition(Map.of());
         }
     }
@@ -196,7 +196,7 @@ final class IndexCopyReader implements CopyReader {
     }
 
     /**
-     * Splits a document's id into a primary key. An id that no key could produce stays in one piece, so that it matches
+     * Splits a document's ID into a primary key. An ID that no key could produce stays in one piece, so that it matches
      * no source row.
      */
     private List<String> keyOf(String id) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Reads the documents and the ids of an index, and fails at any response that may lack some of them. A gateway's page
+ * Reads the documents and the IDs of an index, and fails at any response that may lack some of them. A gateway's page
  * or a missing shard would otherwise look like an index without extra documents.
  */
 record IndexScan(SearchCluster cluster, String index) {
@@ -21,7 +21,7 @@ record IndexScan(SearchCluster cluster, String index) {
     /** Longer than a page takes at the lowest {@code --rate}, which is one row a second. */
     private static final String SCROLL = "20m";
 
-    /** Returns an answer for each id, which the server gives even if the index doesn't exist. */
+    /** Returns an answer for each ID, which the server gives even if the index doesn't exist. */
     JsonNode documents(List<String> ids) {
         JsonNode documents = post(path("_mget"), Map.of("ids", ids)).path("docs");
         if (documents.size() != ids.size()) {
@@ -31,7 +31,7 @@ record IndexScan(SearchCluster cluster, String index) {
     }
 
     /**
-     * Uses a scroll, because that is the only way to list all ids that every version of Elasticsearch and OpenSearch
+     * Uses a scroll, because that is the only way to list all IDs that every version of Elasticsearch and OpenSearch
      * has.
      */
     void forEachIdPage(Consumer<List<String>> action) {

@@ -20,8 +20,8 @@ final class IngestPipelines {
     private final List<IngestProcessor> processors = new ArrayList<>();
 
     /**
-     * Reads the pipelines with these names, and those that they call. A pipeline that the login may not read counts as
-     * writing no field.
+     * Reads the pipelines with these names, and those that they call. A pipeline that the principal may not read counts
+     * as writing no field.
      */
     IngestPipelines(SearchCluster cluster, List<String> names) {
         names.forEach(name -> add(cluster, name));

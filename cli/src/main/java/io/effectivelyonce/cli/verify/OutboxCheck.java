@@ -37,7 +37,7 @@ import java.util.regex.Pattern;
  * wasn't checked.
  *
  * <p>The <em>period</em> lasts from {@code since} until now, and an outbox's <em>period column</em> has the time by
- * which its rows are chosen. The <em>router</em> is the transform whose options say which topic and event id a row's
+ * which its rows are chosen. The <em>router</em> is the transform whose options say which topic and event ID a row's
  * record gets.
  */
 final class OutboxCheck {

@@ -21,14 +21,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the rows of a period from an outbox table. It reads only what a search in Kafka needs: each row's event id,
+ * Reads the rows of a period from an outbox table. It reads only what a search in Kafka needs: each row's event ID,
  * topic and time.
  */
 final class OutboxReader {
     /**
-     * @param id the event id, in lower case if it is a UUID
-     * @param storedId the event id as the table spells it
-     * @param time the time at which the row was set as published or was written; empty if neither a column nor the id
+     * @param id the event ID, in lower case if it is a UUID
+     * @param storedId the event ID as the table spells it
+     * @param time the time at which the row was set as published or was written; empty if neither a column nor the ID
      *     has a time
      */
     record OutboxEvent(String id, String storedId, String topic, Optional<Instant> time) {}
@@ -46,7 +46,7 @@ final class OutboxReader {
 
     final SqlTable table;
     /**
-     * The column by which the query selects the period, which is a timestamp or a time-ordered id; empty if all rows
+     * The column by which the query selects the period, which is a timestamp or a time-ordered ID; empty if all rows
      * must be read.
      */
     final Optional<Column> periodColumn;
@@ -56,7 +56,7 @@ final class OutboxReader {
 
     private final Column id;
     private final Optional<Column> route;
-    /** The period's column if that is a timestamp; empty if it is the id, or if there is none. */
+    /** The period's column if that is a timestamp; empty if it is the ID, or if there is none. */
     private final Optional<Column> time;
 
     private final List<Column> columns;
@@ -83,7 +83,7 @@ final class OutboxReader {
         List<Column> indexed = table.indexedColumns();
         boolean small = table.estimatedRows() < SMALL_TABLE_ROWS;
         this.isLookupCheap = small || indexed.contains(id);
-        // The first choice is a time that needs no scan, the second a time-ordered id, and the last any time.
+        // The first choice is a time that needs no scan, the second a time-ordered ID, and the last any time.
         this.periodColumn = times.stream()
                 .filter(column -> small || indexed.contains(column))
                 .findFirst()
@@ -100,7 +100,7 @@ final class OutboxReader {
     }
 
     /**
-     * Returns whether all ids lie in the range that recent UUIDs of version 7 have. Random UUIDs would lie outside it.
+     * Returns whether all IDs lie in the range that recent UUIDs of version 7 have. Random UUIDs would lie outside it.
      */
     private boolean idsRiseWithTime() {
         return (id.kind() == ValueKind.UUID || id.kind() == ValueKind.BYTES)
@@ -154,7 +154,7 @@ final class OutboxReader {
         });
     }
 
-    /** Returns the rows with these event ids, or no rows if finding them would scan a large table. */
+    /** Returns the rows with these event IDs, or no rows if finding them would scan a large table. */
     List<OutboxEvent> findIfCheap(Collection<String> ids) {
         List<List<String>> keys =
                 ids.stream().flatMap(this::spellings).map(List::of).toList();

@@ -21,7 +21,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * Grades a sink's records, and counts them in the tally.
  *
- * <p>The <i>first record</i> of an id is the one that made its claim. If the target shows nothing of a record that the
+ * <p>The <i>first record</i> of an ID is the one that made its claim. If the target shows nothing of a record that the
  * sink has read, the record's gap says why: with {@code MISSING} there should be a trace, and with {@code UNRECORDED}
  * none is expected, because the sink records nothing or began to record later.
  *
@@ -33,7 +33,7 @@ final class RecordCounter {
     private final Tally tally;
     private final Instant since;
     private final CopiedTables copiedTables;
-    /** The events whose requests or mails were in doubt when the check began. */
+    /** The events whose requests or emails were in doubt when the check began. */
     private final Set<String> idsInDoubt;
 
     private final SupersededRecords superseded;
@@ -76,14 +76,14 @@ final class RecordCounter {
         }
     }
 
-    /** Must be called after the last record, because both steps depend on whether any record has had an effect. */
+    /** Must be called after the last record, because both steps depend on whether any record has been applied. */
     void finish(List<OffsetRange> checked) {
         // Without any effect, this also seeks the newer records of the superseded ones before the checked ranges.
         superseded.finish(checked, hasEffect);
         reportUncertainIds();
     }
 
-    /** Reports the cases in which different events may have had the same id. */
+    /** Reports the cases in which different events may have had the same ID. */
     private void reportUncertainIds() {
         boolean idsAreOffsets =
                 sink.inspector().table().isPresent() && sink.traits().hasOffsetsAsEventIds();
@@ -188,8 +188,8 @@ final class RecordCounter {
     }
 
     /**
-     * Returns whether the record's request or mail has no result yet, although a task may still record one. A task that
-     * isn't running leaves its requests without a result.
+     * Returns whether the record's request or email has no result yet, although a task may still record one. A task
+     * that isn't running leaves its requests without a result.
      */
     private boolean isBeingSent(Assessment record) {
         return record.evidence().hasAttemptWithoutResult()
@@ -208,7 +208,7 @@ final class RecordCounter {
                 record.id().orElse(""),
                 record.why(),
                 advice.precaution(sink.name()).orElse(""),
-                advice.remedy(sink.name()).orElse(""),
+                advice.fix(sink.name()).orElse(""),
                 advice.alternative(sink.name()).orElse(""),
                 values);
     }

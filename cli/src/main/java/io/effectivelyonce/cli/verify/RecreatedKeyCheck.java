@@ -137,7 +137,7 @@ final class RecreatedKeyCheck {
                 }
             }
         } catch (ConnectException e) {
-            // A login that may read only the claims can still check everything else.
+            // A principal that may read only the claims can still check everything else.
             hasUnreadableRows = true;
         }
     }

@@ -324,13 +324,13 @@ final class RowCheck {
                 .toList();
     }
 
-    /** Describes a difference. The text {@code first} is what the operator must check before following the remedy. */
+    /** Describes a difference. The text {@code first} is what the operator must check before following the fix. */
     private Example example(RowPair rows, Result result) {
         Map<String, String> values = new LinkedHashMap<>(Map.of("key", String.join(", ", rows.key())));
         String why = "only the source has it";
         String first = "make sure that every reader of the topics of " + followed.debezium()
                 + " can handle receiving all rows again";
-        String remedy = followed.snapshotAdvice();
+        String fix = followed.snapshotAdvice();
         Optional<String> delete = copy.rememberedDelete(rows.key());
         if (delete.isPresent()) {
             why += ", and " + delete.get();
@@ -342,7 +342,7 @@ final class RowCheck {
             why = "only the replica has it";
             first = "find out whether the source has deleted it, or something else writes " + copy
                     + " too; --values shows its key";
-            remedy = "only if the source has deleted it, take a backup and delete it from " + copy + " (see "
+            fix = "only if the source has deleted it, take a backup and delete it from " + copy + " (see "
                     + FollowedTable.REPAIR_PAGE + ")";
             if (lagging.isEmpty()) {
                 values.put("delete", copy.deletion(rows.key(), rows.copy()));
@@ -365,10 +365,10 @@ final class RowCheck {
                 first = "find out whether an ingest pipeline changes that value on purpose. If not, " + first;
             }
             if (followed.hasVersionsOfSource()) {
-                remedy = "take a backup and delete it from " + copy
+                fix = "take a backup and delete it from " + copy
                         + ", because the sink drops a version that the replica already has"
                         + (copy instanceof IndexCopyReader ? ", and wait until its index.gc_deletes has elapsed" : "")
-                        + ". Then " + remedy;
+                        + ". Then " + fix;
             }
             String lacking =
                     names(differing.stream().filter(column -> column.copy().isEmpty()));
@@ -380,13 +380,13 @@ final class RowCheck {
         }
         if (lagging.isPresent()) {
             why += ", but " + lagging.get() + " hasn't caught up";
-            return new Example(copy.toString(), "", why, "", CatchUpWaiter.remedyForLag(lagging.get()), values);
+            return new Example(copy.toString(), "", why, "", CatchUpWaiter.fixForLag(lagging.get()), values);
         }
         if (followed.sink().traits().reliesOnOffsets()) {
             // The sink would drop a snapshot too, if its records had offsets that the sink has seen before.
             first += ReusedOffsets.PRECAUTION_FOR_COPY;
         }
-        return new Example(copy.toString(), "", why, first, remedy, values);
+        return new Example(copy.toString(), "", why, first, fix, values);
     }
 
     private boolean isFloatOfMySql(ColumnPair column) {

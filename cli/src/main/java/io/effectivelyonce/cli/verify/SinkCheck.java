@@ -77,7 +77,7 @@ final class SinkCheck {
         counter.finish(ranges);
 
         reportOlderRequests(inDoubt);
-        // For a table that is copied without event ids, the counter has only collected the keys of the records.
+        // For a table that is copied without event IDs, the counter has only collected the keys of the records.
         copiedTables.compareChangedRows();
         return all.stream().anyMatch(range -> range.until() > 0)
                 || empty.names().stream().anyMatch(empty::hasSource);
@@ -88,7 +88,7 @@ final class SinkCheck {
         if (sink.topics().isEmpty()) {
             tally.fail("all of it", "No topic matches its topics.regex");
         }
-        empty.faultIfLeftToSource(empty::hasSource).ifPresent(tally::addProblem);
+        empty.problemIfLeftToSource(empty::hasSource).ifPresent(tally::addProblem);
         empty.names().forEach(topic -> tally.leaveOut("the topic " + topic + ", which has never had a record"));
         sink.topics().forEach(copiedTables::lookUpSourceTable);
     }
@@ -162,16 +162,16 @@ final class SinkCheck {
         }
     }
 
-    private void lostWhileHeld(RecordPosition position, String remedy) {
+    private void lostWhileHeld(RecordPosition position, String fix) {
         String why = "it blocks its key, and Kafka has removed both the record and its dead letter";
         String first = "if its producer can't republish the event with the same ID, discard the event";
-        tally.add(Grade.WRONG, Health.State.LOST, 1, new Example(position.toString(), "", why, first, remedy));
+        tally.add(Grade.WRONG, Health.State.LOST, 1, new Example(position.toString(), "", why, first, fix));
     }
 
     private void lost(OffsetRange gap, String when) {
         String why = "Kafka removed this " + when + ". If an event is missing, no command can repair this";
-        String remedy = PrintedCommand.of("acknowledge", sink.name()).toString();
-        Example example = new Example(gap.text(), "", why, RemovedRecords.REMEDY, remedy);
+        String fix = PrintedCommand.of("acknowledge", sink.name()).toString();
+        Example example = new Example(gap.text(), "", why, RemovedRecords.FIX, fix);
         tally.add(Grade.WRONG, Health.State.LOST, gap.size(), example);
     }
 }

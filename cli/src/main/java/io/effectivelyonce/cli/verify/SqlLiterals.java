@@ -10,8 +10,9 @@ final class SqlLiterals {
     private SqlLiterals() {}
 
     /**
-     * Returns the literal for a text, a {@link BigDecimal} or bytes. A text with more than printable ASCII, or with a
-     * backslash, is written as hex digits, because its meaning would depend on the settings of the operator's session.
+     * Returns the literal for a string, a {@link BigDecimal} or bytes. A string with more than printable ASCII, or with
+     * a backslash, is written as hex digits, because its meaning would depend on the settings of the operator's
+     * session.
      */
     static String of(Object value, IdentifierSyntax syntax) {
         boolean postgres = syntax == IdentifierSyntax.POSTGRES;

@@ -165,7 +165,9 @@ final class SqlTable {
         }
     }
 
-    /** The star leaves out invisible columns. It is still needed, because it fails if the login can't read a column. */
+    /**
+     * The star leaves out invisible columns. It is still needed, because it fails if the principal can't read a column.
+     */
     private List<Column> mySqlColumns(Connection connection) throws SQLException {
         record Definition(String name, String type, String extra) {}
         List<Definition> definitions = Sql.query(

@@ -26,7 +26,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * <p>The period is the offsets that {@code verify} checks. A change is one version of one row or document, and is stale
  * if the target already has a higher version.
  *
- * <p>{@link #add} collects the suspect changes until a record may have had an effect. If none had, {@link #finish}
+ * <p>{@link #add} collects the suspect changes until a record may have been applied. If none had, {@link #finish}
  * removes the suspects that have a harmless explanation, and fails the period if any is left.
  */
 final class StalePeriodCheck {
@@ -49,7 +49,7 @@ final class StalePeriodCheck {
     /** The records, by their rows' hashes, for which only the row's version can tell whether they were written. */
     private final Map<Long, SinkRecord> awaitingLookup = new HashMap<>();
 
-    /** The first offset of each partition whose record had no effect yet when it was looked up. */
+    /** The first offset of each partition whose record was not applied yet when it was looked up. */
     private final Map<TopicPartition, Long> firstUnread = new HashMap<>();
 
     /** True once any record of the period may have been written. The check has then nothing to report. */
@@ -100,7 +100,7 @@ final class StalePeriodCheck {
             mayHaveHadEffect |= sink.inspector().rowVersions(List.copyOf(awaitingLookup.values())).stream()
                     .anyMatch(version -> !(version instanceof RowVersion.Higher));
         } catch (ConnectException e) {
-            // A login that may read only the claims can still check everything else.
+            // A principal that may read only the claims can still check everything else.
             hasUnreadableRows = true;
             mayHaveHadEffect = true;
         }

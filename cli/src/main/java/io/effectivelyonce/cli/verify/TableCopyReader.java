@@ -34,7 +34,7 @@ final class TableCopyReader implements CopyReader {
     private final List<Column> key;
     /** The copy's {@code version.column}, if the sink has one. */
     private final Optional<Column> version;
-    /** What the sink does with the character NUL in a text before it writes that text. */
+    /** What the sink does with the character NUL in a string before it writes the string. */
     private final NulBehavior onNul;
 
     TableCopyReader(FollowedTable followed, List<Column> sourceKey) {

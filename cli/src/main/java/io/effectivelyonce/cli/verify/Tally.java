@@ -33,11 +33,11 @@ final class Tally {
     }
 
     /**
-     * One record or row that {@code verify} prints with advice. The id, the precaution and the alternative may be
+     * One record or row that {@code verify} prints with advice. The ID, the precaution and the alternative may be
      * empty.
      *
-     * @param precaution the check that an operator must make before following the remedy
-     * @param alternative the remedy for another cause, with that cause
+     * @param precaution the check that an operator must make before following the fix
+     * @param alternative the fix for another cause, with that cause
      * @param values the contents of the record or row, which are printed only with {@code --values}
      */
     record Example(
@@ -45,19 +45,19 @@ final class Tally {
             String id,
             String why,
             String precaution,
-            String remedy,
+            String fix,
             String alternative,
             Map<String, String> values) {
-        Example(String where, String id, String why, String precaution, String remedy, Map<String, String> values) {
-            this(where, id, why, precaution, remedy, "", values);
+        Example(String where, String id, String why, String precaution, String fix, Map<String, String> values) {
+            this(where, id, why, precaution, fix, "", values);
         }
 
-        Example(String where, String id, String why, String precaution, String remedy) {
-            this(where, id, why, precaution, remedy, Map.of());
+        Example(String where, String id, String why, String precaution, String fix) {
+            this(where, id, why, precaution, fix, Map.of());
         }
 
         Example withoutValues() {
-            return new Example(where, id, why, precaution, remedy, alternative, Map.of());
+            return new Example(where, id, why, precaution, fix, alternative, Map.of());
         }
     }
 
@@ -240,7 +240,7 @@ final class Tally {
                             .cell("id", example.id().isEmpty() ? null : example.id())
                             .below("why", example.why())
                             .below("first", example.precaution().isEmpty() ? null : example.precaution())
-                            .below("do", example.remedy());
+                            .below("do", example.fix());
                     if (!example.alternative().isEmpty()) {
                         row.below("or", example.alternative());
                     }

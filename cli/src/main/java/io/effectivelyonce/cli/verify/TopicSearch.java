@@ -54,7 +54,7 @@ final class TopicSearch {
 
     private static final String LEGAL_TOPIC_NAME = "[\\w.-]{1,249}";
 
-    /** The rows that have not been found yet, by their event ids. */
+    /** The rows that have not been found yet, by their event IDs. */
     final Map<String, OutboxEvent> sought = new LinkedHashMap<>();
     /**
      * The time of the oldest row found in each topic. Older rows may have gone to an earlier topic of that name, or
@@ -153,13 +153,12 @@ final class TopicSearch {
         oldestFound.merge(record.topic(), event.time().orElse(Instant.MAX), BinaryOperator.minBy(Instant::compareTo));
         if (!committedOnly) {
             tally.add(Grade.PENDING, RowOutcome.WAITING, 1);
-        } else if (OutboxTopics.faultOf(record).isEmpty()) {
+        } else if (OutboxTopics.problemOf(record).isEmpty()) {
             tally.add(Grade.CORRECT, RowOutcome.PUBLISHED, 1);
         } else {
             String why = "it is in the quarantine; the header outbox.fault.reason says why";
-            String remedy =
-                    "publish the corrected row, unless somebody has done so; see " + OutboxTopics.QUARANTINE_PAGE;
-            Example example = new Example(RecordPosition.of(record).toString(), event.id(), why, "", remedy);
+            String fix = "publish the corrected row, unless somebody has done so; see " + OutboxTopics.QUARANTINE_PAGE;
+            Example example = new Example(RecordPosition.of(record).toString(), event.id(), why, "", fix);
             tally.add(Grade.CORRECT, RowOutcome.QUARANTINED, 1, example);
         }
     }

@@ -168,7 +168,7 @@ enum ValueKind {
         });
     }
 
-    /** Parses JSON into maps and lists that can be compared. A text that is no JSON is returned as it is. */
+    /** Parses JSON into maps and lists that can be compared. A string that is not JSON is returned as it is. */
     private static Object tree(String json) {
         try {
             return json == null ? null : withPlainNumbers(JsonObjects.value(json));

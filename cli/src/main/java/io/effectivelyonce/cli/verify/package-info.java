@@ -1,5 +1,5 @@
 /**
- * Implements the subcommand {@code verify}, which accounts for outbox rows and records and compares copies with their
+ * Implements the subcommand {@code verify}, which accounts for outbox rows and records and compares replicas with their
  * source tables. It only reads.
  */
 package io.effectivelyonce.cli.verify;

@@ -20,8 +20,7 @@ class ConnectHealthTest {
         Health health = failedBy("io.effectivelyonce.outbox.row.InvalidRowException: column type is null");
 
         assertThat(health.why()).isEqualTo("column type is null");
-        assertThat(health.remedy())
-                .contains("the wrong column", "behavior.on.invalid.row=quarantine", "quarantine.topic");
+        assertThat(health.fix()).contains("the wrong column", "behavior.on.invalid.row=quarantine", "quarantine.topic");
     }
 
     @Test
@@ -63,7 +62,7 @@ class ConnectHealthTest {
                  "tasks": [{"id": 0, "state": "RUNNING"}, {"id": 1, "state": "FAILED", "trace": "Failure"}]}""");
 
         assertThat(ConnectHealth.of(new Connector(Map.of("name", "orders"), Optional.of(status)))
-                        .map(Health::remedy))
+                        .map(Health::fix))
                 .contains("fix the cause and POST /connectors/orders/restart and /connectors/orders/tasks/1/restart");
     }
 
@@ -74,7 +73,7 @@ class ConnectHealthTest {
                  "org.apache.kafka.connect.errors.ConnectException: topic orders, partition 0, offset 7: invalid"}]}""");
 
         assertThat(ConnectHealth.of(new Connector(Map.of("name", "Orders EU;*#"), Optional.of(status)))
-                        .map(Health::remedy))
+                        .map(Health::fix))
                 .contains("fix the cause and POST /connectors/Orders%20EU%3B%2A%23/tasks/0/restart, or see:"
                         + " effectively-once skip 'Orders EU;*#'");
     }
@@ -85,14 +84,13 @@ class ConnectHealthTest {
                 + " forward REST request: java.net.ConnectException: Connection refused");
 
         assertThat(health.why()).contains("can't reach the leader");
-        assertThat(health.remedy()).contains("rest.advertised.host.name");
+        assertThat(health.fix()).contains("rest.advertised.host.name");
     }
 
     @Test
     void advisesNoRebalanceWithoutTasks() {
-        assertThat(remedy("RUNNING", Map.of("connector.class", "MirrorSource"))).contains("something to read");
-        assertThat(remedy("UNASSIGNED", Map.of("connector.class", "MirrorSource")))
-                .contains("wait for the rebalance");
+        assertThat(fix("RUNNING", Map.of("connector.class", "MirrorSource"))).contains("something to read");
+        assertThat(fix("UNASSIGNED", Map.of("connector.class", "MirrorSource"))).contains("wait for the rebalance");
     }
 
     @ParameterizedTest
@@ -102,7 +100,7 @@ class ConnectHealthTest {
         "FAILED, MirrorCheckpointConnector"
     })
     void warnsAgainstStartingMirror(String state, String type) {
-        assertThat(remedy(state, Map.of("connector.class", type)))
+        assertThat(fix(state, Map.of("connector.class", type)))
                 .containsSubsequence("don't start the mirror", "another-cluster.md", "Otherwise");
     }
 
@@ -116,7 +114,7 @@ class ConnectHealthTest {
         "DedupeJdbcSink, event.id.from, header.id, false"
     })
     void warnsBeforeResumingSinkWithOffsets(String type, String option, String value, boolean warns) {
-        assertThat(remedy("STOPPED", Map.of("connector.class", type, option, value))
+        assertThat(fix("STOPPED", Map.of("connector.class", type, option, value))
                         .contains("another-cluster.md"))
                 .isEqualTo(warns);
     }
@@ -132,7 +130,7 @@ class ConnectHealthTest {
         assertThat(status.isStalled()).isEqualTo(alerts);
     }
 
-    private static String remedy(String state, Map<String, String> options) {
+    private static String fix(String state, Map<String, String> options) {
         Map<String, String> config = new HashMap<>(options);
         config.put("name", "orders");
         Map<String, String> connector =
@@ -140,7 +138,7 @@ class ConnectHealthTest {
         JsonNode status = new ObjectMapper().valueToTree(Map.of("connector", connector));
         return ConnectHealth.of(new Connector(config, Optional.of(status)))
                 .orElseThrow()
-                .remedy();
+                .fix();
     }
 
     private static Health failedBy(String cause) {

@@ -31,6 +31,6 @@ class DebeziumHealthTest {
         Health health = DebeziumHealth.of(connector, worker, ConnectHealth.of(connector));
 
         assertThat(health.why()).contains("binary log");
-        assertThat(health.remedy()).contains("new snapshot", "#after-a-failover-of-the-source");
+        assertThat(health.fix()).contains("new snapshot", "#after-a-failover-of-the-source");
     }
 }

@@ -49,7 +49,7 @@ class DebeziumObservationTest {
         Health health = verdict(before, after, topics).orElse(new Health(Health.State.RUNNING, "", ""));
 
         assertThat(health.state()).as(title).isEqualTo(state);
-        assertThat(!health.remedy().isEmpty()).as(title).isEqualTo(needsAttention);
+        assertThat(!health.fix().isEmpty()).as(title).isEqualTo(needsAttention);
     }
 
     @Test

@@ -6,10 +6,10 @@ import io.effectivelyonce.core.config.RawOptions;
 import java.util.Map;
 
 /**
- * The remedies for a source that has failed at a row or a DDL statement. None of them changes the row, because Debezium
+ * The fixes for a source that has failed at a row or a DDL statement. None of them changes the row, because Debezium
  * would still read the original from the write-ahead log or the binary log.
  */
-final class SourceRemedies {
+final class SourceFixes {
     /** Debezium's ParsingException and MultipleParsingExceptions are in this package. */
     static final String UNPARSED_DDL = "io.debezium.text.";
 
@@ -17,7 +17,7 @@ final class SourceRemedies {
     private static final String WITHOUT_KEY = "correct the option that selects the key if it is wrong; if only this row"
             + " has no key, give the topic cleanup.policy=delete together with retention.ms=-1";
 
-    private SourceRemedies() {}
+    private SourceFixes() {}
 
     static String of(SendFailure failure) {
         return switch (failure.kind()) {
