@@ -18,17 +18,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Short runs of {@code bin/chaos} with chosen faults. Each has its own servers. */
-@Order(1) // It takes the longest, so it begins first.
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("FaultRun") // A small machine has room for only one such run at a time.
+@Isolated // Its load lasts as long as it runs, and on a busy machine its short sessions cause rebalances.
 class ChaosIT {
     private static final long SEED = Long.getLong("seed", 22);
 

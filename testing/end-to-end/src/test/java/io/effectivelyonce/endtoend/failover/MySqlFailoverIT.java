@@ -23,8 +23,11 @@ import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** MySQL fails over under Debezium's sample, and the former primary keeps running. */
+@Execution(ExecutionMode.CONCURRENT)
 class MySqlFailoverIT {
     private static final MySqlVersion VERSION = MySqlVersion.MYSQL_8_4;
     private static final String SOURCE = "source-outbox";

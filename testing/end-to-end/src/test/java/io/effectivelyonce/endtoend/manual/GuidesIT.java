@@ -6,6 +6,7 @@ import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.Folder;
 import io.effectivelyonce.endtoend.KafkaScripts;
 import io.effectivelyonce.endtoend.ManualStack;
+import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.support.CommandLineTools;
 import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.endtoend.support.PageShell;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -37,8 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * pastes the quickstart.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Order(4)
-@ResourceLock("FaultRun") // The connectors of both use processor time while they wait, so they shouldn't share it.
+@Order(1)
 @Tag("compatibility")
 class GuidesIT {
     private static final Checkout CHECKOUT = Checkout.find();
@@ -144,6 +143,8 @@ class GuidesIT {
             }
             if (page.equals("guides/jdbc-tables.md")) {
                 assertRepairsWithTransforms(shell);
+                // Several kinds of sink run by now, so later commands find most of their classes.
+                CommandRun.cacheClasses(stack.pipeline().stack().connect());
             } else if (page.equals(COPIES)) {
                 assertRefusedSourceLeavesSink(shell);
             } else if (page.equals(RECEIPT)) {

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Follows the guide to MySQL and Go live on a worker with Kafka's own properties, and then kills the worker. In CI,
- * {@link GoLiveIT} does so on PostgreSQL, and {@link GuidesIT} pastes the guide to MySQL.
+ * Follows the guide to MySQL and Go live on a worker with Kafka's own properties, and then kills the worker.
+ * {@link GoLiveIT} does so on PostgreSQL.
  */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
