@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -131,11 +132,13 @@ public final class WriterMetrics {
         batches.confirmed(results.size(), took);
         ties.add(committed.versionTies());
         long now = System.currentTimeMillis();
+        DoubleSummaryStatistics delays = new DoubleSummaryStatistics();
         for (WriteResult<JdbcEvent> result : results) {
             if (TransactionWriter.isApplied(result)) {
-                time(result.entry()).ifPresent(at -> eventToCommit.add((double) Math.max(0, now - at)));
+                time(result.entry()).ifPresent(at -> delays.accept((double) Math.max(0, now - at)));
             }
         }
+        eventToCommit.addAll(delays);
     }
 
     /** Records an event whose fallback was committed. */

@@ -1,6 +1,7 @@
 package io.effectivelyonce.core.metrics;
 
 import java.time.Duration;
+import java.util.DoubleSummaryStatistics;
 import java.util.function.LongSupplier;
 
 /**
@@ -31,10 +32,21 @@ public final class WindowedStat {
     }
 
     public synchronized void add(double value) {
+        add(value, value, 1);
+    }
+
+    /** Adds many values at the cost of one. */
+    public synchronized void addAll(DoubleSummaryStatistics values) {
+        if (values.getCount() > 0) {
+            add(values.getSum(), values.getMax(), values.getCount());
+        }
+    }
+
+    private void add(double sum, double max, long count) {
         advance();
-        current.sum += value;
-        current.max = current.count == 0 ? value : Math.max(current.max, value);
-        current.count++;
+        current.sum += sum;
+        current.max = current.count == 0 ? max : Math.max(current.max, max);
+        current.count += count;
     }
 
     public synchronized double average() {

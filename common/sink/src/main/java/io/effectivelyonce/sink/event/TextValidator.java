@@ -14,18 +14,6 @@ public final class TextValidator {
      * @throws RecordException if PostgreSQL would refuse it or store something else
      */
     public static String requireValid(String what, String text) {
-        for (int i = 0; i < text.length(); i++) {
-            // One comparison finds both U+0000 and the surrogates. That is fast for the usual string, which has
-            // neither.
-            if ((char) (text.charAt(i) - 1) >= Character.MIN_SURROGATE - 1) {
-                check(what, text);
-                return text;
-            }
-        }
-        return text;
-    }
-
-    private static void check(String what, String text) {
         if (text.indexOf(0) >= 0) {
             throw new RecordException(what + " contains the character U+0000, which PostgreSQL can't store");
         }
@@ -33,5 +21,6 @@ public final class TextValidator {
             throw new RecordException(what + " contains half of a surrogate pair, which is not a character and can't"
                     + " be encoded in UTF-8; have the producer write whole characters");
         }
+        return text;
     }
 }

@@ -82,6 +82,9 @@ final class StatementGroups {
     List<List<StatementRun>> of(List<StatementRun> inEventOrder) {
         BitSet used = new BitSet();
         inEventOrder.forEach(run -> used.set(run.statement().position()));
+        if (used.cardinality() == 1) {
+            return List.of(inEventOrder);
+        }
         int[] groups = groups(statement -> used.get(statement.position()), inEventOrder);
         Map<Integer, List<StatementRun>> runs = inEventOrder.stream()
                 .collect(Collectors.groupingBy(
