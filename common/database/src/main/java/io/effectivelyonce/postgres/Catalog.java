@@ -40,8 +40,10 @@ public final class Catalog {
             Connection connection, String query, Sql.RowReader<T> reader, Object... arguments) throws SQLException {
         try (PreparedStatement message =
                 connection.prepareStatement("SELECT set_config('jit', 'off', true); " + query)) {
-            // Once the driver has prepared the two statements, it may send them in separate transactions.
-            message.unwrap(PGStatement.class).setPrepareThreshold(0);
+            if (connection.getAutoCommit()) {
+                // Once the driver has prepared the two statements, it may send them in separate transactions.
+                message.unwrap(PGStatement.class).setPrepareThreshold(0);
+            }
             message.setFetchSize(ConnectionFactory.ALL_ROWS);
             Sql.bind(message, arguments);
             message.execute();

@@ -21,6 +21,14 @@ public interface ChangeWriter {
     /** Reads, creates or alters the tables of the changes. This method must be called between transactions. */
     void prepare(List<Change> changes) throws DatabaseException;
 
+    /**
+     * Prepares the tables that this session hasn't seen yet, if that changes nothing in the database, and returns
+     * whether there were any. The changes may be duplicates. This method must be called between transactions.
+     */
+    default boolean readNewTables(List<Change> changes) {
+        return false;
+    }
+
     /** Writes the changes with the same result as one by one in their order, and returns the outcome of each. */
     List<Outcome> write(List<Change> changes, Attempt attempt) throws DatabaseException;
 

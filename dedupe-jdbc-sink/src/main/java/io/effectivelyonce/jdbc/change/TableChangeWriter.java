@@ -41,6 +41,11 @@ public final class TableChangeWriter implements ChangeWriter {
     }
 
     @Override
+    public boolean readNewTables(List<Change> changes) {
+        return tables.readNewTables(rows(changes));
+    }
+
+    @Override
     public List<Outcome> write(List<Change> changes, Attempt attempt) throws DatabaseException {
         return changes.isEmpty() ? List.of() : tables.write(rows(changes));
     }

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.repeat;
 
 /** Why a transaction is rolled back and repeated at once, in the order of the steps that can request it. */
 public enum RepeatReason {
+    NEW_TABLES_READ("tables had to be read for the first time"),
     CUTOFF_MOVED("the retention cutoff has moved"),
     REWIND("a partition has to be read again"),
     BEFORE_CLAIMS("records lie before the claims of their partition"),

@@ -69,4 +69,10 @@ public interface TableCatalog {
      */
     List<BatchRestriction> batchRestriction(TableName table, TableConfig config, WrittenColumns columns)
             throws SQLException;
+
+    /**
+     * Makes the queries in the rest of the transaction reuse the plans that they had for other tables, because planning
+     * takes far longer than running them. The transaction must only read the catalog.
+     */
+    default void reusePlans() throws SQLException {}
 }

@@ -136,7 +136,6 @@ public final class TableDefinitions {
             if (!checked.contains(key)) {
                 // This can time out, and the key must then be checked again.
                 addViewKey(table, Set.copyOf(key));
-                checked.add(key);
                 Optional<TableRequirements.Problem> problem =
                         requirements.problem(table, requireDefinition(table), Set.copyOf(key));
                 if (problem.isPresent()) {
@@ -147,7 +146,7 @@ public final class TableDefinitions {
                                     .map(sql -> "; add it with: " + sql)
                                     .orElse(""));
                 }
-
+                checked.add(key);
                 warnOfUnusedSchema(table);
             }
         }
@@ -201,7 +200,7 @@ public final class TableDefinitions {
     private void read(TableName table) throws SQLException, DatabaseException {
         try {
             Optional<TableDefinition> current =
-                    context.readAndRollBack(() -> context.catalog().read(table));
+                    context.readCatalog(() -> context.catalog().read(table));
             checkedKeys.remove(table);
             current.ifPresentOrElse(definition -> known.put(table, definition), () -> known.remove(table));
         } catch (SQLException e) {

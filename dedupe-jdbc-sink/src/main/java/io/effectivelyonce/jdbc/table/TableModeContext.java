@@ -40,6 +40,14 @@ public record TableModeContext(
         }
     }
 
+    /** Does the same for catalog queries that are repeated for each table. */
+    <T> T readCatalog(Query<T> query) throws SQLException {
+        return readAndRollBack(() -> {
+            catalog.reusePlans();
+            return query.run();
+        });
+    }
+
     /** Returns the states of rows, including the versions with which they were deleted. See {@link RowStore#read}. */
     List<RowState> states(List<EncodedChange> changes, boolean lock) throws SQLException {
         List<RowState> states = rows.read(changes, lock);
@@ -87,7 +95,7 @@ public record TableModeContext(
      */
     Optional<BatchRestriction> batchRestriction(TableName table, WrittenColumns written) throws SQLException {
         return config.transactionPerEvent()
-                .forStatements(readAndRollBack(() -> catalog.batchRestriction(table, config, written)));
+                .forStatements(readCatalog(() -> catalog.batchRestriction(table, config, written)));
     }
 
     /** Returns a sentence for the log and the preview that says how a table is written, and why. */

@@ -20,10 +20,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -71,6 +73,9 @@ public final class TableWriter {
      * {@link #ONLY_SHARED_LOCK}.
      */
     private final Map<String, Integer> exclusiveTransactionsLeft = new HashMap<>();
+
+    /** The tables that {@link #readNewTables} has tried to read, whether or not it succeeded. */
+    private final Set<TableName> seenTables = new HashSet<>();
 
     private int consecutiveConflicts;
     /** Whether another sink has created the table of deleted rows, which {@link #prepare} has yet to check. */
@@ -140,6 +145,30 @@ public final class TableWriter {
         } catch (SQLException e) {
             throw SqlStateClassifier.ofPluginSql(context.kind(), "checking that the tables fit", e);
         }
+    }
+
+    /**
+     * Prepares the tables that this writer hasn't seen yet, and returns whether there were any. Doing so before the
+     * events are claimed saves rolling the claims back. The events may be duplicates, so no table is created or altered
+     * here, and a table that doesn't fit is no error yet. Must be called between transactions.
+     */
+    public boolean readNewTables(List<RowChange> changes) {
+        if (config.create() || config.evolve()) {
+            return false;
+        }
+        List<RowChange> ofNewTables = RowChange.withoutRepeatedColumns(changes).stream()
+                .filter(change -> definitions.of(change.table()) == null && !seenTables.contains(change.table()))
+                .toList();
+        if (ofNewTables.isEmpty()) {
+            return false;
+        }
+        seenTables.addAll(tablesOf(ofNewTables));
+        try {
+            prepare(ofNewTables);
+        } catch (DatabaseException | RecordException e) {
+            // The tables of new events are prepared again after their claims, which reports the error.
+        }
+        return true;
     }
 
     /**

@@ -12,6 +12,7 @@ import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Decision;
 import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.sharing.Attempt;
+import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Contended;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
@@ -196,6 +197,11 @@ final class TransactionWriter {
                 .filter(record -> !record.event().isOnlyChecked()
                         && record.event().error().isEmpty())
                 .toList();
+        if (events.size() >= OptimisticWrites.BACKLOG
+                && session.changes().readNewTables(changes(events, Optional.empty()))) {
+            // The attempt was chosen before it was known whether these tables allow a shared transaction.
+            throw new RepeatException(RepeatReason.NEW_TABLES_READ);
+        }
         Map<EventId, Long> beforeClaims = offsetSteps.beforeClaims(events);
         ClaimResult claims = newEvents.beginTransaction(
                 session.transactionStarter(), events, offsets, beforeClaims.keySet(), attempt);

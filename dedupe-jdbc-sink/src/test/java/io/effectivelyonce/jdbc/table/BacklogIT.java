@@ -271,4 +271,67 @@ class BacklogIT {
         assertThat(postgres.rows("SELECT amount FROM audit ORDER BY place"))
                 .isEqualTo(IntStream.range(0, BATCH).mapToObj(Integer::toString).toList());
     }
+
+    @Test
+    void looksUpAReplayAndClaimsTheNewEventInIt() throws IOException {
+        try (SinkTaskHarness task = properties("insert").start()) {
+            task.write(batch(i -> change(i, 1, i)));
+            task.write(batch(this::duplicateOf));
+
+            assertThat(serverLogOf(() -> task.write(batch(this::duplicateOf))))
+                    .doesNotContain("INSERT INTO \"processed_events\"");
+            assertThat(postgres.rows("SELECT next_offset FROM processed_offsets WHERE topic = 'orders'"))
+                    .containsExactly(Integer.toString(offset));
+            task.write(batch(i -> i == 500 ? newRow() : duplicateOf(i)));
+
+            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(3 * BATCH - 1);
+            assertThat(postgres.count("processed_events")).isEqualTo(BATCH + 1);
+            assertEqualToModel(task);
+        }
+    }
+
+    /** The next record, which repeats an event of the first batch. */
+    private SinkRecord duplicateOf(int position) {
+        offset++;
+        return SinkRecords.row(offset - 1, SinkRecords.id(position + 1), position, Map.of("amount", position), 1);
+    }
+
+    @Test
+    void claimsTheFirstBacklogOfATableOnce() throws IOException {
+        try (SinkTaskHarness task = properties("upsert").start()) {
+            assertThat(serverLogOf(() -> task.write(batch(i -> newRow()))))
+                    .containsOnlyOnce("INSERT INTO \"processed_events\"");
+            assertEqualToModel(task);
+        }
+    }
+
+    @Test
+    void commitsTheFirstBacklogOfATableWithATriggerEventByEvent() {
+        postgres.run(JdbcSinkProperties.triggerOn("orders"));
+        try (SinkTaskHarness task = properties("upsert").start()) {
+            task.write(batch(i -> newRow()));
+        }
+        assertThat(postgres.rows("SELECT DISTINCT xmin::text FROM orders")).hasSize(BATCH);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DROP TABLE orders",
+                "ALTER TABLE orders DROP amount",
+                "ALTER TABLE orders DROP CONSTRAINT orders_pkey"
+            })
+    void skipsABacklogOfDuplicatesWhoseTableNoLongerFits(String migration) {
+        try (SinkTaskHarness task =
+                properties("upsert").set("table.name.format", "${topic}").start()) {
+            task.write(batch(i -> change(i, 1, i)));
+        }
+        postgres.run(migration);
+        try (SinkTaskHarness task =
+                properties("upsert").set("table.name.format", "${topic}").start()) {
+            task.write(batch(this::duplicateOf));
+
+            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(BATCH);
+        }
+    }
 }

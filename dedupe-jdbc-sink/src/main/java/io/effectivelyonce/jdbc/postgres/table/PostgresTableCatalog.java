@@ -99,6 +99,13 @@ final class PostgresTableCatalog implements TableCatalog {
                 .findFirst();
     }
 
+    @Override
+    public void reusePlans() throws SQLException {
+        Sql.text(
+                connection,
+                "SELECT set_config('plan_cache_mode', 'force_generic_plan', true), set_config('jit', 'off', true)");
+    }
+
     /** Returns a hash of each table's catalog rows, which changes with a migration and with maintenance. */
     @Override
     public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
