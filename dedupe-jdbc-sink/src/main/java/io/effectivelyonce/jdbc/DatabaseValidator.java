@@ -63,7 +63,7 @@ final class DatabaseValidator {
             database.run(
                     connection,
                     HoldOptions.TABLE,
-                    "looking at the " + table,
+                    "inspecting the " + table,
                     () -> table.problem(connection, OffsetsTable.tracesOfHolds(connection, dialect.offsetsTable())));
         }
         dialect.validate(database, connection);
@@ -71,7 +71,7 @@ final class DatabaseValidator {
 
     private void checkTable(Connection connection, ClaimsConfig claims) throws SQLException {
         ClaimsTable table = dialect.claimsTable().orElseThrow();
-        database.run(connection, DedupeOptions.TABLE, "looking at claims table " + claims.table(), () -> {
+        database.run(connection, DedupeOptions.TABLE, "inspecting dedupe table " + claims.table(), () -> {
             Optional<String> problem = table.problem(connection, traces(connection));
             if (problem.isEmpty() && !config.holdsKeys() && table.exists(connection)) {
                 checkBlockedKeys(connection);
@@ -87,7 +87,7 @@ final class DatabaseValidator {
 
     private void checkTable(Connection connection, OffsetsConfig offsets) throws SQLException {
         OffsetsTable table = dialect.offsetsTable().orElseThrow();
-        database.run(connection, OffsetOptions.TABLE, "looking at offsets table " + offsets.table(), () -> {
+        database.run(connection, OffsetOptions.TABLE, "inspecting offsets table " + offsets.table(), () -> {
             Optional<String> problem = table.problem(connection, PluginTable.Traces.NONE);
             if (problem.isEmpty() && !config.redrives()) {
                 StoredOptions options = config.storedOptions();
@@ -113,7 +113,7 @@ final class DatabaseValidator {
             database.run(
                     connection,
                     TableModeOptions.GUARD_TABLE,
-                    "looking at the table of deleted rows",
+                    "inspecting the table of deleted rows",
                     () -> rows.remembersDeleted()
                             ? access.deletedRows()
                                     .get()
@@ -124,7 +124,7 @@ final class DatabaseValidator {
         }
         TableValidator check = new TableValidator(access);
         for (TableName table : TableValidator.tables(rows)) {
-            database.run(connection, TableModeOptions.TABLE_NAME_FORMAT, "looking at table " + table, () -> {
+            database.run(connection, TableModeOptions.TABLE_NAME_FORMAT, "inspecting table " + table, () -> {
                 check.check(table);
                 return Optional.empty();
             });

@@ -110,7 +110,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         Optional<PartitionStarts> starts = Dialects.of(config)
                 .offsetsTable()
                 .map(offsets -> database.run(
-                        "reading where the claims begin", connection -> PartitionStarts.stored(connection, offsets)));
+                        "reading the offsets at which deduplication begins", connection -> PartitionStarts.stored(connection, offsets)));
         return events.stream().map(read -> unclaimed(read, cutoff, starts)).toList();
     }
 
@@ -123,14 +123,14 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     private Evidence unclaimed(ConvertedRecord<JdbcEvent> read, LocalDate cutoff, Optional<PartitionStarts> starts) {
         Optional<OffsetsTable.Start> begin = starts.flatMap(known -> known.claimsBeginAfter(read.record()));
         if (begin.isPresent()) {
-            return Evidence.tooOld(config.tooOld(), "the claims of this dedupe.consumer begin at a later offset")
+            return Evidence.tooOld(config.tooOld(), "this dedupe.consumer began to store event IDs at a later offset")
                     .withClaimsBegan(Instant.ofEpochMilli(begin.get().millis()));
         }
         return read.event()
                 .day()
                 .flatMap(day -> EventClaimer.whyTooOld(day, cutoff))
                 .map(reason -> Evidence.tooOld(config.tooOld(), reason))
-                .orElseGet(() -> new Evidence(Finding.NOT_APPLIED, "it has no claim"));
+                .orElseGet(() -> new Evidence(Finding.NOT_APPLIED, "its event ID is not stored"));
     }
 
     private Evidence withoutClaims() {
@@ -178,7 +178,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     @Override
     public boolean hasLostState(List<TopicPartition> written) {
         Dialect dialect = Dialects.of(config);
-        String activity = "looking at the sink's own tables";
+        String activity = "inspecting the sink's own tables";
         return dialect.claimsTable().stream().anyMatch(table -> !database.run(activity, table::exists))
                 || dialect.offsetsTable().stream()
                         .anyMatch(table -> !database.run(activity, connection -> table.hasRows(connection, written)));
@@ -202,7 +202,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
 
     @Override
     public List<String> warnings() {
-        return database.run("looking at the retention", connection -> {
+        return database.run("inspecting the retention", connection -> {
             Dialect dialect = Dialects.of(config);
             Optional<ClaimsTable> claims = dialect.claimsTable();
             connection.setAutoCommit(false);

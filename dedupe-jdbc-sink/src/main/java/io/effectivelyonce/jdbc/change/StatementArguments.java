@@ -105,15 +105,16 @@ final class StatementArguments {
         return new RecordException(
                 "the record has no " + parameter + ", which statement '" + statement.name() + "' binds"
                         + (record.value() == null ? " (its value is null, a tombstone)" : "") + "; "
-                        + nearMiss.orElse("repair the record, or name the parameter in "
+                        + nearMiss.orElse("repair the record, or list the parameter in "
                                 + StatementOptions.mayBeMissingOf(statement.name()) + " to bind NULL"));
     }
 
     private static RecordException unavailable(StatementConfig statement, NamedParameter parameter) {
         return new RecordException("statement '" + statement.name() + "', parameter :" + parameter
-                + ": the record has Debezium's placeholder instead of a large value that the change left as it was. Set REPLICA"
-                + " IDENTITY FULL on the source table, or let the statement test for the placeholder, as in coalesce(nullif(:name::text,"
-                + " '__debezium_unavailable_value'), name), without the cast on MySQL. To store it, set "
+                + ": the record has Debezium's placeholder instead of an unchanged TOAST value. Set REPLICA IDENTITY"
+                + " FULL on the source table, or make the statement test for the placeholder, as in"
+                + " coalesce(nullif(:name::text, '__debezium_unavailable_value'), name), without the cast on MySQL."
+                + " To store it, set "
                 + UnavailableValue.OPTION
                 + " to an empty value");
     }

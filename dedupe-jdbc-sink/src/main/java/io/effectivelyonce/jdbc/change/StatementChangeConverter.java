@@ -59,8 +59,7 @@ final class StatementChangeConverter implements ChangeConverter {
             throw new RecordException(
                     onUnmatched.get(),
                     "no statement matches this record" + quotesAroundType(record)
-                            + "; add its kind to a statements.NAME.when.in, or set"
-                            + " behavior.on.unmatched=ignore");
+                            + "; add its type to a statements.NAME.when.in, or set behavior.on.unmatched=ignore");
         }
         statements.forEach(statement -> filtered.add(record, statement.when()));
         return Optional.empty();

@@ -88,7 +88,7 @@ public final class StatementChangeWriter implements ChangeWriter {
     @Override
     public Optional<DatabaseException> altered(Change change) throws DatabaseException {
         return statements.altered(Change.Executions.in(change))
-                ? Optional.of(DatabaseException.outdated("a statement's parameters may have other types than before"))
+                ? Optional.of(DatabaseException.outdated("a statement's parameters may have changed type"))
                 : Optional.empty();
     }
 

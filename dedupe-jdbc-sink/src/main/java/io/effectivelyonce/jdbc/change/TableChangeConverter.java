@@ -57,7 +57,7 @@ final class TableChangeConverter implements ChangeConverter {
         boolean namesRow = config.keyMode() == TableConfig.KeyMode.RECORD_KEY
                 || config.keyMode() == TableConfig.KeyMode.RECORD_HEADER;
         String otherKey = " and " + TableModeOptions.PK_MODE + "=record_key, but only if each record's key equals its"
-                + " row's key, because changes otherwise go to other rows";
+                + " row's key, because changes otherwise go to the wrong rows";
         return "set " + TableModeOptions.DELETE_ENABLED + "=true" + (namesRow ? "" : otherKey) + ignore;
     }
 

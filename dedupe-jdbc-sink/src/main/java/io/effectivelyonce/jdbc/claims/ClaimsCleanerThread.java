@@ -81,12 +81,12 @@ public final class ClaimsCleanerThread implements AutoCloseable {
             lastProblem = "";
             return done ? PERIOD : RETRY;
         } catch (SQLException e) {
-            String problem = SqlStateClassifier.ofStatement(kind, "Cleaning up old claims", e)
+            String problem = SqlStateClassifier.ofStatement(kind, "Purging expired event IDs", e)
                     .getMessage();
             // A lock timeout is not logged, because it is normal for the claims table to be locked for a moment.
             if (!problem.equals(lastProblem) && SqlStateClassifier.causeOf(kind, e) != FailureCause.LOCK_TIMEOUT) {
                 LOG.warn(
-                        "{}. It is retried every {} seconds; until then old claims are not deleted.{}",
+                        "{}. It is retried every {} seconds; until then, expired event IDs are not deleted.{}",
                         problem,
                         RETRY.toSeconds(),
                         advice(SqlStateClassifier.causeOf(kind, e)));
@@ -98,8 +98,8 @@ public final class ClaimsCleanerThread implements AutoCloseable {
 
     private static String advice(FailureCause cause) {
         return cause == FailureCause.NO_PRIVILEGE
-                ? " The role needs DELETE on the claims table. With dedupe.table.layout=daily it must own that table"
-                        + " and have CREATE on its schema, or no further partition appears; see docs/reference/tables.md."
+                ? " The role needs DELETE on the dedupe table. With dedupe.table.layout=daily it must own that table"
+                        + " and have CREATE on its schema to add new partitions; see docs/reference/tables.md."
                 : "";
     }
 

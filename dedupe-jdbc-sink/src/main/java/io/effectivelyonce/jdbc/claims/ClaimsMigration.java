@@ -71,14 +71,15 @@ public abstract class ClaimsMigration {
 
     /** Returns the advice to alter the table. */
     String alteration(ClaimsLayout layout, List<String> clauses) {
-        return (layout.column(CONSUMER).isPresent() ? "" : whoseIdsWarning()) + "To keep its claims, run: ALTER TABLE "
+        return (layout.column(CONSUMER).isPresent() ? "" : whoseIdsWarning()) + "To keep its event IDs, run: ALTER"
+                + " TABLE "
                 + config.table().sql() + " " + String.join(", ", clauses);
     }
 
     /** The ids of another consumer would make the sink skip events. */
     private String whoseIdsWarning() {
-        return "Its ids become the claims of consumer '" + config.consumer() + "', so " + DedupeOptions.TABLE
-                + " must name the table of the consumer that this connector replaces. ";
+        return "Its IDs will count as applied by consumer '" + config.consumer() + "', so " + DedupeOptions.TABLE
+                + " must be the table of the consumer that this connector replaces. ";
     }
 
     /**
@@ -88,9 +89,9 @@ public abstract class ClaimsMigration {
     Optional<String> adviceForHashedIds(ClaimsLayout layout) {
         return idColumn(layout)
                 .filter(id -> id.kind() == Kind.UUID && config.composite() && config.type() == EventIdType.TEXT)
-                .map(id -> "Ids from several selectors are hashed to UUIDs, so migrated claims would never match them"
-                        + " as text, and their events would be applied again. If consumer '" + config.consumer()
-                        + "' has claims in this table, keep " + EventIdOptions.TYPE
+                .map(id -> "IDs from several selectors are hashed to UUIDs, so migrated IDs would never match them as"
+                        + " text, and their events would be applied again. If consumer '" + config.consumer()
+                        + "' has event IDs in this table, keep " + EventIdOptions.TYPE
                         + "=uuid. Only for a new consumer, set "
                         + DedupeOptions.TABLE + "=" + config.table().with("_text"));
     }
@@ -128,11 +129,11 @@ public abstract class ClaimsMigration {
     private String explanation(ClaimsColumn id, Optional<ClaimsColumn> consumer, TableName newTable, EventIdType type) {
         String whose = consumer.isEmpty()
                 ? whoseIdsWarning()
-                : "The following SQL copies the ids whose " + consumer.get().name() + " is '" + config.consumer()
+                : "The following SQL copies the IDs whose " + consumer.get().name() + " is '" + config.consumer()
                         + "', as in " + DedupeOptions.CONSUMER + ". ";
         boolean uuidsBecomeText = id.kind() == Kind.UUID && type == EventIdType.TEXT;
-        return whose + (uuidsBecomeText ? "The migrated ids match only UUIDs in lower case with dashes. " : "")
-                + "Stop whatever writes the ids in the column " + id.name() + ", copy them, and only then set "
+        return whose + (uuidsBecomeText ? "The migrated IDs match only UUIDs in lower case with dashes. " : "")
+                + "Stop the application that writes the IDs to column " + id.name() + ", copy them, and only then set "
                 + (type == config.type() ? "" : EventIdOptions.TYPE + "=text and ") + DedupeOptions.TABLE + "="
                 + newTable
                 + ". As the connector's user, run: ";
@@ -168,9 +169,10 @@ public abstract class ClaimsMigration {
     /** Returns the advice for a table whose ids only the operator can find or convert. */
     String migrationByHand() {
         TableName newTable = config.table().with("_new");
-        return "Without its ids, their events would be applied again. Insert each id of this consumer into a new table,"
-                + " with the consumer '" + config.consumer() + "'"
-                + (config.retention().isPresent() ? " and the day of its event" : "") + ", and only then name it in "
+        return "Without its IDs, their events would be applied again. Insert each ID of this consumer into a new"
+                + " table, with the consumer '" + config.consumer() + "'"
+                + (config.retention().isPresent() ? " and the day of its event" : "") + ", and only then specify it"
+                + " in "
                 + DedupeOptions.TABLE + ". The new table is: "
                 + definition(config.in(newTable, config.type(), config.retention()));
     }

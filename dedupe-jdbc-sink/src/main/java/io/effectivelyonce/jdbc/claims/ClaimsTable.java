@@ -30,7 +30,7 @@ public abstract class ClaimsTable extends PluginTable {
     protected final ClaimsConfig config;
 
     protected ClaimsTable(ClaimsConfig config, Database database) {
-        super(database, "claims table", config.table(), unless(config.create(), DedupeOptions.CREATE));
+        super(database, "dedupe table", config.table(), unless(config.create(), DedupeOptions.CREATE));
         this.config = config;
     }
 
@@ -151,10 +151,11 @@ public abstract class ClaimsTable extends PluginTable {
                             connection,
                             "SELECT max(forgotten_before) FROM " + cutoffTable.sql() + " WHERE consumer IN ('', ?)",
                             config.consumer())
-                    .map(day -> "table " + cutoffTable + " says that claims of consumer '" + config.consumer()
-                            + "' from before " + day + " may be gone, and without a retention a replay would apply"
-                            + " their events again. Set a long retention instead; only if none of them can be"
-                            + " redelivered, delete that row, unless its consumer is empty and so protects others too");
+                    .map(day -> "table " + cutoffTable + " shows that event IDs of consumer '" + config.consumer()
+                            + "' from before " + day + " may have been purged, and without a retention period a"
+                            + " replay would apply their events again. Set a long retention period instead; only if"
+                            + " none of them can be redelivered, delete that row, unless its consumer is empty and"
+                            + " so protects others too");
         } catch (SQLException e) {
             // A role that may not read the cutoff table has never had a retention itself. The table belongs to other
             // connectors that share the claims table.

@@ -95,7 +95,7 @@ final class ClaimsTableCheck {
                 + config.type().columnType();
         if (id.kind() == Kind.UUID) {
             if (config.type() != EventIdType.UUID) {
-                String keep = "; if all ids are UUIDs, set " + EventIdOptions.TYPE + "=uuid, and keep the table";
+                String keep = "; if all IDs are UUIDs, set " + EventIdOptions.TYPE + "=uuid, and keep the table";
                 cureByNewTable(config.composite() ? mismatch : mismatch + keep);
             }
         } else if (id.isExactText() || id.kind() == Kind.INEXACT_TEXT) {
@@ -112,7 +112,7 @@ final class ClaimsTableCheck {
         if (column.kind() == Kind.INEXACT_TEXT) {
             cureByAlter(
                     "has " + column.name() + " of type " + column.declared() + ", which may treat different values as"
-                            + " equal, and so an event as a duplicate of another",
+                            + " equal, so a new event could be skipped as a duplicate",
                     migration.toExactText(column, length));
         }
     }
@@ -127,7 +127,7 @@ final class ClaimsTableCheck {
         ClaimsColumn consumer = found.get();
         Optional<String> whyNotStorable = consumer.whyNotStorable(config.consumer());
         if (!consumer.isExactText() && consumer.kind() != Kind.INEXACT_TEXT) {
-            cureByNewTable("has consumer of type " + consumer.declared() + ", which may refuse or change names");
+            cureByNewTable("has consumer of type " + consumer.declared() + ", which may reject or alter names");
         } else if (whyNotStorable.isPresent()) {
             cureByAlter(
                     "can't hold the name in " + DedupeOptions.CONSUMER + ", which " + whyNotStorable.get(),
@@ -175,7 +175,7 @@ final class ClaimsTableCheck {
     private void checkFurtherKeys(Set<String> identifying) {
         for (Set<String> key : layout.keys()) {
             if (!key.containsAll(identifying) && key.stream().noneMatch(this::isNewInEachClaim)) {
-                cureByNewTable("has the additional unique key " + key + ", which may refuse claims");
+                cureByNewTable("has the additional unique key " + key + ", which may reject event IDs");
             }
         }
     }
@@ -194,12 +194,12 @@ final class ClaimsTableCheck {
         requireColumn(
                 DAY,
                 Kind.DATE,
-                "has no column event_day of type date, which determines how long claims are kept",
+                "has no column event_day of type date, which determines how long event IDs are retained",
                 migration.addDay());
         requireColumn(
                 TIME,
                 Kind.TIMESTAMP,
-                "has no column processed_at with a timestamp, which protects recent claims from deletion",
+                "has no column processed_at with a timestamp, which protects recent event IDs from deletion",
                 migration.addTime());
     }
 

@@ -34,8 +34,8 @@ public final class IdColumnCheck {
         connection.rollback();
         Optional<String> problem = problem(ids);
         if (problem.isPresent()) {
-            throw new RecordException("the event id " + problem.get() + " in " + table + "; alter that column, or"
-                    + " correct the id that " + EventIdOptions.FROM + " selects");
+            throw new RecordException("the event ID " + problem.get() + " in " + table + "; alter that column, or"
+                    + " correct the ID that " + EventIdOptions.FROM + " selects");
         }
     }
 

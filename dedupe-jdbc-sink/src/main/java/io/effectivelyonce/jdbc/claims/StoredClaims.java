@@ -68,7 +68,7 @@ public final class StoredClaims implements DedupeTable {
     private boolean exists() {
         exists = exists
                 || database.run(
-                        "looking for claims table " + claims.table(),
+                        "looking for dedupe table " + claims.table(),
                         connection -> config.connection().database().exists(connection, claims.table()));
         return exists;
     }
@@ -81,7 +81,7 @@ public final class StoredClaims implements DedupeTable {
     private boolean wasPrepared() {
         if (!prepared && exists()) {
             prepared = database.run(
-                    "looking for claims table " + claims.table(),
+                    "looking for dedupe table " + claims.table(),
                     connection -> table.exists(connection)
                             || OffsetsTable.traces(connection, offsets).exist());
         }
@@ -94,7 +94,7 @@ public final class StoredClaims implements DedupeTable {
             return Map.of();
         }
         Map<String, Evidence> found = new HashMap<>();
-        database.run("reading claims table " + claims.table(), connection -> table.findTexts(connection, ids))
+        database.run("reading dedupe table " + claims.table(), connection -> table.findTexts(connection, ids))
                 .forEach((id, time) ->
                         found.put(id, new Evidence(Finding.APPLIED, "claimed in " + claims.table(), time)));
         return found;
@@ -130,7 +130,7 @@ public final class StoredClaims implements DedupeTable {
     public void removeClaim(String id, Instant appliedBefore) {
         table.valid(id)
                 .forEach(event -> database.run(
-                        "removing the claim", connection -> table.forget(connection, event, appliedBefore)));
+                        "removing the event ID", connection -> table.forget(connection, event, appliedBefore)));
     }
 
     /** Returns the retention cutoff, which is the day before which claims may have been deleted. */

@@ -33,62 +33,62 @@ public final class BatchOptions {
                 5_000,
                 between(1, 100_000),
                 Importance.MEDIUM,
-                "The maximum number of events in one transaction.");
+                "The maximum number of events per transaction.");
         group.choice(
                 BATCH_ORDER,
                 BatchOrder.EVENT,
                 Importance.MEDIUM,
-                "The order in which the statements of a transaction run. event: the result is as if all statements of"
-                        + " an event ran before those of the next event. statement: the first statement runs for all"
-                        + " events, then the second, and so on. Use statement only if no statement uses rows that"
-                        + " another one writes for a different event. With order.by, it prevents deadlocks between"
-                        + " tasks.");
+                "The order of statements within a transaction. event: the result is the same as running each event's"
+                        + " statements before the next event's. statement: the first statement runs for all events,"
+                        + " then the second, and so on. Combined with order.by, this prevents deadlocks between"
+                        + " tasks. It is safe only if no statement uses rows that another statement writes for a"
+                        + " different event.");
         group.choice(
                 TransactionPerEvent.OPTION,
                 TransactionPerEvent.AUTO,
                 Importance.LOW,
-                "Whether each event gets a transaction of its own. auto: on PostgreSQL, events share a transaction only"
-                        + " if that changes no result. Otherwise other connections can see an event a moment before it"
-                        + " is durable. always: each event gets a transaction and waits for the disk, which is many"
-                        + " times slower. never: events share a transaction, so a trigger that keeps a history can lose"
-                        + " rows, and a batch can deadlock with your application.");
+                "Whether each event runs in its own transaction. auto: on PostgreSQL, events share a transaction only"
+                        + " if the result is the same. Events that commit separately can be visible just before"
+                        + " they are durable. always: each event commits synchronously, which is many times slower."
+                        + " never: events share a transaction, so a history trigger can lose rows, and a batch can"
+                        + " deadlock with your application.");
         group.choice(
                 ON_LOCK,
                 List.of(BACK_OFF, "wait"),
                 Importance.LOW,
-                "What a batch on PostgreSQL does when another session has locked one of its rows. give-way: it rolls"
-                        + " back after 100 ms and is written again, so your application may lock rows in any order."
-                        + " wait: it keeps its locks, which is much faster if your application often holds a row for"
-                        + " longer, but can deadlock with it.");
+                "How a batch on PostgreSQL handles a row that another session has locked. give-way: the batch rolls"
+                        + " back after 100 ms and retries, so your application can lock rows in any order. wait:"
+                        + " the batch keeps its locks. This is much faster if your application often holds locks"
+                        + " for longer, but can cause deadlocks.");
         group.add(
                 WRITERS,
                 ConfigDef.Type.INT,
                 1,
                 between(1, 16),
                 Importance.LOW,
-                "The number of connections on which a task writes at the same time. Only events with the same key keep"
-                        + " their order, so the order of different keys must not matter.");
+                "The number of connections on which a task writes in parallel. Order is preserved only per key, so"
+                        + " use several only if keys are independent.");
         group.add(
                 LINGER,
                 ConfigDef.Type.LONG,
                 0L,
                 between(0, HOUR),
                 Importance.LOW,
-                "How long a batch that is not full waits for more records, in milliseconds.");
+                "How long the sink waits for more records to fill a batch, in milliseconds.");
         group.add(
                 REFERENCE_WAIT,
                 ConfigDef.Type.LONG,
                 10_000L,
                 between(0, HOUR),
                 Importance.LOW,
-                "How long a record waits for a parent row or a unique value, in milliseconds. It is rejected when the"
-                        + " sink has made no progress for this time, and at the latest after 60 times as long.");
+                "How long a record waits for a parent row or a unique value, in milliseconds. The record is rejected"
+                        + " once the sink has made no progress for this period, or after at most 60 such periods.");
         group.add(
                 MAX_RETRIES,
                 ConfigDef.Type.INT,
                 null,
                 null,
                 Importance.LOW,
-                "An option of other JDBC sinks, which is ignored. See retry.timeout.ms.");
+                "Ignored. Accepted for compatibility with other JDBC sinks. See retry.timeout.ms.");
     }
 }

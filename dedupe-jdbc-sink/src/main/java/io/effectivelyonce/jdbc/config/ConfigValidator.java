@@ -42,10 +42,10 @@ final class ConfigValidator {
                 && values.getList(EventIdOptions.FROM).isEmpty()) {
             rules.refuse(
                     EventIdOptions.FROM,
-                    "is empty; name where records carry their id, or leave the option out for header.id");
+                    "is empty; specify where records carry their event ID, or remove the option to use header.id");
         }
         if (values.is(OffsetOptions.TABLE, values.text(DedupeOptions.TABLE))) {
-            rules.refuse(OffsetOptions.TABLE, "names the same table as " + DedupeOptions.TABLE);
+            rules.refuse(OffsetOptions.TABLE, "refers to the same table as " + DedupeOptions.TABLE);
         }
     }
 
@@ -56,7 +56,8 @@ final class ConfigValidator {
             rules.refuse(
                     TIME_FROM,
                     "is " + from + ", but " + EventIdOptions.FROM
-                            + " names several selectors, which contain no time together; name the selector of the time");
+                            + " lists several selectors, whose combination contains no timestamp; specify the"
+                            + " selector of the event time");
         }
         if (EventTimeExtractor.isInId(from) && values.is(EventIdOptions.TYPE, "text")) {
             rules.refuse(TIME_FROM, "is " + from + ", but " + EventIdOptions.TYPE + " is text");
@@ -65,20 +66,21 @@ final class ConfigValidator {
                 && !values.getList(EventIdOptions.FROM).contains("offset")) {
             rules.refuse(
                     TIME_FROM,
-                    "is timestamp, which needs ids from offsets: a record that is produced again gets another timestamp,"
-                            + " so its event could be claimed under another day and applied twice; name a field or header"
-                            + " with the event's time, or uuidv7");
+                    "is timestamp, which requires IDs from offsets: a record that is produced again has a new"
+                            + " timestamp, so its ID could be stored under another day and its event applied twice;"
+                            + " specify a field or header with the event time, or uuidv7");
         }
         boolean claimsHaveDays = values.is(LAYOUT, "daily") || !values.is(KEEP, "-1");
         if (claimsHaveDays && from.isEmpty()) {
             rules.refuse(
                     TIME_FROM,
                     "is missing: " + LAYOUT + "=daily and " + KEEP
-                            + " need the time of the event; name a field or header that is the same on every redelivery, or uuidv7,"
-                            + " or timestamp if the ids come from offsets");
+                            + " require the event time; specify a field or header that is the same on every"
+                            + " redelivery, or uuidv7, or timestamp if the IDs come from offsets");
         }
         if (claimsHaveDays && values.is(DedupeOptions.MODE, "none")) {
-            rules.refuse(DedupeOptions.MODE, "is none, so there are no claims to partition by day or to delete");
+            rules.refuse(DedupeOptions.MODE, "is none, so there are no stored event IDs to partition by day or to"
+                    + " delete");
         }
     }
 
@@ -93,8 +95,8 @@ final class ConfigValidator {
             rules.refuse(
                     MAX_POLL_RECORDS,
                     "must be between 1 and " + held + ", which is " + BATCHES_HELD + " times " + BATCH_SIZE
-                            + ": the task holds that many records before it pauses. Batches are"
-                            + " collected from several polls, so the default of 500 doesn't limit them");
+                            + ": the task buffers that many records before it pauses. Batches are collected from"
+                            + " several polls, so the default of 500 doesn't limit them");
         }
     }
 }

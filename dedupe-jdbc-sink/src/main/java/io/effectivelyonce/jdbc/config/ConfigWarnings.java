@@ -30,9 +30,9 @@ final class ConfigWarnings {
                 !hasStatements && values.is(DedupeOptions.MODE, "table") && !values.isConfigured(EventIdOptions.FROM);
         return usesDefault
                 ? Optional.of(EventIdOptions.FROM
-                        + " is not set, so a record without the header id is invalid. Set it to header.id if"
-                        + " that is right; for topics without ids set " + EventIdOptions.FROM
-                        + "=topic,partition,offset, with the further options in"
+                        + " is not set, so a record without the header 'id' is invalid. Set it to header.id if that"
+                        + " is right; for topics without IDs set " + EventIdOptions.FROM
+                        + "=topic,partition,offset, with the additional options in"
                         + " docs/guides/migrating.md#from-another-jdbc-sink")
                 : Optional.empty();
     }
@@ -42,12 +42,13 @@ final class ConfigWarnings {
         if (config.table().isPresent()) {
             values.configured().keySet().stream()
                     .filter(key -> key.startsWith(StatementOptions.STATEMENTS + "."))
-                    .forEach(key -> warnings.add(key + " has no effect in table mode; to run statements, name them in "
+                    .forEach(key -> warnings.add(key + " has no effect in table mode; to run statements, list them in"
+                            + " "
                             + StatementOptions.STATEMENTS + ", and remove the options of table mode"));
         }
         if (config.onUnmatched().isPresent() && values.isSet(EventFilter.IN)) {
             warnings.add(StatementOptions.ON_UNMATCHED + " has no effect on the records that " + EventFilter.IN
-                    + " leaves out, which are filtered");
+                    + " excludes, which are filtered");
         }
         EventIdOptions.placeholderWarning(values, DedupeOptions.CONSUMER).ifPresent(warnings::add);
         return warnings;

@@ -27,9 +27,10 @@ public final class ConnectionOptions {
                 "UTC",
                 (ConfigDef.Validator) ConnectionOptions::validateZone,
                 Importance.LOW,
-                "The time zone of the database session, and of a time without an offset that is written to a"
-                        + " timestamptz or to MySQL's timestamp. Unless you set the option, the task stops at such a"
-                        + " time. It also applies to Debezium's timestamps without a zone, which are otherwise in UTC, as they always are in a key. MySQL and MariaDB need UTC.");
+                "The time zone of the database session, and of values without a UTC offset that are written to"
+                        + " timestamptz or MySQL's timestamp. If the option is not set, such a value fails the"
+                        + " task. It also applies to Debezium's zoneless timestamps, which default to UTC and are"
+                        + " always UTC in a key. MySQL and MariaDB require UTC.");
     }
 
     /**
@@ -41,7 +42,7 @@ public final class ConnectionOptions {
                 || !zone.matches("[A-Za-z0-9_/+-]+")
                 || !ZoneId.getAvailableZoneIds().contains(zone)
                 || zone.matches("GMT.+|SystemV/.*")) {
-            throw new ConfigException(key, value, "must name a region, such as UTC or Europe/Berlin");
+            throw new ConfigException(key, value, "must be a region, such as UTC or Europe/Berlin");
         }
     }
 

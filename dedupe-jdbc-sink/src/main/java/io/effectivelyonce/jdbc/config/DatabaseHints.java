@@ -10,16 +10,17 @@ import java.util.Map;
 /** The remedies that error messages of this sink suggest, by the SQLSTATE or error code of the database. */
 public final class DatabaseHints {
     private static final String ORDER =
-            "if this continues, find the other session in the database's report of the deadlock, and let it lock rows"
-                    + " in the order of their keys";
+            "if this continues, find the other session in the database's deadlock report, and make it lock rows in"
+                    + " key order";
     private static final String SLOW = "find out what makes the statement so slow (locks, a missing index), lower "
-            + BatchOptions.BATCH_SIZE + ", or raise connection.socketTimeout, of which a statement may take two thirds";
+            + BatchOptions.BATCH_SIZE + ", or raise connection.socketTimeout, two thirds of which is the statement"
+            + " timeout";
 
     public static final SqlStateHints BY_SQLSTATE = new SqlStateHints(
             DatabaseOptions.NAMES,
             Map.of(
                     "23502",
-                    "give the column a default, or let the statement or the record give it a value",
+                    "add a default to the column, or supply a value in the statement or the record",
                     "40001",
                     "if this continues, find out which other session or which trigger keeps changing these rows or their table",
                     "40P01",
@@ -35,7 +36,7 @@ public final class DatabaseHints {
                     "57014",
                     "find out what makes the statement so slow (locks, a missing index), lower "
                             + BatchOptions.BATCH_SIZE
-                            + ", or give the role more time with ALTER ROLE ... SET statement_timeout"));
+                            + ", or raise the role's timeout with ALTER ROLE ... SET statement_timeout"));
 
     private DatabaseHints() {}
 
@@ -48,6 +49,6 @@ public final class DatabaseHints {
                 error.reason() == FailureCause.DEADLOCK && config.table().isEmpty();
         String seeOrder = config.allowsStatementOrder() ? ", and see batch.order" : "";
         return BY_SQLSTATE.of(error)
-                + (maySort ? "; give the statements that change shared rows an order.by" + seeOrder : "");
+                + (maySort ? "; set order.by for the statements that change shared rows" + seeOrder : "");
     }
 }

@@ -38,16 +38,16 @@ public final class DedupeOptions {
                 MODE,
                 List.of("table", "none"),
                 Importance.MEDIUM,
-                "How events are deduplicated. table: each event's id is stored in the transaction of its changes, so"
-                        + " the event is applied at most once. A duplicate key error for the claims table in the"
-                        + " database's log is harmless. none: events are not claimed, which suits only upserts with"
-                        + " version.from, and statements that can run twice without harm.");
+                "How events are deduplicated. table: the event ID is stored in the dedupe table in the same"
+                        + " transaction as the event's changes, so the event is applied at most once. Duplicate key"
+                        + " errors for that table in the database log are harmless. none: no IDs are stored. This"
+                        + " is safe only for upserts with version.from and for idempotent statements.");
         group.text(
                 CONSUMER,
                 Importance.HIGH,
-                "The consumer name, under which events are claimed. An event is applied once for each consumer name, so"
-                        + " never change it. With dedupe.mode=none, it only names the stored offsets, and defaults to"
-                        + " the connector's name.");
+                "The consumer name under which event IDs are stored. Never change it, because each event is applied"
+                        + " once per consumer name. With dedupe.mode=none, it identifies only the stored offsets,"
+                        + " and defaults to the connector name.");
         EventIdOptions.define(group, SelectorValidator.IN_RECORD);
         group.add(
                 TABLE,
@@ -55,13 +55,13 @@ public final class DedupeOptions {
                 "processed_events",
                 TableName.VALIDATOR,
                 Importance.MEDIUM,
-                "The name of the claims table, with or without a schema. With"
-                        + " PostgreSQL, unquoted names are converted to lower case.");
+                "The name of the dedupe table, optionally schema-qualified. On PostgreSQL, unquoted names are folded"
+                        + " to lower case.");
         group.enabledFlag(
                 CREATE,
                 Importance.LOW,
-                "Whether the sink creates the claims table if it is missing. Unless you set this option to true,"
-                        + " the task fails if the table is missing or empty although Kafka has earlier records that the"
-                        + " sink would have written.");
+                "Whether the sink creates a missing dedupe table. Unless you explicitly set true, the task fails if"
+                        + " the table is missing or empty while Kafka has earlier records that the sink would have"
+                        + " written.");
     }
 }

@@ -28,27 +28,28 @@ public final class HoldOptions {
                 null,
                 null,
                 Importance.HIGH,
-                "Whether a rejected record holds its key. true: the later records of the key become dead letters"
-                        + " untried, until the rejected record is repaired or dismissed. Other keys continue, so their"
-                        + " order must not matter. false: later records overtake a rejected record. A sink with"
-                        + " statements, claims and a dead letter queue must set this option.");
+                "Whether a rejected record blocks its key. true: later records with that key go to the dead letter"
+                        + " queue (DLQ) untried, until you repair or dismiss the rejected record. Other keys"
+                        + " continue, so keys must be independent. false: later records overtake the rejected"
+                        + " record. The option is required with statements, dedupe.mode=table and a DLQ. You can't"
+                        + " combine true with version.from, dedupe.mode=none or batch.order=statement.");
         group.add(
                 TABLE,
                 ConfigDef.Type.STRING,
                 "held_records",
                 TableName.VALIDATOR,
                 Importance.LOW,
-                "The name of the table of held records, with or without a schema. With PostgreSQL, unquoted names are"
-                        + " converted to lower case. It is created unless " + DedupeOptions.CREATE + " is false.");
+                "The name of the table of blocking and waiting records, optionally schema-qualified. On PostgreSQL,"
+                        + " unquoted names are folded to lower case. The sink creates the table unless " + DedupeOptions.CREATE + " is false.");
         group.add(
                 LIMIT,
                 ConfigDef.Type.INT,
                 100_000,
                 atLeast(1),
                 Importance.LOW,
-                "The number of blocking and waiting records at which a task fails, so that they are repaired before"
-                        + " their dead letters expire. Unless you set this option, a task also fails at 10,000 blocked"
-                        + " keys. A higher value requires more heap in the worker and in the CLI.");
+                "The number of blocking and waiting records at which a task fails, so that you repair them before"
+                        + " their dead letters expire. If the option is not set, a task also fails at 10,000"
+                        + " blocked keys. A higher value requires more heap in the worker and the CLI.");
     }
 
     /** Returns empty if the sink has no claims, without which it has no holds. */
@@ -70,9 +71,9 @@ public final class HoldOptions {
                 && !values.isSet(PRESERVE_KEY_ORDER)) {
             rules.report(
                     PRESERVE_KEY_ORDER,
-                    PRESERVE_KEY_ORDER + " is missing: the later events of a key could overtake its dead letter, and"
-                            + " leave a wrong balance or state. To let them wait for its repair while all other keys"
-                            + " continue, set " + PRESERVE_KEY_ORDER + "=true. If their order doesn't matter, set "
+                    PRESERVE_KEY_ORDER + " is missing: later events with the same key could overtake a dead letter"
+                            + " and leave a wrong balance or state. To make them wait for its repair while all"
+                            + " other keys continue, set " + PRESERVE_KEY_ORDER + "=true. If their order doesn't matter, set "
                             + PRESERVE_KEY_ORDER + "=false");
         }
     }
@@ -88,14 +89,14 @@ public final class HoldOptions {
         if (values.isSet(TableModeOptions.VERSION_FROM)) {
             rules.refuse(
                     PRESERVE_KEY_ORDER,
-                    "can't be true with " + TableModeOptions.VERSION_FROM + ": the versions already keep a late record"
-                            + " from undoing a later one; remove " + PRESERVE_KEY_ORDER);
+                    "can't be true with " + TableModeOptions.VERSION_FROM + ": versions already prevent an"
+                            + " out-of-order record from overwriting newer data; remove " + PRESERVE_KEY_ORDER);
         }
         if (values.is(DedupeOptions.MODE, "none")) {
             rules.refuse(
                     PRESERVE_KEY_ORDER,
-                    "can't be true with " + DedupeOptions.MODE + "=none: only its claim shows that a held record has"
-                            + " been applied; remove " + DedupeOptions.MODE + orFalse);
+                    "can't be true with " + DedupeOptions.MODE + "=none: only the stored event ID shows that a"
+                            + " blocking or waiting record has been applied; remove " + DedupeOptions.MODE + orFalse);
         }
         if (values.is(BatchOptions.BATCH_ORDER, "statement")) {
             rules.refuse(
@@ -106,7 +107,7 @@ public final class HoldOptions {
         }
         for (String other : List.of(DedupeOptions.TABLE, OffsetOptions.TABLE)) {
             if (values.is(TABLE, values.text(other))) {
-                rules.refuse(TABLE, "names the same table as " + other);
+                rules.refuse(TABLE, "refers to the same table as " + other);
             }
         }
     }

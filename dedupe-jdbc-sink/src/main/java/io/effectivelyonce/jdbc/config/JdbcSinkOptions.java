@@ -47,7 +47,7 @@ public final class JdbcSinkOptions extends SinkOptions {
     private static void define(ConfigDef options) {
         ConnectionOptions.define(new OptionGroup(options, "Database"));
         DedupeOptions.define(new OptionGroup(options, "Deduplication"));
-        HoldOptions.define(new OptionGroup(options, "The order of a key"));
+        HoldOptions.define(new OptionGroup(options, "Key order"));
         RetentionOptions.define(new OptionGroup(options, "Retention"));
         OffsetOptions.define(new OptionGroup(options, "Offsets"));
         StatementOptions.define(new OptionGroup(options, "Statements"));

@@ -19,18 +19,18 @@ public final class OffsetOptions {
                 MODE,
                 List.of("table", "none"),
                 Importance.MEDIUM,
-                "Whether offsets are stored in the database. table: each transaction also stores its offsets, so the"
-                        + " task writes events again that a failover has lost. none: such a failover loses events, and"
-                        + " the sink notices neither a recreated topic, nor a copied connector, nor an edit of its ids"
-                        + " or versions.");
+                "Whether offsets are stored in the database. table: each transaction stores its offsets, so the task"
+                        + " can reapply events that a failover has lost. none: such a failover loses events, and"
+                        + " the sink doesn't detect a recreated topic, a copied connector, or an edit of its ID or"
+                        + " version options.");
         group.add(
                 TABLE,
                 ConfigDef.Type.STRING,
                 "processed_offsets",
                 TableName.VALIDATOR,
                 Importance.MEDIUM,
-                "The name of the offsets table, with or without a schema. With PostgreSQL, unquoted names are converted"
+                "The name of the offsets table, optionally schema-qualified. On PostgreSQL, unquoted names are folded"
                         + " to lower case.");
-        group.enabledFlag(CREATE, Importance.LOW, "Whether the offsets table is created if it is missing.");
+        group.enabledFlag(CREATE, Importance.LOW, "Whether the sink creates a missing offsets table.");
     }
 }

@@ -14,8 +14,8 @@ import java.util.Optional;
 final class OtherSinkKeys {
     private static final String RENAME =
             "use " + TableModeOptions.TABLE_NAME_FORMAT + ", or a transform that renames topics";
-    private static final String CONVERT = "times are written with the type and precision of the column; convert others"
-            + " with the transform TimestampConverter and its replace.null.with.default=false";
+    private static final String CONVERT = "timestamps are written with the type and precision of the column; convert"
+            + " others with the transform TimestampConverter and its replace.null.with.default=false";
     private static final String RETRIES = "writes are retried until " + RetryConfig.TIMEOUT + " has passed";
     private static final String QUOTING = "use " + TableModeOptions.QUOTE + "=always or never";
 
@@ -26,7 +26,7 @@ final class OtherSinkKeys {
      */
     static final ForeignOptions TABLE = new ForeignOptions(JdbcSinkOptions.INSTANCE.keys())
             .checked("connection.username", sameAs(DatabaseOptions.USER, ""))
-            .refused("connection.provider", "connection.url chooses the driver")
+            .refused("connection.provider", "connection.url determines the driver")
             .checked("primary.key.mode", sameAs(TableModeOptions.PK_MODE, ""))
             .checked("primary.key.fields", sameAs(TableModeOptions.PK_FIELDS, ""))
             .checked("collection.name.format", sameAs(TableModeOptions.TABLE_NAME_FORMAT, ""))
@@ -53,7 +53,7 @@ final class OtherSinkKeys {
             .checked("sql.quote.identifiers", OtherSinkKeys::quoting)
             .checked("use.time.zone", sameAs(ConnectionOptions.TIME_ZONE, "UTC"))
             .checked("database.time_zone", sameAs(ConnectionOptions.TIME_ZONE, "UTC"))
-            .refused("date.timezone", "dates have no time zone here", "utc")
+            .refused("date.timezone", "dates have no time zone in this sink", "utc")
             .refused(
                     "date.calendar.system",
                     "dates use the Gregorian calendar, as in Java and PostgreSQL",
@@ -62,17 +62,18 @@ final class OtherSinkKeys {
             .refused("timestamp.precision.mode", CONVERT, "microseconds")
             .refused(
                     "replace.null.with.default",
-                    "null stays null here; let the converter insert defaults (value.converter.replace.null.with.default)",
+                    "null stays null in this sink; configure the converter to insert defaults"
+                            + " (value.converter.replace.null.with.default)",
                     "false")
             .refused(
                     "string.output.value.column.name",
-                    "a value that is a string has no fields; use a statement with the parameter :value")
+                    "a string value has no fields; use a statement with the parameter :value")
             .refused(
                     "jdbc.credentials.provider.class",
                     "use a config provider of the worker for " + DatabaseOptions.PASSWORD,
                     "io.confluent.connect.jdbc.util.defaultjdbccredentialsprovider")
             .refused("use.reduction.buffer", "the last change of a row in a batch wins anyway", "false")
-            .refused("keyed.message.batch.mode", "the order per key is always kept here")
+            .refused("keyed.message.batch.mode", "this sink always preserves the order per key")
             .refused(
                     "cloud.events.schema.name.pattern",
                     "unwrap CloudEvents with their converter or a transform",
@@ -85,7 +86,7 @@ final class OtherSinkKeys {
                     "connection.ds.pool.size",
                     "connection.pool.*")
             .ignored(
-                    "connection.url chooses the dialect, and the sink finds the kind of each table",
+                    "connection.url determines the dialect, and the sink detects each table's type",
                     "dialect.*",
                     "mssql.use.merge.holdlock",
                     "table.types")

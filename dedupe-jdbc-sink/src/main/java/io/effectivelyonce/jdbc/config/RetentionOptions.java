@@ -24,18 +24,18 @@ public final class RetentionOptions {
                 LAYOUT,
                 List.of("plain", "daily"),
                 Importance.MEDIUM,
-                "Layout of the claims table. plain: one table, which suits up to some ten million claims. daily: on"
-                        + " PostgreSQL, a partition for each UTC day of event.time.from, which is dropped as a whole."
-                        + " The role must own a daily table, and have CREATE on its schema.");
+                "The layout of the dedupe table. plain: a single table, suitable for up to about ten million event"
+                        + " IDs. daily: on PostgreSQL, one partition per UTC day of event.time.from, dropped when"
+                        + " it expires. The role must own the table and have CREATE on its schema.");
         group.add(
                 TIME_FROM,
                 ConfigDef.Type.STRING,
                 "",
                 EventTimeExtractor.VALIDATOR,
                 Importance.MEDIUM,
-                "The selector of the event's time for the retention and the metrics, such as value.occurredAt, or"
-                        + " uuidv7 for the time in the event id. A text needs an offset. Without a schema, an integer"
-                        + " counts milliseconds since 1970, and a number with decimal places counts seconds. The time"
+                "The selector of the event time, used for retention and metrics, such as value.occurredAt, or uuidv7"
+                        + " for the timestamp in the event ID. A string requires a UTC offset. Without a schema, an"
+                        + " integer is read as epoch milliseconds, and a decimal number as epoch seconds. The value"
                         + " must be the same on every redelivery.");
         group.add(
                 KEEP,
@@ -43,19 +43,20 @@ public final class RetentionOptions {
                 -1L,
                 (ConfigDef.Validator) RetentionOptions::validateDays,
                 Importance.MEDIUM,
-                "How long claims are kept, in milliseconds from the event's time: at least a day (86400000), or -1 for"
-                        + " ever. It must exceed the topics' retention, the longest outage and the oldest replay. In a"
-                        + " daily table, the shortest retention of all its consumer names applies.");
+                "The retention period of event IDs, in milliseconds from the event time: at least one day (86400000),"
+                        + " or -1 for no limit. It must exceed the topics' retention period, the longest outage and"
+                        + " the age of any replayed event. In a daily table, the shortest period of all consumer"
+                        + " names applies.");
         TooOldBehavior.define(
                 group,
-                "What happens to an event without a claim if it is older than the retention, or lies before the offset"
-                        + " at which this consumer name began to claim events. With version.from=offset, skip also"
-                        + " drops a change whose key has moved to another partition.");
+                "What happens to an event whose ID is not stored, if it is outside the deduplication window or"
+                        + " precedes the offset at which this consumer name began to store IDs. With"
+                        + " version.from=offset, skip also drops a change whose key has moved to another partition.");
     }
 
     private static void validateDays(String key, Object value) {
         if (value instanceof Long millis && millis != -1 && (millis < DAY || millis > MAX_RETENTION_MS)) {
-            throw new ConfigException(key, value, "must be -1, or between " + DAY + " (a day) and " + MAX_RETENTION_MS);
+            throw new ConfigException(key, value, "must be -1, or between " + DAY + " (one day) and " + MAX_RETENTION_MS);
         }
     }
 }

@@ -70,8 +70,8 @@ final class SortedSessionState {
         String option = StatementOptions.orderByOf(sorted);
         rules.refuse(
                 option,
-                "also sorts the executions of different events, so statement '" + reader + "' could read what another"
-                        + " event has left in the session; remove " + option + ", or set " + TransactionPerEvent.OPTION
+                "also sorts the executions of different events, so statement '" + reader + "' could read session"
+                        + " state left by another event; remove " + option + ", or set " + TransactionPerEvent.OPTION
                         + "=always");
     }
 }

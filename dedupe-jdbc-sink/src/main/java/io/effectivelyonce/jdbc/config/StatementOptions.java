@@ -40,16 +40,16 @@ public final class StatementOptions {
                 "",
                 (ConfigDef.Validator) StatementOptions::validateNames,
                 Importance.HIGH,
-                "The names of the statements. All statements that match an event run for it, in this order."
-                        + " Without statements the sink uses table mode.");
+                "The statement names. For each event, all matching statements run in this order. Without statements,"
+                        + " the sink uses table mode.");
         group.choice(
                 ON_UNMATCHED,
                 List.of("ignore", "reject", "fail"),
                 Importance.MEDIUM,
                 "What happens to a record that no statement matches or, in table mode, to a tombstone that deletes"
-                        + " nothing. ignore: the record is counted as filtered. reject: the record is invalid. fail:"
-                        + " the task stops. Unless you set this option or delete.enabled=false, a tombstone that leaves"
-                        + " its row is invalid.");
+                        + " nothing. ignore: the record counts as filtered. reject: the record is invalid. fail:"
+                        + " the task fails. Unless you set this option or delete.enabled=false, a tombstone that"
+                        + " leaves its row in place is invalid.");
     }
 
     /** Adds the options of the statement with this name. */
@@ -61,46 +61,47 @@ public final class StatementOptions {
                 NO_DEFAULT_VALUE,
                 (key, value) -> validateSql(key, value, syntax),
                 Importance.HIGH,
-                "One SQL statement with named parameters. :name is a field of the record value. Other"
+                "One SQL statement with named parameters. :name binds a field of the record value. The other"
                         + " parameters are :key, :value, :topic, :partition, :offset, :timestamp, :header.NAME,"
-                        + " :value.A.B, :item.A (with for.each), :event.id and :event.child.LABEL, which is a UUID for a"
-                        + " follow-up event, derived from the event ID, the label and the position under for.each.");
+                        + " :value.A.B, :item.A (with for.each), :event.id and :event.child.LABEL. The last is a"
+                        + " UUID for a follow-up event, derived from the event ID, the label and the for.each"
+                        + " position.");
         group.add(
                 whenFromOf(name),
                 ConfigDef.Type.STRING,
                 "header.eventType",
                 SelectorValidator.IN_RECORD,
                 Importance.MEDIUM,
-                "The selector of the event type that is compared with when.in, such as header.eventType or value.type."
+                "The selector of the event type to compare with when.in, such as header.eventType or value.type."
                         + TypeCondition.INHERITED_SELECTOR);
         group.list(
                 whenInOf(name),
                 Importance.HIGH,
-                "The types of event for which the statement runs, such as"
-                        + " OrderPlaced,OrderPaid. Without this option the statement runs for every record.");
+                "The event types for which the statement runs, such as OrderPlaced,OrderPaid. By default, it runs for"
+                        + " every record.");
         group.add(
                 forEachOf(name),
                 ConfigDef.Type.STRING,
                 "",
                 SelectorValidator.CONTENT,
                 Importance.MEDIUM,
-                "The selector of an array, such as value.lines. The statement runs once for"
-                        + " each element, in order, and the parameter :item is the element.");
+                "The selector of an array, such as value.lines. The statement runs once per element, in order, with"
+                        + " the element bound to :item.");
         group.list(
                 mayBeMissingOf(name),
                 Importance.MEDIUM,
-                "The parameters that are NULL if the record lacks their field or header; * stands for all. Any other"
-                        + " missing field makes the record invalid.");
+                "The parameters that bind NULL if their field or header is missing, or * for all. Any other missing"
+                        + " field makes the record invalid.");
         group.add(
                 rowsOf(name),
                 ConfigDef.Type.STRING,
                 "any",
                 ChoiceValidator.of(StatementConfig.ExpectedRows.words()),
                 Importance.MEDIUM,
-                "How many rows each execution must affect, or return if the statement returns rows. any: any number."
-                        + " one: exactly one. at-least-one: one or more. With another number the record is invalid. A"
-                        + " statement that can miss its row, such as an UPDATE, must set this option, as must one that"
-                        + " inserts :event.id or :event.child.LABEL and ignores conflicts.");
+                "The number of rows that each execution must affect, or return if the statement returns rows. any:"
+                        + " any number. one: exactly one. at-least-one: one or more. Any other count makes the"
+                        + " record invalid. The option is required if the statement can match no row, as an UPDATE"
+                        + " can, or inserts :event.id or :event.child.LABEL and ignores conflicts.");
         group.add(
                 orderByOf(name),
                 ConfigDef.Type.LIST,
@@ -115,9 +116,9 @@ public final class StatementOptions {
                         SelectorRoot.OFFSET,
                         SelectorRoot.TIMESTAMP),
                 Importance.MEDIUM,
-                "Selectors, such as item.sku, that identify the rows which the statement changes. Its adjacent"
-                        + " executions in a transaction are sorted by them, so that tasks don't deadlock. Equal values keep"
-                        + " their order. Executions with different values must not depend on each other.");
+                "Selectors, such as item.sku, that identify the rows that the statement changes. Adjacent executions"
+                        + " in a transaction are sorted by them to prevent deadlocks between tasks. Equal values"
+                        + " keep their order. Executions with different values must be independent.");
         group.list(
                 onConstraintOf(name),
                 Importance.MEDIUM,
@@ -185,13 +186,13 @@ public final class StatementOptions {
             return;
         }
         if (names.stream().distinct().count() < names.size()) {
-            throw new ConfigException(key, value, "must not name a statement twice");
+            throw new ConfigException(key, value, "must not list a statement twice");
         }
         names.stream()
                 .filter(name -> !((String) name).matches("[\\w-]+"))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw new ConfigException(key, name, "a name consists of letters, digits, _ and -");
+                    throw new ConfigException(key, name, "a name may contain only letters, digits, _ and -");
                 });
     }
 

@@ -56,7 +56,7 @@ final class StatementValidator {
         Map<String, String> misspelt = new Misspellings(values.definedKeys(), key -> false).in(values.configured());
         for (String key : values.configured().keySet()) {
             if (key.startsWith(STATEMENTS + ".") && !values.definedKeys().contains(key)) {
-                String unknown = "unknown key '" + key + "': " + STATEMENTS + " names " + names + ", and each has "
+                String unknown = "unknown key '" + key + "': " + STATEMENTS + " lists " + names + ", and each has "
                         + StatementOptions.SUFFIXES;
                 rules.report(key, misspelt.getOrDefault(key, unknown));
             }
@@ -68,8 +68,8 @@ final class StatementValidator {
         if (values.isConfigured(whenIn) && !values.isSet(whenIn)) {
             rules.refuse(
                     whenIn,
-                    "is empty, so the statement would run for every record; name the types of"
-                            + " event, or leave the option out to run the statement for every record");
+                    "is empty, so the statement would run for every record; list the event types, or remove the"
+                            + " option to run the statement for every record");
         }
         rules.ifConfigured(StatementOptions.whenFromOf(name)).hasNoEffectWithout(whenIn);
 
@@ -124,8 +124,8 @@ final class StatementValidator {
         if (sql.verb().equals("CALL") && !values.is(rows, "any")) {
             rules.refuse(
                     rows,
-                    "can't be checked: the database reports no rows for CALL. Let the procedure"
-                            + " raise an exception, or select from a function that returns rows");
+                    "can't be checked: the database reports no rows for CALL. Make the procedure raise an exception,"
+                            + " or select from a function that returns rows");
         }
         if (!values.isSet(rows)) {
             requireRowsIfAmbiguous(rows, sql, rules);
@@ -140,10 +140,10 @@ final class StatementValidator {
     }
 
     private static String howToCount(String query) {
-        return "the database counts only the rows of the outer statement, so it doesn't notice if the WITH query "
+        return "the database counts only the rows of the outer statement, so it can't detect if the WITH query "
                 + query
-                + " finds no row. Make that query a separate statement with its own rows option, or give it a RETURNING"
-                + " clause and let the outer statement read from it, as in INSERT ... SELECT ... FROM " + query;
+                + " finds no row. Make that query a separate statement with its own rows option, or add a RETURNING"
+                + " clause and read from it in the outer statement, as in INSERT ... SELECT ... FROM " + query;
     }
 
     private static void checkQuotedParameters(String key, List<String> quoted, OptionRules rules) {
@@ -174,9 +174,9 @@ final class StatementValidator {
             rules.report(
                     rows,
                     rows
-                            + " is missing: the statement can find no row, as when a payment comes before its account, and the"
-                            + " event would then count as applied. To reject such a record, set " + rows + "=one, or "
-                            + rows + "=at-least-one. If no row is a right result, as with a guard of versions, set "
+                            + " is missing: the statement can match no row, as when a payment arrives before its"
+                            + " account, and the event would then count as applied. To reject such a record, set " + rows + "=one, or "
+                            + rows + "=at-least-one. If no row is a correct result, as with a version guard, set "
                             + rows + "=any"
                             + UncountedWrites.in(sql.expression())
                                     .map(query -> ". Before you require a row, note that " + howToCount(query))

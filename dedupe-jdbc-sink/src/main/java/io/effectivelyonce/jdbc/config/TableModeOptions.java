@@ -89,145 +89,145 @@ public final class TableModeOptions {
                 INSERT_MODE,
                 TableConfig.InsertMode.INSERT,
                 Importance.HIGH,
-                "How a record changes its row. insert: the row must be new. upsert: the row is inserted or updated."
-                        + " update: the row must exist, and is updated. A null field clears its column. So does a field"
-                        + " of the record's schema that the producer has left unset, unless the converter fills in a"
+                "How a record is written. insert: the row must be new. upsert: the row is inserted or updated."
+                        + " update: the row must exist, and is updated. A null field sets its column to NULL. So"
+                        + " does a schema field that the producer left unset, unless the converter supplies a"
                         + " default.");
         group.choice(
                 PK_MODE,
                 TableConfig.KeyMode.NONE,
                 Importance.HIGH,
-                "Where the key of the row comes from. none: rows have no key (insert only). kafka: the original topic, partition"
-                        + " and offset. record_key: the record key, or its fields. record_value: fields of the value."
-                        + " record_header: headers.");
+                "The source of the row's key. none: rows have no key (insert only). kafka: the original topic,"
+                        + " partition and offset. record_key: the record key, or its fields. record_value: fields"
+                        + " of the record value. record_header: record headers.");
         group.list(
                 PK_FIELDS,
                 Importance.HIGH,
-                "The fields or headers of the key, which are also the names of its columns; empty for all fields. A"
-                        + " record key without fields needs its column's name here. With pk.mode=kafka, the default is"
-                        + " __connect_topic,__connect_partition,__connect_offset. The table needs a unique index on"
-                        + " exactly these columns.");
+                "The key's fields or headers, which are also its column names. Empty means all fields. For a"
+                        + " primitive record key, specify the column name. With pk.mode=kafka, the default is"
+                        + " __connect_topic,__connect_partition,__connect_offset. The table requires a unique index"
+                        + " on exactly these columns.");
         group.add(
                 TABLE_NAME_FORMAT,
                 ConfigDef.Type.STRING,
                 "${topic}",
                 null,
                 Importance.MEDIUM,
-                "Name of the table, in which ${topic} is replaced with the topic. Dots separate schema and table, even"
-                        + " in the topic, unless you quote it, as in app.\"${topic}\". Of Debezium's"
-                        + " prefix.schema.table, the last parts that fit are used. ${topic.table} is the topic's last"
-                        + " part, as in archive.${topic.table}.");
+                "The table name, in which ${topic} stands for the topic. Dots separate schema and table, even within"
+                        + " the topic, unless it is quoted, as in app.\"${topic}\". For Debezium's"
+                        + " prefix.schema.table, the sink uses the last parts that fit. ${topic.table} is the"
+                        + " topic's last part, as in archive.${topic.table}.");
         group.list(
                 FIELDS_WHITELIST,
                 Importance.MEDIUM,
-                "The fields of the value that are written in addition to the key; empty for all.");
+                "The value fields to write in addition to the key. Empty means all fields.");
         group.choice(
                 QUOTE,
                 List.of("always", "never", "ALWAYS", "NEVER"),
                 Importance.MEDIUM,
-                "Whether names are quoted. always: names of tables and columns keep their case."
-                        + " never: they are converted to lower case, as PostgreSQL does with unquoted names.");
+                "Whether identifiers are quoted. always: table and column names keep their case. never: they are"
+                        + " folded to lower case, like unquoted names in PostgreSQL.");
         group.flag(
                 AUTO_CREATE,
                 Importance.MEDIUM,
-                "Whether a missing table is created from the schema of the first record. All columns but"
-                        + " the key's are nullable.");
+                "Whether the sink creates a missing table from the first record's schema. All non-key columns are"
+                        + " nullable.");
         group.flag(
                 AUTO_EVOLVE,
                 Importance.MEDIUM,
-                "Whether missing columns are added for fields, for the version and for soft"
-                        + " deletes. In a copy of a table by change data capture, a column is also"
-                        + " widened if it would change or refuse a value. Columns are never dropped.");
+                "Whether the sink adds missing columns for fields, the version and soft deletes (schema evolution)."
+                        + " In a CDC replica, it also widens a column that would alter or reject a value. It never"
+                        + " drops columns.");
         group.choice(
                 REPLICATION_ROLE,
                 List.of("origin", "replica"),
                 Importance.MEDIUM,
-                "Whether the tables' foreign keys and triggers act on the sink's writes. origin: they act as for any"
-                        + " client. replica: the tables are a copy, so their foreign keys, cascades and triggers don't"
-                        + " act again. If the role may not set PostgreSQL's session_replication_role, a change waits"
-                        + " for its parent row instead, and an outdated row that blocks a unique value for long is"
-                        + " deleted until its own change arrives. MySQL and MariaDB only switch off foreign keys.");
+                "Whether foreign keys and triggers apply to the sink's writes. origin: they apply as for any client."
+                        + " replica: the tables are a CDC replica, so foreign keys, cascades and triggers don't"
+                        + " fire again. If the role can't set PostgreSQL's session_replication_role, a change waits"
+                        + " for its parent row instead, and a stale row that keeps blocking a unique value is"
+                        + " deleted until its own change arrives. MySQL and MariaDB disable only foreign keys.");
         group.choice(
                 ON_MISSING_ROW,
                 List.of("reject", "fail", "ignore"),
                 Importance.MEDIUM,
-                "What happens to an update that finds no row. reject: the record is invalid. fail: the task stops at"
-                        + " it. ignore: it is skipped and counted as applied.");
+                "What happens to an update that matches no row. reject: the record is invalid. fail: the task fails."
+                        + " ignore: the record is skipped and counts as applied.");
         group.choice(
                 ON_MISSING_FIELD,
                 List.of("keep", "default"),
                 Importance.MEDIUM,
-                "What an update does to a column whose field the record lacks. keep: the column keeps its value."
-                        + " default: each record is the whole row, so the column gets its default, as in a new row."
-                        + " Choose default if the producer leaves out zeros and nulls, as Go and protobuf's JSON do."
-                        + " Numbered columns, and those that fields.whitelist leaves out, always keep their values.");
+                "How an update treats a column whose field is absent from the record. keep: the column keeps its"
+                        + " value. default: each record is a complete row, so the column is reset to its default."
+                        + " Use default if the producer omits zeros and nulls, as Go and protobuf's JSON do."
+                        + " Auto-numbered columns, and columns outside fields.whitelist, always keep their values.");
         group.choice(
                 NulBehavior.OPTION,
                 NulBehavior.KEEP,
                 Importance.LOW,
-                "What happens to the character NUL (U+0000) in text, also within arrays and JSON. keep: it stays, so the"
-                        + " record is invalid on PostgreSQL. replace: it becomes U+FFFD. It always stays in the row's key,"
-                        + " the event id, and the names of JSON members.");
+                "How the NUL character (U+0000) is handled in strings, including in arrays and JSON. keep: it is"
+                        + " kept, so the record is invalid on PostgreSQL. replace: it becomes U+FFFD, except in the"
+                        + " row's key, the event ID and JSON member names.");
         group.flag(
                 DELETE_ENABLED,
                 Importance.MEDIUM,
-                "Whether tombstones and the events in delete.when.in delete their rows. Tombstones need pk.mode"
-                        + " record_key or record_header. If you set false, they are ignored.");
+                "Whether tombstones and the event types in delete.when.in delete their rows. Tombstones require"
+                        + " pk.mode record_key or record_header. An explicit false ignores them.");
         group.add(
                 DELETE_WHEN_FROM,
                 ConfigDef.Type.STRING,
                 "header.eventType",
                 SelectorValidator.IN_RECORD,
                 Importance.LOW,
-                "The selector of the value that is compared with"
-                        + " delete.when.in, such as header.eventType or value.__deleted."
+                "The selector of the value to compare with delete.when.in, such as header.eventType or"
+                        + " value.__deleted."
                         + TypeCondition.INHERITED_SELECTOR);
         group.list(
                 DELETE_WHEN_IN,
                 Importance.LOW,
-                "The types of event that delete their row, in addition to tombstones, such as OrderDeleted. For a field"
-                        + " such as __deleted, list the value true. Debezium's transform that adds that field needs"
-                        + " replace.null.with.default=false, or it replaces nulls with defaults."
-                        + " when.in need not list these types if it compares the same value.");
+                "The event types that delete their row in addition to tombstones, such as OrderDeleted. For a field"
+                        + " such as __deleted, specify true. Set replace.null.with.default=false on the Debezium"
+                        + " transform that adds this field. Otherwise it replaces nulls with defaults. when.in can"
+                        + " omit these types if it uses the same selector.");
         group.choice(
                 DELETE_MODE,
                 List.of("hard", "soft"),
                 Importance.MEDIUM,
-                "How rows are deleted. hard: the row is removed, and its version is kept in the table guard.table.name."
-                        + " soft: the row is kept, and a column marks it as deleted.");
+                "How rows are deleted. hard: the row is removed, and its version is stored in guard.table.name. soft:"
+                        + " the row is kept, and a column marks it as deleted.");
         group.name(
                 DELETE_COLUMN,
                 "deleted",
                 Importance.LOW,
-                "Boolean column that soft deletes set to true, and every other change to false.");
+                "The boolean column that a soft delete sets to true and any other change to false.");
         group.add(
                 VERSION_FROM,
                 ConfigDef.Type.STRING,
                 "",
                 SelectorValidator.IN_RECORD,
                 Importance.HIGH,
-                "The selector of the version, such as header.version. An event changes a row only if its"
-                        + " version is higher than the row's. Otherwise it is counted as stale, or with the same"
-                        + " version as a duplicate. A delete may also have the row's own version. Before you change this option, follow"
-                        + " docs/guides/changes.md#clear-the-versions-of-a-table, or rows can ignore their changes.");
+                "The selector of the version, such as header.version. An event changes a row only if its version is"
+                        + " higher than the row's, or equal for a delete. Otherwise it counts as stale, or as a"
+                        + " duplicate if the versions are equal. Before you change this option, follow"
+                        + " docs/guides/changes.md#clear-the-versions-of-a-table. Otherwise the sink can discard"
+                        + " new changes as stale.");
         group.text(
                 VERSION_COLUMN,
                 Importance.HIGH,
-                "The column of type bigint that stores the version of the row. A"
-                        + " row whose version is null counts as older than any event.");
+                "The bigint column that stores the row's version. A null version counts as older than any event.");
         group.add(
                 GUARD_TABLE,
                 ConfigDef.Type.STRING,
                 "deleted_rows",
                 TableName.VALIDATOR,
                 Importance.LOW,
-                "Table that stores the versions of rows deleted with delete.mode=hard, if version.from is set.");
+                "The table that stores the versions of rows deleted with delete.mode=hard, if version.from is set.");
         group.enabledFlag(
                 GUARD_CREATE,
                 Importance.LOW,
-                "Whether the sink creates the table guard.table.name if it is missing. Unless you set this"
-                        + " option to true, the task fails if the tables of a sink without event IDs are missing or empty"
-                        + " although Kafka has earlier records that the sink would have written.");
+                "Whether the sink creates guard.table.name if it is missing. Unless you explicitly set true, a sink"
+                        + " without event IDs fails if its tables are missing or empty while Kafka has earlier"
+                        + " records that it would have written.");
         Truncates.define(group);
     }
 

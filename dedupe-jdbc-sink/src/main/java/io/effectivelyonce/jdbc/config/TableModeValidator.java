@@ -45,12 +45,13 @@ final class TableModeValidator {
                             key -> rules.refuse(
                                     key,
                                     "can't be combined with " + STATEMENTS
-                                            + ": either statements or these options determine what is written; leave out one of them"));
+                                            + ": either statements or these options determine what is written; remove"
+                                            + " one of them"));
         } else {
             rules.refuse(
                     STATEMENTS,
-                    "is missing: name the statements to run, or set " + INSERT_MODE + " and " + PK_MODE
-                            + " for rows without SQL. Other JDBC sinks use " + INSERT_MODE + "=insert by default");
+                    "is missing: list the statements to run, or set " + INSERT_MODE + " and " + PK_MODE
+                            + " to write rows without SQL. Other JDBC sinks use " + INSERT_MODE + "=insert by default");
         }
     }
 
@@ -60,17 +61,17 @@ final class TableModeValidator {
             rules.refuse(
                     PK_MODE,
                     "is none, but " + INSERT_MODE + "=" + values.text(INSERT_MODE)
-                            + " needs a key; choose where it comes from");
+                            + " requires a key; specify its source");
         }
         if (values.is(PK_MODE, "none") && !fields.isEmpty()) {
-            rules.refuse(PK_FIELDS, "names a key, but " + PK_MODE + " is none");
+            rules.refuse(PK_FIELDS, "specifies a key, but " + PK_MODE + " is none");
         }
         if (values.is(PK_MODE, "kafka") && !fields.isEmpty() && fields.size() != COORDINATES) {
-            rules.refuse(PK_FIELDS, "must name three columns, for topic, partition and offset, or none");
+            rules.refuse(PK_FIELDS, "must list three columns, for topic, partition and offset, or none");
         }
-        rules.ifEquals(PK_MODE, "record_header").requires(PK_FIELDS, "name the headers that make the key");
+        rules.ifEquals(PK_MODE, "record_header").requires(PK_FIELDS, "list the headers that form the key");
         if (fields.stream().distinct().count() < fields.size()) {
-            rules.refuse(PK_FIELDS, "names a field twice");
+            rules.refuse(PK_FIELDS, "lists a field twice");
         }
     }
 
@@ -104,11 +105,11 @@ final class TableModeValidator {
         if (values.getBoolean(DELETE_ENABLED) && deletesLackKey) {
             rules.refuse(
                     DELETE_ENABLED,
-                    "needs a key that deletions contain: set " + PK_MODE
+                    "requires a key that is present in delete records: set " + PK_MODE
                             + " to record_key or record_header, or to record_value with " + DELETE_WHEN_IN);
         }
         if (values.is(DELETE_MODE, "soft") && values.getList(PK_FIELDS).contains(values.text(DELETE_COLUMN))) {
-            rules.refuse(DELETE_COLUMN, "names a column of the key");
+            rules.refuse(DELETE_COLUMN, "refers to a key column");
         }
     }
 
@@ -131,14 +132,14 @@ final class TableModeValidator {
         rules.ifSet(VERSION_COLUMN).hasNoEffectWithout(VERSION_FROM);
         rules.ifSet(VERSION_FROM).hasNoEffectWithout(VERSION_COLUMN);
         if (values.isSet(VERSION_FROM) && values.is(INSERT_MODE, "insert")) {
-            rules.refuse(VERSION_FROM, "needs " + INSERT_MODE + " upsert or update: insert changes no row");
+            rules.refuse(VERSION_FROM, "requires " + INSERT_MODE + " upsert or update: insert changes no row");
         }
         String column = values.text(VERSION_COLUMN);
         if (values.getList(PK_FIELDS).contains(column)) {
-            rules.refuse(VERSION_COLUMN, "names a column of the key");
+            rules.refuse(VERSION_COLUMN, "refers to a key column");
         }
         if (!column.isEmpty() && values.is(DELETE_MODE, "soft") && column.equals(values.text(DELETE_COLUMN))) {
-            rules.refuse(VERSION_COLUMN, "and " + DELETE_COLUMN + " name the same column");
+            rules.refuse(VERSION_COLUMN, "and " + DELETE_COLUMN + " refer to the same column");
         }
     }
 }

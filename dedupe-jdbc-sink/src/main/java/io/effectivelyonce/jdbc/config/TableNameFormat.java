@@ -188,10 +188,10 @@ public final class TableNameFormat {
         String other = isShortened ? topicOf(table).orElse(null) : shortened.get(table);
         if (other != null) {
             throw new IllegalArgumentException(
-                    TableModeOptions.TABLE_NAME_FORMAT + " '" + format + "' gives table " + table
+                    TableModeOptions.TABLE_NAME_FORMAT + " '" + format + "' resolves to table " + table
                             + " for topic " + topic + " and for topic " + other
-                            + "; rename one with the transform RegexRouter, or name the table without ${topic} if the rows of"
-                            + " both belong there");
+                            + "; rename one with the transform RegexRouter, or specify the table without ${topic} if"
+                            + " the rows of both belong there");
         }
         if (isShortened) {
             shortened.put(table, topic);
@@ -244,7 +244,7 @@ public final class TableNameFormat {
     private IllegalArgumentException otherPlaceholder() {
         return new IllegalArgumentException(
                 TableModeOptions.TABLE_NAME_FORMAT + " '" + format + "' has a placeholder other than " + TOPIC
-                        + " and ${topic.table}; use one of these, or name the table");
+                        + " and ${topic.table}; use one of these, or specify a fixed table name");
     }
 
     private static int dotOrEnd(String text, int from) {
@@ -253,8 +253,8 @@ public final class TableNameFormat {
     }
 
     private String problem(String topic, String result) {
-        return TableModeOptions.TABLE_NAME_FORMAT + " '" + format + "' gives " + result + " for topic " + topic
-                + "; a table is named as table or schema.table. Quote a name that contains dots, as in \"" + TOPIC
+        return TableModeOptions.TABLE_NAME_FORMAT + " '" + format + "' resolves to " + result + " for topic " + topic
+                + "; a table name has the form table or schema.table. Quote a name that contains dots, as in \"" + TOPIC
                 + "\"";
     }
 

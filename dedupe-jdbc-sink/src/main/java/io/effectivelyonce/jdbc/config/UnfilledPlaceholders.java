@@ -34,7 +34,7 @@ final class UnfilledPlaceholders {
             rules.reportRisk(
                     format,
                     Risk.LITERAL_PLACEHOLDERS,
-                    format + " has a placeholder of another tool, which is plain text here; write ${topic} or"
+                    format + " has another tool's placeholder, which is plain text here; write ${topic} or"
                             + " ${topic.table}");
         }
         // On PostgreSQL, @ is an operator.

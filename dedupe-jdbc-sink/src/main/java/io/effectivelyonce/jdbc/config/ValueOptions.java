@@ -24,22 +24,23 @@ public final class ValueOptions {
     static void define(OptionGroup group) {
         UnavailableValue.define(
                 group,
-                "In table mode the column then keeps its value. With statements the"
-                        + " record is rejected, unless the SQL contains the placeholder.");
+                "In table mode, the column then keeps its value. With statements, the record is rejected unless the"
+                        + " SQL contains the placeholder.");
         group.enabledFlag(
                 DECODE,
                 Importance.LOW,
-                "Whether Debezium's types are decoded in a struct, map or array that is written as JSON, so that a date"
-                        + " is \"2024-10-04\" and not 20000. Unless you set the option, only a value that contains a"
-                        + " date, time or duration is decoded.");
+                "Whether Debezium types are decoded in a struct, map or array that is written as JSON, so that a date"
+                        + " is \"2024-10-04\" instead of 20000. By default, only values that contain a date, time"
+                        + " or duration are decoded.");
         group.add(
                 ERROR_LENGTH,
                 ConfigDef.Type.INT,
                 0,
                 ConfigDef.Range.between(0, 16_384),
                 Importance.MEDIUM,
-                "How many characters of the database's message, such as the text of a RAISE, are added to a dead"
-                        + " letter. They may quote values, so they are left out if errors.log.enable is true.");
+                "The maximum number of characters of the database's error message, such as a RAISE text, added to a"
+                        + " dead letter. The message can quote values, so it is omitted if errors.log.enable is"
+                        + " true.");
     }
 
     static NamedValueEncoder encoder(OptionValues options, boolean isTableMode) {

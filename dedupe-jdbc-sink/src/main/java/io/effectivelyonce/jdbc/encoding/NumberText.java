@@ -12,7 +12,7 @@ public final class NumberText {
     /** Returns the digits of a number. */
     public static String exact(Schema schema, Number number) {
         if (schema == null && number instanceof Double real && real.isInfinite()) {
-            throw new RecordException("a number is too large for the double that the converter made of it; set"
+            throw new RecordException("a number was too large for the converter to read as a double; set"
                     + " value.converter=io.effectivelyonce.sink.json.ExactJsonConverter, which keeps every digit");
         }
         return number.toString();

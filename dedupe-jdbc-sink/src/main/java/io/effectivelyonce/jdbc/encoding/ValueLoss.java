@@ -34,8 +34,8 @@ public enum ValueLoss {
                     + Risk.ROUNDED_NUMBERS.howToAccept());
         }
         if (this == WHOLE_NUMBER_IN_JSON) {
-            throw new RecordException("a whole number has more digits than MySQL's json keeps; make the column"
-                    + " longtext, or send the number as a string. If it may be rounded, "
+            throw new RecordException("an integer has more digits than MySQL's json keeps; make the column longtext,"
+                    + " or send the number as a string. If it may be rounded, "
                     + Risk.ROUNDED_NUMBERS.howToAccept());
         }
     }

@@ -41,7 +41,8 @@ public final class EventTimeExtractor {
     /** An event time may lie this far in the future, which covers any wrong clock or time zone. */
     private static final Duration AHEAD = Duration.ofDays(7);
 
-    private static final String REMEDY = "; repair the record, or set event.time.from to where its time is";
+    private static final String REMEDY = "; repair the record, or set event.time.from to the selector of its event"
+            + " time";
 
     /** Selects the time in a record. It is empty if the time is inside the event id. */
     private final Optional<Selector> selector;
@@ -88,10 +89,10 @@ public final class EventTimeExtractor {
     public Instant of(SinkRecord record, Optional<UUID> id) {
         Instant time = selector.isPresent() ? at(selector.get(), record) : inside(id);
         if (time.isBefore(FIRST) || time.isAfter(LAST)) {
-            throw new RecordException("the event's time is outside of the years 1 to 9999" + REMEDY);
+            throw new RecordException("the event time is outside of the years 1 to 9999" + REMEDY);
         }
         if (time.isAfter(clock.instant().plus(AHEAD))) {
-            throw new RecordException("the event's time is more than " + AHEAD.toDays() + " days in the future, at "
+            throw new RecordException("the event time is more than " + AHEAD.toDays() + " days in the future, at "
                     + time.truncatedTo(ChronoUnit.DAYS).toString().substring(0, 10)
                     + "; an integer is read as milliseconds, and a number with decimal places as seconds" + REMEDY);
         }
@@ -101,8 +102,8 @@ public final class EventTimeExtractor {
     private static Instant inside(Optional<UUID> id) {
         if (id.isEmpty() || id.get().version() != 7) {
             throw new RecordException(
-                    "the event id isn't a UUID of version 7 and contains no time, but event.time.from is " + IN_ID
-                            + "; let the producer create such ids, or name a field or header with the time");
+                    "the event ID isn't a UUID of version 7 and contains no timestamp, but event.time.from is " + IN_ID
+                            + "; produce such IDs, or specify a field or header with the event time");
         }
         return Instant.ofEpochMilli(id.get().getMostSignificantBits() >>> 16);
     }
@@ -113,28 +114,28 @@ public final class EventTimeExtractor {
             // Each dead letter of this record would get the time of its rejection, and with it a claim of another day.
             throw new RecordException(
                     RecordException.Reaction.FAIL,
-                    "the record has no timestamp, but event.time.from is timestamp; let the producer set one, or set"
-                            + " event.time.from to a field or header with the event's time");
+                    "the record has no timestamp, but event.time.from is timestamp; set one in the producer, or set"
+                            + " event.time.from to a field or header with the event time");
         }
         if (!selected.hasValue()) {
-            throw new RecordException("the event's time is missing in " + selector + selector.hint(record) + REMEDY);
+            throw new RecordException("the event time is missing in " + selector + selector.hint(record) + REMEDY);
         }
         if (isDaily && HeaderTimes.isShifted(selector, selected)) {
             throw new RecordException(
                     RecordException.Reaction.FAIL,
                     "the header converter has read the time at " + selector + " in the time zone "
                             + ZoneId.systemDefault() + " instead of UTC, so a worker in another zone could apply a"
-                            + " repeated event again. The remedy shifts the times once, so if this sink has already"
-                            + " applied events, never replay or redrive those afterwards. Run all workers with"
-                            + " -Duser.timezone=UTC, or set:\n"
-                            + "header.converter=org.apache.kafka.connect.storage.StringConverter");
+                            + " duplicate event again. The fix shifts the timestamps once, so if this sink has"
+                            + " already applied events, never replay or redrive those afterwards. Run all workers"
+                            + " with -Duser.timezone=UTC, or"
+                            + " set:\nheader.converter=org.apache.kafka.connect.storage.StringConverter");
         }
         try {
             return instant(selector, selected);
         } catch (DateTimeException | ArithmeticException e) {
             throw new RecordException(
-                    selector + " is neither a time with an offset, such as 2026-11-30T10:00:00Z, nor a"
-                            + " number of milliseconds since 1970" + QuotedText.hint(selected.value()) + REMEDY);
+                    selector + " is neither a timestamp with an offset, such as 2026-11-30T10:00:00Z, nor a number of"
+                            + " milliseconds since 1970" + QuotedText.hint(selected.value()) + REMEDY);
         }
     }
 
@@ -142,7 +143,7 @@ public final class EventTimeExtractor {
         Object value = selected.value();
         return EventTimes.read(selected)
                 .orElseThrow(() -> new RecordException(selector
-                        + " is not a time: it is neither a string, a timestamp, an integer of milliseconds, nor"
+                        + " is not a valid event time: expected a string, a timestamp, an integer of milliseconds, or"
                         + " seconds from 10^9 to 10^11 with decimal places"
                         + (value instanceof Float
                                 ? " (a float has too few digits; for a header set header.converter=StringConverter)"

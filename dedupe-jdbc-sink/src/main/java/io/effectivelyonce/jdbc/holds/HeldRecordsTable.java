@@ -85,8 +85,8 @@ public final class HeldRecordsTable extends PluginTable {
     @Override
     protected String loss() {
         return "has disappeared since the sink used it: with an empty table, later records would overtake the dead"
-                + " letters of their keys. Restore the table under this name. Only if no dead letter is open, you can"
-                + " instead create it with: " + definition();
+                + " letters of their keys. Restore the table under this name. Only if no dead letter is unresolved,"
+                + " you can instead create it with: " + definition();
     }
 
     /**
@@ -106,7 +106,7 @@ public final class HeldRecordsTable extends PluginTable {
             boolean keepsOrder = config.purpose() == TaskPurpose.CONNECTOR || config.purpose() == TaskPurpose.SKIP;
             return keepsOrder && isReadable(connection) ? Optional.of(rows(connection)) : Optional.empty();
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord(database.kind(), "looking at " + this, e);
+            throw SqlStateClassifier.beforeAnyRecord(database.kind(), "inspecting " + this, e);
         }
     }
 
@@ -129,8 +129,9 @@ public final class HeldRecordsTable extends PluginTable {
 
     public static String wouldOvertake(HeldRow row, TableName table) {
         return HoldOptions.PRESERVE_KEY_ORDER + " is false, but the dead letter " + row.coordinates()
-                + " holds its key in table " + table + ", and later records would overtake it. Set "
-                + HoldOptions.PRESERVE_KEY_ORDER + "=true until you have re-driven or dismissed all held records";
+                + " blocks its key in table " + table + ", and later records would overtake it. Set "
+                + HoldOptions.PRESERVE_KEY_ORDER + "=true until you have redriven or dismissed all blocking and"
+                + " waiting records";
     }
 
     /** A table that this role may not read, or that has other columns, belongs to somebody else. */

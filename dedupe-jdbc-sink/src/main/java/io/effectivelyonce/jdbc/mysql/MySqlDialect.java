@@ -145,7 +145,7 @@ public final class MySqlDialect implements Dialect {
         check.run(
                 connection,
                 DatabaseCheck.OF_SERVER,
-                "looking at the server",
+                "inspecting the server",
                 () -> ServerWarnings.settingProblem(connection));
         for (StatementConfig statement : config.allStatements()) {
             check.run(

@@ -24,8 +24,8 @@ final class UnsupportedOptions {
             problems.put(
                     RetentionOptions.LAYOUT,
                     RetentionOptions.LAYOUT
-                            + "=daily needs PostgreSQL: here, dropping a partition would block all claims."
-                            + " Set it to plain, which also deletes old claims");
+                            + "=daily requires PostgreSQL: on this server, dropping a partition would block all"
+                            + " writes to the dedupe table. Set it to plain, which also purges expired event IDs");
         }
         if (!ZoneId.of(config.timeZone()).normalized().equals(ZoneOffset.UTC)) {
             problems.put(

@@ -147,8 +147,9 @@ final class LostCommitDetector {
             return Optional.empty();
         }
         LOG.info(
-                "{}: the task went back to offset {}, but got no record before {}. A transform may have dropped some."
-                        + " Reading from {} again, in case the consumer has jumped ahead from an expired offset.",
+                "{}: the task rewound to offset {}, but received no record before {}. A transform may have dropped"
+                        + " some. Reading from {} again, in case the consumer has jumped ahead from an expired"
+                        + " offset.",
                 partition.name(),
                 wentBackTo,
                 partition.begin(),
@@ -176,11 +177,12 @@ final class LostCommitDetector {
     /** Logs a proven loss, and returns the rewind that writes the lost records again. */
     static Rewind loss(TopicPartition partition, long taskOffset, long readAgainFrom) {
         LOG.warn(
-                "{}: the database has lost commits, probably in a failover to a replica that was behind. It had confirmed offset"
-                        + " {} and now has {}. Writing the records from {} on again, as far as Kafka still has them. A move to"
-                        + " a Kafka cluster with higher offsets looks the same. If the sink has moved and its ids are"
-                        + " offsets, stop it and follow docs/runbook/another-cluster.md. Otherwise check the result"
-                        + " with effectively-once verify.",
+                "{}: the database has lost commits, probably in a failover to a replica that was behind. It had"
+                        + " confirmed offset {} and now has {}. Reapplying the records from offset {} that Kafka"
+                        + " still retains. A move to a Kafka cluster with higher offsets looks the same. If the"
+                        + " sink has moved and its IDs are offsets, stop it and follow"
+                        + " docs/runbook/another-cluster.md. Otherwise check the result with effectively-once"
+                        + " verify.",
                 partition,
                 taskOffset,
                 readAgainFrom,

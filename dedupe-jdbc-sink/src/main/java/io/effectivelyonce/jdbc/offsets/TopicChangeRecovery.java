@@ -59,10 +59,9 @@ final class TopicChangeRecovery {
     private static final Duration WAIT_FOR_RECORDS = Duration.ofSeconds(10);
 
     private static final String LIMIT_REACHED = "That has happened " + MAX_SCANS
-            + " times before, so this task no longer reads the partition again, and may miss lost commits."
-            + " The task checks again after a day without such an offset."
-            + " If a connector on another cluster has the same dedupe.consumer, give each its own"
-            + " offsets.table.name";
+            + " times before, so this task no longer reads the partition again, and may miss lost commits. The task"
+            + " checks again after a day without such an offset. If a connector on another cluster has the same"
+            + " dedupe.consumer, configure a separate offsets.table.name for each";
 
     private final CheckpointPolicy policy;
     private final InstantSource clock;
@@ -327,14 +326,14 @@ final class TopicChangeRecovery {
 
     private static String describeScan(boolean fromBeginning, boolean hasReadAll, Instant resumeAt) {
         if (fromBeginning) {
-            return "Reading the partition from its beginning, and writing its records again from the time " + resumeAt
+            return "Reading the partition from its beginning, and reapplying its records from timestamp " + resumeAt
                     + " on";
         }
         if (hasReadAll) {
             return "The task has read the partition from its beginning, and stores its offsets from now on";
         }
-        return "The task can't go back to the beginning, because auto.offset.reset isn't earliest. If the database"
-                + " has lost commits, replay from the time " + resumeAt
+        return "The task can't rewind to the beginning, because auto.offset.reset isn't earliest. If the database has"
+                + " lost commits, replay from timestamp " + resumeAt
                 + " (see docs/runbook/replay.md#replay-a-topic)";
     }
 

@@ -34,7 +34,7 @@ final class PostgresStatementValidator {
             FailureCause.NO_PRIVILEGE,
             "grant it to the role; a statement also needs SELECT on the columns in its WHERE, RETURNING or ON CONFLICT",
             FailureCause.NO_CONFLICT_KEY,
-            "create the unique index, or name the columns of an existing one");
+            "create the unique index, or specify the columns of an existing one");
 
     private final Connection connection;
     private final StatementConfig statement;
@@ -87,7 +87,7 @@ final class PostgresStatementValidator {
 
     private static Optional<String> remedyFor(SQLException error) {
         if (PostgresErrorCodes.isMissingReplicaIdentity(error)) {
-            return Optional.of("give the table a primary key or another REPLICA IDENTITY");
+            return Optional.of("add a primary key to the table, or set another REPLICA IDENTITY");
         }
         return Optional.ofNullable(REMEDIES_FOR_PLANNING.get(SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, error)));
     }

@@ -38,7 +38,7 @@ final class PostgresValidator {
     }
 
     private void checkTriggersAndCascades(Connection connection) throws SQLException {
-        database.run(connection, TableModeOptions.REPLICATION_ROLE, "looking at foreign keys and triggers", () -> {
+        database.run(connection, TableModeOptions.REPLICATION_ROLE, "inspecting foreign keys and triggers", () -> {
             PostgresTriggersAndCascades rules =
                     PostgresTriggersAndCascades.read(connection, config.table().orElseThrow());
             rules.warning().map(PrintedSql::of).ifPresent(LOG::warn);

@@ -103,9 +103,9 @@ record ColumnMapping(
             throw new RecordException(
                     Reaction.FAIL,
                     TableModeOptions.FIELDS_WHITELIST
-                            + " names no field of a row from Debezium, so only its key would be"
-                            + " written. List the fields under the names that they have after all transforms, and"
-                            + " without a topic or a table. To write only the key, list one of its fields");
+                            + " matches no field of a Debezium row, so only its key would be written. List the fields"
+                            + " under the names that they have after all transforms, and without a topic or a"
+                            + " table. To write only the key, list one of its fields");
         }
     }
 

@@ -186,7 +186,7 @@ public final class RowChangeConverter {
                     : "set delete.when.from to that field and " + TableModeOptions.DELETE_WHEN_IN + "=true";
             throw new RecordException("the record has a value for " + ColumnValue.quoted(field.name())
                     + ", the column for soft deletes, but isn't a deletion, so its row would not be marked; " + remedy
-                    + ", exclude the field with the transform ReplaceField, or give a new table another "
+                    + ", exclude the field with the transform ReplaceField, or for a new table, set another "
                     + TableModeOptions.DELETE_COLUMN);
         }
     }
@@ -201,8 +201,8 @@ public final class RowChangeConverter {
             throw new RecordException(
                     Reaction.FAIL,
                     "the value's field " + ColumnValue.quoted(field.name()) + " differs from the version at " + from
-                            + ", which would replace it in the version column; rename the field or exclude it with the"
-                            + " transform ReplaceField, or give a new table another "
+                            + ", which would replace it in the version column; rename the field or exclude it with"
+                            + " the transform ReplaceField, or for a new table, set another "
                             + TableModeOptions.VERSION_COLUMN);
         }
     }
@@ -217,14 +217,15 @@ public final class RowChangeConverter {
 
     private void checkKey(List<ColumnValue> key) {
         if (key.isEmpty() && config.changesExistingRows()) {
-            throw new RecordException("the record has no field for a key; let the producer send one, or choose another "
+            throw new RecordException("the record has no field for a key; send one from the producer, or choose"
+                    + " another "
                     + TableModeOptions.PK_MODE);
         }
         for (ColumnValue column : key) {
             if (!column.value().hasValue()) {
                 throw new RecordException("the key column " + column.name() + " is "
                         + (column.value().present() ? "null" : "missing")
-                        + ", but a row needs it; let the producer send it, or name other columns with "
+                        + ", but a row requires it; send it from the producer, or specify other columns with "
                         + TableModeOptions.PK_FIELDS);
             }
         }

@@ -65,7 +65,7 @@ public final class RowKeyExtractor {
     private List<ColumnValue> ofRecordKey(SinkRecord record) {
         if (record.key() == null) {
             throw new RecordException("the record has no key, and " + TableModeOptions.PK_MODE
-                    + " is record_key; let the producer send one, or add one with a transform. For a source table"
+                    + " is record_key; send one from the producer, or add one with a transform. For a source table"
                     + " without a primary key, set Debezium's message.key.columns");
         }
         if (RecordFields.has(record.key())) {
@@ -74,8 +74,8 @@ public final class RowKeyExtractor {
         if (config.keyFields().size() != 1) {
             throw new RecordException(
                     Reaction.FAIL,
-                    "the record key is a single value without fields, but " + TableModeOptions.PK_FIELDS + " names "
-                            + config.keyFields().size() + " columns; name the one column for it");
+                    "the record key is a single value without fields, but " + TableModeOptions.PK_FIELDS + " lists "
+                            + config.keyFields().size() + " columns; specify a single column");
         }
         return List.of(checkedColumn(config.keyFields().get(0), KEY, KEY.select(record)));
     }

@@ -44,7 +44,8 @@ final class SourceWarnings {
                         record,
                         field.name(),
                         "is no longer in the records, so it isn't written any more. If the source has dropped or"
-                                + " renamed the column, do the same in the copy. If it is generated, the copy must generate it too");
+                                + " renamed the column, do the same in the replica. If it is generated, the replica"
+                                + " must generate it too");
             }
         }
     }
@@ -53,8 +54,8 @@ final class SourceWarnings {
         warn(
                 record,
                 field,
-                "has large values that updates leave out, so the row keeps its own. If a change of such a value is"
-                        + " rejected, the old value stays, also after that record is sent again. "
+                "has TOAST values that updates omit, so the row keeps its stored value. If a change of such a value"
+                        + " is rejected, the old value stays, even after that record is sent again. "
                         + UnavailableValue.REMEDY);
     }
 

@@ -8,8 +8,8 @@ package io.effectivelyonce.jdbc.sharing;
  */
 public record BatchRestriction(Need need, Cause cause, String reason) {
     private static final String ADVICE_FOR_TRIGGERS = " " + TransactionPerEvent.OPTION
-            + "=never is faster, but the events of a batch then share now() and the transaction id, and equal"
-            + " notifications are merged, so a trigger that keeps a history can lose rows.";
+            + "=never is faster, but the events of a batch then share now() and the transaction ID, and equal"
+            + " notifications are merged, so a history trigger can lose rows.";
 
     /**
      * Tells how far events must be kept apart to get the same result as one by one. The strictest constant comes first.
@@ -89,7 +89,8 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
                 "Each event commits separately in a loop on the server, with one flush for many events, because "
                         + reason + "." + advice;
             case SEPARATE_STATEMENTS, EVENT_ORDER ->
-                "Events share a transaction, and their statements run one at a time, in the order of the events, whatever batch.order says, because "
+                "Events share a transaction, and their statements run one at a time, in the order of the events,"
+                        + " regardless of batch.order, because "
                         + reason + ".";
         };
     }

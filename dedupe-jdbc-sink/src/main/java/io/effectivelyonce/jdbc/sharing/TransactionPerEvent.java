@@ -34,6 +34,6 @@ public enum TransactionPerEvent {
                 .orElse("Events share a transaction, because "
                         + (this == NEVER
                                 ? "the configuration says so."
-                                : "the sink has found no reason to commit them one by one. This is the normal way."));
+                                : "the sink has found no reason to commit them one by one. This is the normal case."));
     }
 }

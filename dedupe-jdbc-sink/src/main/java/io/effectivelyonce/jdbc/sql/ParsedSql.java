@@ -91,7 +91,7 @@ public final class ParsedSql {
         refuseIf(
                 token.is("?") && !operandFollows,
                 token,
-                "name the parameter, as in :quantity; a question mark alone is taken for an operator");
+                "name the parameter, as in :quantity; a question mark alone is read as an operator");
         refuseIf(token.is("$"), token, "parameters have names here, not numbers; write :quantity, for example");
     }
 

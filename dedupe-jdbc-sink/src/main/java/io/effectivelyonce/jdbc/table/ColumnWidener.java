@@ -152,7 +152,8 @@ final class ColumnWidener {
                     "",
                     "key column " + ColumnValue.quoted(widening.column()) + " of table " + name + " needs the type "
                             + widening.type()
-                            + ", with which the versions of its deleted rows are no longer found, so an old event could restore such a row. "
+                            + ", with which the versions of its deleted rows are no longer found, so a stale event"
+                            + " could restore such a row. "
                             + remedy.get() + "; then widen it with: " + manualSql(table, widening));
         }
     }
@@ -202,7 +203,7 @@ final class ColumnWidener {
                 FailureCause.COLUMN_TOO_NARROW,
                 "",
                 "column " + ColumnValue.quoted(widening.column()) + " of table " + name
-                        + " would change or refuse a value of its source, and " + obstacle + "; " + remedy + manualSql);
+                        + " would alter or reject a source value, and " + obstacle + "; " + remedy + manualSql);
     }
 
     private static RecordException tooManyDigits(TableName table, Widening widening) {

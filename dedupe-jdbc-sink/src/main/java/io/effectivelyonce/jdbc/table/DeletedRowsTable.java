@@ -182,8 +182,9 @@ public abstract class DeletedRowsTable extends PluginTable {
 
     @Override
     protected String loss() {
-        return "is missing, although this consumer has written before: with an empty table, old"
-                + " events could restore deleted rows. Restore the table under this name; only if no old event can be redelivered, create it with: "
+        return "is missing, although this consumer has written before: with an empty table, stale events could"
+                + " restore deleted rows. Restore the table under this name; only if no stale event can be"
+                + " redelivered, create it with: "
                 + definition();
     }
 

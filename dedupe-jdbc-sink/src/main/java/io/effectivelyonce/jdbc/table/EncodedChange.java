@@ -148,8 +148,9 @@ public record EncodedChange(
         boolean isText = type.endsWith("text") || type.endsWith("char");
         if (isText) {
             throw new RecordException("the key column " + ColumnValue.quoted(column.name())
-                    + " holds text, but the header converter has converted its header, so two keys could have become one."
-                    + " Set header.converter=org.apache.kafka.connect.storage.StringConverter on the connector");
+                    + " stores strings, but the header converter has converted its header, so two keys could have"
+                    + " become one. Set header.converter=org.apache.kafka.connect.storage.StringConverter on the"
+                    + " connector");
         }
     }
 

@@ -35,8 +35,8 @@ final class NewColumnValidator {
         List<String> fields = change.others().stream().map(ColumnValue::name).toList();
         if (fields.containsAll(ENVELOPE) && (fields.contains("before") || fields.contains("after"))) {
             throw DatabaseException.configuration(
-                    "the records are change events of Debezium, whose rows are in before and"
-                            + " after; add the transform io.debezium.transforms.ExtractNewRecordState, which extracts them");
+                    "the records are Debezium change events, whose rows are in before and after; add the transform"
+                            + " io.debezium.transforms.ExtractNewRecordState, which extracts them");
         }
     }
 
@@ -44,8 +44,7 @@ final class NewColumnValidator {
         Optional<String> problem = rules.nameProblem(column);
         if (problem.isPresent()) {
             throw new RecordException(problem.get() + ". Rename the field with the transform ReplaceField and its"
-                    + " replace.null.with.default=false, after any unwrap, or name"
-                    + " the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
+                    + " replace.null.with.default=false, after any unwrap, or list the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
         }
     }
 }

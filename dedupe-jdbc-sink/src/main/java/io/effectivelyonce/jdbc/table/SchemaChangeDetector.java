@@ -153,7 +153,7 @@ final class SchemaChangeDetector {
                     .entrySet()
                     .containsAll(queryBatchDigests(changes).entrySet());
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofPluginSql(context.kind(), "looking for altered tables", e);
+            throw SqlStateClassifier.ofPluginSql(context.kind(), "checking for altered tables", e);
         }
     }
 
@@ -163,7 +163,7 @@ final class SchemaChangeDetector {
                     .entrySet()
                     .containsAll(querySingleEventDigests(changes).entrySet());
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofPluginSql(context.kind(), "looking for altered tables", e);
+            throw SqlStateClassifier.ofPluginSql(context.kind(), "checking for altered tables", e);
         }
     }
 

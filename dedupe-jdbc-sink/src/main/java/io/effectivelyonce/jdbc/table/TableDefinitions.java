@@ -108,7 +108,7 @@ public final class TableDefinitions {
         if (changes.stream()
                 .anyMatch(change -> change.hasSchema() && change.others().size() > MAX_COLUMNS)) {
             throw DatabaseException.configuration("the records' schema for table " + table + " has more than "
-                    + MAX_COLUMNS + " fields, which no table can have; name the fields to write with "
+                    + MAX_COLUMNS + " fields, which no table can have; list the fields to write with "
                     + TableModeOptions.FIELDS_WHITELIST);
         }
         read(table);
@@ -179,9 +179,9 @@ public final class TableDefinitions {
                     config.create()
                             ? "table " + table
                                     + " does not exist, and records without a schema don't define its columns; "
-                                    + remedy + "create it, or let the converter read schemas (with JsonConverter:"
-                                    + " value.converter.schemas.enable=true). A key with fields needs a schema from"
-                                    + " key.converter too"
+                                    + remedy + "create it, or configure the converter to read schemas (with"
+                                    + " JsonConverter: value.converter.schemas.enable=true). A key with fields"
+                                    + " needs a schema from key.converter too"
                             : "table " + table + " does not exist; " + remedy + "create it, correct "
                                     + TableModeOptions.TABLE_NAME_FORMAT + ", or set " + TableModeOptions.AUTO_CREATE
                                     + "=true, which needs records with a schema");
@@ -204,7 +204,7 @@ public final class TableDefinitions {
             checkedKeys.remove(table);
             current.ifPresentOrElse(definition -> known.put(table, definition), () -> known.remove(table));
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord(context.kind(), "looking at table " + table, e);
+            throw SqlStateClassifier.beforeAnyRecord(context.kind(), "inspecting table " + table, e);
         }
     }
 
@@ -316,7 +316,7 @@ public final class TableDefinitions {
                     + " for a field of the record; "
                     + SimilarColumnHints.remedy(
                             requireDefinition(table), undescribed.get().column().name())
-                    + "correct the record, add the column, or name the fields to write with "
+                    + "correct the record, add the column, or list the fields to write with "
                     + TableModeOptions.FIELDS_WHITELIST);
         }
         if (!config.evolve()) {
@@ -326,7 +326,7 @@ public final class TableDefinitions {
                     + SimilarColumnHints.remedy(
                             requireDefinition(table), missing.get(0).column().name())
                     + "add the column, set " + TableModeOptions.AUTO_EVOLVE
-                    + "=true, or name the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
+                    + "=true, or list the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
         }
         for (MissingColumn added : missing) {
             Optional<String> twin = SimilarColumnHints.problemOfTwin(

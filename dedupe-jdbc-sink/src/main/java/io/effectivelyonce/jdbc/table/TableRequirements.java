@@ -78,7 +78,8 @@ final class TableRequirements {
             return problem(
                     TableModeOptions.PK_FIELDS,
                     "table " + table + " has no column " + ColumnValue.quoted(column) + " for the key; "
-                            + SimilarColumnHints.remedy(definition, column) + "add the column, or name others with "
+                            + SimilarColumnHints.remedy(definition, column) + "add the column, or specify other"
+                            + " columns with "
                             + TableModeOptions.PK_FIELDS);
         }
         if (config.remembersDeleted() && !definition.column(column).deterministic()) {
@@ -97,8 +98,8 @@ final class TableRequirements {
                 : problem(
                         TableModeOptions.PK_FIELDS,
                         "table " + table + " has no unique index on exactly " + key
-                                + ", so several rows may have the same key; create one (not partial, not deferrable), or name"
-                                + " others with " + TableModeOptions.PK_FIELDS);
+                                + ", so several rows may have the same key; create one (not partial, not deferrable),"
+                                + " or specify other columns with " + TableModeOptions.PK_FIELDS);
     }
 
     private Optional<Problem> versionProblem(
@@ -132,7 +133,7 @@ final class TableRequirements {
         if (!definition.has(name)) {
             return Optional.of(new Problem(
                     option,
-                    "table " + table + " has no column " + ColumnValue.quoted(name) + ", which " + option + " names; "
+                    "table " + table + " has no column " + ColumnValue.quoted(name) + ", which " + option + " specifies; "
                             + requirement,
                     evolver.addColumnsSql(definition, List.of())));
         }

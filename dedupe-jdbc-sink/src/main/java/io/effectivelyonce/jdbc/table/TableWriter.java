@@ -187,7 +187,7 @@ public final class TableWriter {
         try {
             return definitions.hasChangedSinceRead(change.table());
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofPluginSql(context.kind(), "looking for altered tables", e);
+            throw SqlStateClassifier.ofPluginSql(context.kind(), "checking for altered tables", e);
         }
     }
 
@@ -319,7 +319,7 @@ public final class TableWriter {
             if (!keys.computeIfAbsent(row.definition().sql(), table -> row.keyNames())
                     .equals(row.keyNames())) {
                 throw new RecordException(
-                        "records name the rows of table " + row.definition().sql() + " by different columns");
+                        "records identify the rows of table " + row.definition().sql() + " by different columns");
             }
         }
     }
@@ -399,7 +399,7 @@ public final class TableWriter {
                 planned.add(next);
             }
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofPluginSql(context.kind(), "looking at the rows", e);
+            throw SqlStateClassifier.ofPluginSql(context.kind(), "inspecting the rows", e);
         } catch (RecordException invalid) {
             // The invalid change is rejected later, when it is written alone and fails again.
         }

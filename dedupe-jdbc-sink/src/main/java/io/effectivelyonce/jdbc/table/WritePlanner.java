@@ -133,8 +133,8 @@ public final class WritePlanner {
         } else if (!state.exists() && !row.unavailableColumns().isEmpty()) {
             throw new RecordException(
                     "column " + ColumnValue.quoted(row.unavailableColumns().get(0))
-                            + " has no value in the record, because the source omits large values that didn't change, and there"
-                            + " is no row that has it; take a new snapshot of the source table (see "
+                            + " has no value in the record, because the source omits unchanged TOAST values, and"
+                            + " there is no row that has it; take a new snapshot of the source table (see "
                             + MessageParts.REPAIR_OF_COPY + "). " + UnavailableValue.REMEDY);
         } else {
             if (skippedUpdates.containsKey(initial.rowNumber())) {
@@ -203,9 +203,9 @@ public final class WritePlanner {
     static void refuseIfOlder(EncodedChange insert, long skippedVersion) {
         if (insert.version().orElseThrow() < skippedVersion) {
             throw new RecordException(
-                    "the record would insert an outdated row: a later update of that row, with version "
+                    "the record would insert a stale row: a later update of that row, with version "
                             + skippedVersion
-                            + ", was skipped, because it lacked a large value while the row was missing; take a new"
+                            + ", was skipped, because it lacked a TOAST value while the row was missing; take a new"
                             + " snapshot of the source table (see " + MessageParts.REPAIR_OF_COPY + "). "
                             + UnavailableValue.REMEDY);
         }

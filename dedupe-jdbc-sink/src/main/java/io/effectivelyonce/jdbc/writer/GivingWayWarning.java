@@ -41,10 +41,10 @@ final class GivingWayWarning {
         if (now - seriesBegin >= LONG_SERIES.toNanos()) {
             warned = true;
             LOG.warn(
-                    "Batches have kept giving way to other sessions' locks for a minute, which slows the sink. If its"
-                            + " lag grows, shorten your application's transactions, or set {}=wait. A batch that waits"
-                            + " can deadlock with a transaction that locks several rows, which your application must"
-                            + " then retry.",
+                    "Batches have kept backing off from other sessions' locks for a minute, which slows the sink. If"
+                            + " its lag grows, shorten your application's transactions, or set {}=wait. A batch"
+                            + " that waits can deadlock with a transaction that locks several rows, which your"
+                            + " application must then retry.",
                     BatchOptions.ON_LOCK);
         }
     }

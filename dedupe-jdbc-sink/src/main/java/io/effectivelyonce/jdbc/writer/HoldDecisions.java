@@ -247,7 +247,7 @@ final class HoldDecisions {
                 .record()
                 .event()
                 .named(new RecordException(RecordException.FOLLOWS + first.coordinates() + " ("
-                                + HoldOptions.PRESERVE_KEY_ORDER + "=true); re-drive or dismiss that record")
+                                + HoldOptions.PRESERVE_KEY_ORDER + "=true); redrive or dismiss that record")
                         .withReason(REASON));
         if (!context.config().holdsKeys()) {
             reject(candidate, error);
@@ -296,8 +296,8 @@ final class HoldDecisions {
                         RecordException.Reaction.FAIL,
                         "the record would be held, but " + found
                                 + MessageParts.HOLD_LIMIT
-                                + "; re-drive or dismiss their dead letters, or raise that option,"
-                                + " and restart the task"));
+                                + "; redrive or dismiss their dead letters, or raise that option, and restart the"
+                                + " task"));
     }
 
     /** The task stops at a record only when all earlier records are written, and no later record is decided. */

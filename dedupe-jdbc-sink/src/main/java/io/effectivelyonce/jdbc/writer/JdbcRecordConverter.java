@@ -54,9 +54,10 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
         if (needsId && id.isEmpty()) {
             throw new RecordException(
                     onMissingId,
-                    "the record has no event id in " + ids.places() + ids.hint(record)
-                            + "; let the producer send one and let no transform remove it, or set event.id.from to where"
-                            + " it is. For topics without ids set event.id.from=topic,partition,offset");
+                    "the record has no event ID in " + ids.places() + ids.hint(record)
+                            + "; make sure that the producer sends one and that no transform removes it, or set"
+                            + " event.id.from to its selector. For topics without IDs set"
+                            + " event.id.from=topic,partition,offset");
         }
         Change change = match.get().toChange(id);
         deleteTargets.checkTable(change);

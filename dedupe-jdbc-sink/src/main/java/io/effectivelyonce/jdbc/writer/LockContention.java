@@ -117,8 +117,8 @@ final class LockContention {
         if (!logged) {
             logged = true;
             LOG.info(
-                    "A batch has given way to another session that locks the same rows. For {} seconds, the sink {}."
-                            + " The metric batches-given-way-total counts how often that happens.",
+                    "A batch has backed off from another session that locks the same rows. For {} seconds, the sink"
+                            + " {}. The metric batches-given-way-total counts how often that happens.",
                     FEWER_LOCKS_FOR.toSeconds(),
                     latest.stage() == Stage.EACH_EVENT ? "commits each event separately" : "writes smaller batches");
         }

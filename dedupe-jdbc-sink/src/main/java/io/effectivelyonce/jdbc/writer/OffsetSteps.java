@@ -103,7 +103,7 @@ final class OffsetSteps {
                 starts = session.storedStarts();
                 hasReadStarts = true;
             } catch (SQLException e) {
-                throw SqlStateClassifier.beforeAnyRecord(kind, "reading where the claims begin", e);
+                throw SqlStateClassifier.beforeAnyRecord(kind, "reading the offsets at which deduplication begins", e);
             }
         }
     }

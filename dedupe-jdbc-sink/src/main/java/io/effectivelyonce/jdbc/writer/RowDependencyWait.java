@@ -214,8 +214,9 @@ final class RowDependencyWait {
         }
         if (warning.isDue("")) {
             LOG.warn(
-                    "{} waits for the change of another row, since {}: {}. Other partitions continue. It is rejected once no write"
-                            + " has restarted its wait for {} ({} ms). If the table is a copy and the wait lasts, drop the constraint there.",
+                    "{} waits for the change of another row, since {}: {}. Other partitions continue. It is rejected"
+                            + " once no write has restarted its wait for {} ({} ms). If the table is a CDC replica"
+                            + " and the wait persists, drop the constraint there.",
                     Coordinates.of(record.record()),
                     records.since(record).truncatedTo(ChronoUnit.SECONDS),
                     PrintedSql.of(reason.text()),
@@ -375,8 +376,8 @@ final class RowDependencyWait {
         if (!removed.isEmpty()) {
             restartIdleTimeoutOfRecordsWaitingAlone();
             LOG.warn(
-                    "{} still waits for a unique value. Its outdated row was removed ({} in all), in case rows swap their values."
-                            + " The copy lacks the row until the record is written.",
+                    "{} still waits for a unique value. Its stale row was removed ({} in all), in case rows swap"
+                            + " their values. The replica lacks the row until the record is written.",
                     Coordinates.of(outdatedRows.get(removed.get(0).rowId()).record()),
                     removed.size());
         }

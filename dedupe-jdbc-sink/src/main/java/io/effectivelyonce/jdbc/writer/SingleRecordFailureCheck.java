@@ -44,7 +44,7 @@ final class SingleRecordFailureCheck {
                     ? failure.notFromRecord()
                     : failure;
         } catch (SQLException e) {
-            return SqlStateClassifier.ofPluginSql(kind, "checking the table that refused the row", e);
+            return SqlStateClassifier.ofPluginSql(kind, "checking the table that rejected the row", e);
         }
     }
 

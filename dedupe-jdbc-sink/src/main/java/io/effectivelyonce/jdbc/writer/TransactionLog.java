@@ -57,14 +57,14 @@ final class TransactionLog {
         return switch (action) {
             case REPEAT -> "Repeating";
             case SPLIT -> "Splitting";
-            case BACK_OFF -> "Giving way to another session with";
+            case BACK_OFF -> "Backing off from another session with";
             case FALL_BACK -> "Running the fallback of";
             case REJECT -> "Rejecting";
-            case KEEP -> "Setting aside what waits for another row among";
+            case KEEP -> "Deferring the records that wait for another row among";
             case PROBE_NEXT_RECORDS -> "Trying the records after";
             case PAUSE -> "Pausing before repeating";
             case PAUSE_AND_SPLIT -> "Pausing before splitting";
-            case FAIL -> "Stopping the task at";
+            case FAIL -> "Failing the task at";
         };
     }
 

@@ -162,7 +162,7 @@ final class TransactionWriter {
             return session.transactionStarter().findClaimed(ids);
         } catch (SQLException e) {
             DatabaseException error =
-                    SqlStateClassifier.ofClaim(config.connection().kind(), "looking up the claim", e);
+                    SqlStateClassifier.ofClaim(config.connection().kind(), "looking up the event ID", e);
             if (error.kind() == Kind.RECORD && invalid.size() == 1) {
                 return Set.of(); // The database can't represent this ID, so it has no claim.
             }

@@ -38,21 +38,23 @@ public final class WriterMetrics {
             "Events that violated this constraint and ran their fallback statements. They also count as applied.");
     private static final Metric TIES = Metric.of(
             "version-ties-total",
-            "Records with a new event id and the same version as their row. They count as duplicates, but may be"
+            "Records with a new event ID and the same version as their row. They count as duplicates, but may be"
                     + " different changes.");
     private static final Metric EVENT_TO_COMMIT_AVG =
-            Metric.of("event-to-commit-ms-avg", "Average milliseconds from the event's time to its commit.");
+            Metric.of("event-to-commit-ms-avg", "Average time from the event time to the commit, in milliseconds.");
     private static final Metric EVENT_TO_COMMIT_MAX =
-            Metric.of("event-to-commit-ms-max", "Longest milliseconds from the event's time to its commit.");
+            Metric.of("event-to-commit-ms-max", "Maximum time from the event time to the commit, in milliseconds.");
     private static final Metric HORIZON =
-            Metric.of("claims-horizon-ms", "The time since which all claims are kept, in milliseconds since 1970.");
+            Metric.of("claims-horizon-ms", "The start of the period for which all event IDs are retained, in epoch"
+                    + " milliseconds.");
     private static final Metric OLDEST_DAY =
-            Metric.of("claims-oldest-ms", "The day of the claims' oldest partition, in milliseconds since 1970.");
+            Metric.of("claims-oldest-ms", "The day of the dedupe table's oldest partition, in epoch milliseconds.");
 
     private static final Metric HELD =
-            Metric.of("held-records", "Held records of the whole consumer name. A repair shows within 30 seconds.");
+            Metric.of("held-records", "Blocking and waiting records of this consumer name, across all tasks. A repair"
+                    + " is reflected within 30 seconds.");
     private static final Metric OLDEST_HOLD =
-            Metric.of("oldest-hold-age-ms", "How long the oldest of them has been held.");
+            Metric.of("oldest-hold-age-ms", "The age of the oldest blocking or waiting record.");
 
     /** Lists the metrics that this sink has in addition to the metrics of all sinks. */
     static final List<Metric> METRICS = BatchMetrics.and(

@@ -143,7 +143,7 @@ class ConfigValidatorTest {
                 "statements|one,one|twice",
                 "statements|a b|letters",
                 "event.id.from|item.id|must start with",
-                "event.id.from|''|leave the option out",
+                "event.id.from|''|remove the option",
                 "event.id.type|number|uuid",
                 "dedupe.mode|off|table",
                 "dedupe.table.name|a.b.c|schema.table",
@@ -236,7 +236,7 @@ class ConfigValidatorTest {
         config.put("event.time.from", "value.at");
         assertThat(validate(config)).allMatch(one -> one.errorMessages().isEmpty());
         config.put("dedupe.mode", "none");
-        assertThat(problems(config, "dedupe.mode")).singleElement().asString().contains("no claims");
+        assertThat(problems(config, "dedupe.mode")).singleElement().asString().contains("no stored event IDs");
     }
 
     @ParameterizedTest
@@ -254,7 +254,7 @@ class ConfigValidatorTest {
             assertThat(problems(config, "event.time.from"))
                     .singleElement()
                     .asString()
-                    .contains("needs ids from offsets");
+                    .contains("requires IDs from offsets");
         }
     }
 

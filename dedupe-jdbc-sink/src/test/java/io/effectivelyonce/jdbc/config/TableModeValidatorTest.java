@@ -157,8 +157,8 @@ class TableModeValidatorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "pk.mode|none|needs a key",
-                "pk.mode|kafka|must name three",
+                "pk.mode|none|requires a key",
+                "pk.mode|kafka|must list three",
                 "pk.mode|value|record_value",
                 "insert.mode|merge|upsert",
                 "insert.mode|insert|upsert or update",

@@ -85,7 +85,7 @@ class RowChangeConverterTest {
                 .isInstanceOfSatisfying(
                         RecordException.class,
                         error -> assertThat(error.reaction()).isEqualTo(RecordException.Reaction.FAIL))
-                .hasMessageContaining("names no field");
+                .hasMessageContaining("matches no field");
         assertThat(readListed("title", "Renamed").columnNames()).containsExactly("id");
         assertThat(readListed("id,title", "shop.people.Value").columnNames()).containsExactly("id");
         assertThat(readListed("name", "shop.people.Value").columnNames()).containsExactly("id", "name");

@@ -196,7 +196,7 @@ class JdbcRecordConverterTest {
     void aMissingIdIsHandledAsConfiguredAndNotNeededWithoutClaims() {
         SinkRecord without = SinkRecords.event(0, null, "Paid", ORDER);
         assertThatThrownBy(() -> read(without))
-                .hasMessageContainingAll("no event id in header.id;", "no transform remove it")
+                .hasMessageContainingAll("no event ID in header.id;", "no transform removes it")
                 .isInstanceOfSatisfying(
                         RecordException.class,
                         error -> assertThat(error.reaction()).isEqualTo(Reaction.REJECT));

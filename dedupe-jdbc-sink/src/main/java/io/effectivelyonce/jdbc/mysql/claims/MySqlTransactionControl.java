@@ -18,9 +18,9 @@ import org.apache.kafka.connect.errors.ConnectException;
  * procedure. These transactions are committed in one phase, so none outlives its connection.
  */
 public final class MySqlTransactionControl {
-    private static final String NO_ROLLBACK = " (warning 1196): a view, trigger or procedure writes to a table"
-            + " without transactions, or creates a temporary table on MariaDB. Convert it with ALTER TABLE ... ENGINE=InnoDB"
-            + " or use a permanent one,";
+    private static final String NO_ROLLBACK = " (warning 1196): a view, trigger or procedure writes to a"
+            + " non-transactional table, or creates a temporary table on MariaDB. Convert it with ALTER TABLE ..."
+            + " ENGINE=InnoDB or use a permanent one,";
 
     private final Connection connection;
     private final boolean callsProcedures;
@@ -59,7 +59,7 @@ public final class MySqlTransactionControl {
             xid = Optional.empty();
         }
         if (irreversible) {
-            throw new ConnectException("The batch was committed, but a crash could have doubled it" + NO_ROLLBACK
+            throw new ConnectException("The batch was committed, but a crash could have applied it twice" + NO_ROLLBACK
                     + " and restart the task");
         }
     }
@@ -77,7 +77,7 @@ public final class MySqlTransactionControl {
         xid = Optional.empty();
         if (incomplete) {
             throw new ConnectException("A rollback has left changes behind" + NO_ROLLBACK
-                    + " remove its changes by events without a claim, and restart the task");
+                    + " remove the changes made by events whose IDs are not stored, and restart the task");
         }
     }
 

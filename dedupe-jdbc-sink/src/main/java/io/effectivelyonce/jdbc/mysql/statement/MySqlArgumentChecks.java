@@ -26,7 +26,7 @@ final class MySqlArgumentChecks {
         ArgumentCheck check = ListCheck.of(
                 parameter,
                 holdsLists ? ListCheck.Holds.LISTS : ListCheck.Holds.SINGLE_VALUES,
-                adviceForList(parameter.place(), type) + ". If one JSON text is meant, write json_unquote("
+                adviceForList(parameter.place(), type) + ". If a single JSON string is meant, write json_unquote("
                         + parameter.place().written() + ")");
         ParameterPlace place = parameter.place();
         boolean isUntyped = type.name().isEmpty() && !place.hasCast() && !place.isComparedWithColumn();
@@ -63,12 +63,13 @@ final class MySqlArgumentChecks {
     /** JSON has times as texts, and often amounts too, whereas a Java application sends them with their types. */
     private static ArgumentCheck comparedAsTexts(StatementParameter parameter) {
         String cast = "cast(" + parameter.place().written() + " as ";
-        String otherwise = ", or " + cast + "char) only if you want a text";
+        String otherwise = ", or " + cast + "char) only if you want a string";
         String ofNumber =
-                "a number in a text would be compared as a text, so 90 is greater than 100, and 1.0 is not 1.00. Write "
+                "a number in a string would be compared as a string, so 90 is greater than 100, and 1.0 is not 1.00."
+                        + " Write "
                         + cast + "decimal(65, 30))" + otherwise;
         String ofTime =
-                "a time would be compared as a text, whatever its offset. Write " + cast + "datetime(6))" + otherwise;
+                "a timestamp would be compared as a string, regardless of its offset. Write " + cast + "datetime(6))" + otherwise;
         // Whole numbers are equal as texts if they are equal as numbers.
         Pattern numbers = parameter.place().isOrdered() ? NUMBER : FRACTION;
         return argument -> {
@@ -89,7 +90,8 @@ final class MySqlArgumentChecks {
                     && text.length() % 4 == 0
                     && BASE64.matcher(text).matches()) {
                 throw parameter.needsEdit(
-                        "a text that looks like base64 would be used as bytes without being decoded. Write from_base64("
+                        "a string that looks like base64 would be used as bytes without being decoded. Write"
+                                + " from_base64("
                                 + name + ") to decode it, or cast(" + name
                                 + " as char) only if you want its characters");
             }

@@ -212,8 +212,8 @@ final class MySqlStatement {
         return untypedParameterNames().isEmpty()
                         || SqlStateClassifier.causeOf(DatabaseKind.MYSQL, thrown) != FailureCause.MISREAD_VALUE
                 ? toString()
-                : this + ", in which nothing gives a type to " + untypedParameterNames()
-                        + " (for a time, write cast(:name as datetime(6))),";
+                : this + ", in which nothing determines the type of " + untypedParameterNames()
+                        + " (for a timestamp, write cast(:name as datetime(6))),";
     }
 
     StatementExplanation explanation() {
@@ -224,8 +224,8 @@ final class MySqlStatement {
         String untyped = untypedParameterNames();
         return untyped.isEmpty()
                 ? explanation
-                : explanation.with(List.of("No column gives a type to " + untyped
-                        + ", so the record's type applies; use CAST for another."));
+                : explanation.with(List.of("No column determines the type of " + untyped
+                        + ", so the record's type applies; use CAST to override it."));
     }
 
     @Override

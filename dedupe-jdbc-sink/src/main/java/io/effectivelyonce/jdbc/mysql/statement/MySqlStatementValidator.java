@@ -87,7 +87,7 @@ public final class MySqlStatementValidator {
         Expression all = statement.sql().expression();
         if (all.has(afterVerb(all), "IGNORE")) {
             problems.add("statement '" + statement
-                    + "' has IGNORE, with which the server cuts or replaces invalid values and skips rows;"
+                    + "' has IGNORE, with which the server truncates or replaces invalid values and skips rows;"
                     + " remove it. To leave an existing row alone, write ON DUPLICATE KEY UPDATE id = id");
         }
         boolean upserts = all.has(0, "REPLACE") || all.has(all.find("DUPLICATE") + 1, "KEY");
@@ -115,9 +115,9 @@ public final class MySqlStatementValidator {
         }
         if (all.has(0, "CALL") && MySqlCatalog.lacksXa(connection)) {
             problems.add(
-                    "statement '" + statement + "' calls a procedure. Only an XA transaction keeps that from committing"
-                            + " by itself, and this server has none, as in a Galera cluster; make it a stored function"
-                            + " and write SELECT name(...), or configure its statements one by one");
+                    "statement '" + statement + "' calls a procedure. Only an XA transaction prevents a procedure"
+                            + " from committing, and this server has none, as in a Galera cluster; make it a stored"
+                            + " function and write SELECT name(...), or configure its statements one by one");
         }
         if (ZeroIds.read(connection, statement).hasLiteral()) {
             problems.add("statement '" + statement + "' " + ZeroIds.OF_LITERAL);

@@ -73,7 +73,7 @@ public final class MySqlStatements implements Statements {
             throws DatabaseException {
         this.connection = connection;
         this.batchOrderAdvice = config.batchOrderAdvice();
-        String doing = "looking at the server";
+        String doing = "inspecting the server";
         try {
             this.packets = PacketLimit.read(connection);
             this.sender = new MultiStatementSender(connection, packets, running);
@@ -199,7 +199,7 @@ public final class MySqlStatements implements Statements {
      */
     private void requireUnaltered(List<StatementRun> runs) throws DatabaseException {
         if (altered(runs)) {
-            throw DatabaseException.outdated("a statement's parameters have other types than before");
+            throw DatabaseException.outdated("a statement's parameters have changed type");
         }
     }
 
@@ -231,7 +231,7 @@ public final class MySqlStatements implements Statements {
                 // A table has been dropped. The next session will report which one.
                 return false;
             }
-            throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "looking for altered tables", e);
+            throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "checking for altered tables", e);
         }
         // If all tables are plain, their unchanged definitions already prove that the parameter types are unchanged.
         return (allTablesArePlain && restriction.isEmpty()) || !anyAltered(ordinary);
@@ -251,14 +251,14 @@ public final class MySqlStatements implements Statements {
             }
             return false;
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "looking for altered tables", e);
+            throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "checking for altered tables", e);
         }
     }
 
     @Override
     public List<StatementExplanation> explain(BatchOrder order) {
         List<String> takesTurns = order == BatchOrder.EVENT
-                ? List.of("In a batch with other statements it takes turns with them, and so gets few rows at a time"
+                ? List.of("In a batch with other statements it alternates with them, so few of its rows are combined"
                         + batchOrderAdvice)
                 : List.of();
         return ordinary.stream()

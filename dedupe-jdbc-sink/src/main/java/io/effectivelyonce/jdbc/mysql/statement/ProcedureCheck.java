@@ -115,7 +115,7 @@ final class ProcedureCheck {
                 .toList();
         if (!refused.isEmpty()) {
             throw new ConnectException("The procedure of " + names + " tried to run " + String.join(", ", refused)
-                    + ", which the server refuses in the sink's transaction (error 1399, or 4091 for a temporary"
+                    + ", which the server rejects in the sink's transaction (error 1399, or 4091 for a temporary"
                     + " table). Nothing of the batch was committed. Use permanent tables, and "
                     + MySqlSessions.PROCEDURE_ADVICE + ". Then restart the task");
         }

@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
  */
 final class ZeroIds {
     /** Follows the statement's name in its refusal. */
-    static final String OF_LITERAL = "gives 0 or default to an auto_increment column. The sink would store 0 instead"
-            + " of a new number, so all events would meet in one row. Write null in its place, or cast(0 as signed) if"
-            + " you mean the row 0";
+    static final String OF_LITERAL = "assigns 0 or default to an auto_increment column. The sink would store 0"
+            + " instead of a new number, so all events would write to the same row. Write null in its place, or"
+            + " cast(0 as signed) if you mean the row 0";
 
     private static final Pattern ZERO = Pattern.compile("(?i)default|false|['\"]?0[0.]*['\"]?");
 
@@ -96,8 +96,8 @@ final class ZeroIds {
         return argument -> {
             if (argument.value() instanceof Number number && number.doubleValue() == 0) {
                 String name = parameter.place().written();
-                throw parameter.needsEdit("a record gives 0 to an auto_increment column, where other clients get a new"
-                        + " number. Write nullif(" + name + ", 0) for that, or cast(" + name
+                throw parameter.needsEdit("a record assigns 0 to an auto_increment column, where other clients get a"
+                        + " new number. Write nullif(" + name + ", 0) for that, or cast(" + name
                         + " as signed) to store 0");
             }
         };

@@ -182,7 +182,7 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
         return Optional.of(
                 oldType.family() == MySqlType.Family.DATE
                         ? "First run: " + addMidnightSql(table, key, column)
-                        : "Make sure that no older event is replayed or re-driven");
+                        : "Make sure that no older event is replayed or redriven");
     }
 
     private boolean hasEntries(TableDefinition table) throws SQLException {

@@ -114,12 +114,12 @@ final class MySqlRowStore implements RowStore {
                 .collect(Collectors.joining(" or "));
         return new RecordException(
                 RecordException.Reaction.FAIL,
-                "a trigger on table " + tables + " writes further rows, although " + TableModeOptions.REPLICATION_ROLE
-                        + "=replica says that triggers have already fired at the source. This server can't"
-                        + " switch triggers off, so the change was rolled back. List them with SHOW TRIGGERS as an"
-                        + " administrator. If they belong to an online schema change, such as pt-online-schema-change,"
-                        + " keep them, and restart the task when it has finished. Otherwise drop them."
-                        + " If triggers and foreign keys are meant to act on the replica, set "
+                "a trigger on table " + tables + " writes additional rows, although " + TableModeOptions.REPLICATION_ROLE
+                        + "=replica says that triggers have already fired at the source. This server can't disable"
+                        + " triggers, so the change was rolled back. List them with SHOW TRIGGERS as an"
+                        + " administrator. If they belong to an online schema change, such as"
+                        + " pt-online-schema-change, keep them, and restart the task when it has finished."
+                        + " Otherwise drop them. If triggers and foreign keys are meant to act on the replica, set "
                         + TableModeOptions.REPLICATION_ROLE + "=origin");
     }
 
@@ -224,8 +224,8 @@ final class MySqlRowStore implements RowStore {
         for (String column : form.columns()) {
             if (!columns.add(column)) {
                 throw new RecordException("column " + ColumnValue.quoted(column)
-                        + " would get two values, because the server ignores the case of its name; spell it"
-                        + " alike in the key, the value and the options, or rename a field");
+                        + " would get two values, because the server ignores the case of its name; use the same"
+                        + " spelling in the key, the value and the options, or rename a field");
             }
         }
         writtenColumns
@@ -259,7 +259,7 @@ final class MySqlRowStore implements RowStore {
         for (String column : form.definition().required()) {
             if (!given.contains(column) && hasWrittenColumn(form.definition(), column)) {
                 throw new RecordException("a new row of " + target + " needs a value for column " + column
-                        + " (error 1364); send the whole row, or give the column a default");
+                        + " (error 1364); send the whole row, or add a default to the column");
             }
         }
     }

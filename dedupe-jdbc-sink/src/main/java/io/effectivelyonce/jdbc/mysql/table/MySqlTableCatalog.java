@@ -71,8 +71,8 @@ final class MySqlTableCatalog implements TableCatalog {
         boolean view = entry.type().equals("VIEW");
         Optional<String> problem = view
                 ? Optional.of(table
-                        + " is a view, whose keys and engine the server doesn't show; name its table, or write"
-                        + " to it with statements")
+                        + " is a view, whose keys and engine the server doesn't show; specify the underlying table,"
+                        + " or write to it with statements")
                 : MySqlCatalog.engineProblem(connection, table);
         List<String> lines = view
                 ? List.of()

@@ -44,10 +44,10 @@ public final class MySqlTriggersAndCascades {
         }
         return rules.isEmpty()
                 ? Optional.empty()
-                : Optional.of("These act on the tables, so a copy can lose rows or differ from its source: "
-                        + String.join(", ", rules) + ". If the tables are a copy, drop them. "
+                : Optional.of("These act on the tables, so a CDC replica can lose rows or differ from its source: "
+                        + String.join(", ", rules) + ". If the tables are a CDC replica, drop them. "
                         + TableModeOptions.REPLICATION_ROLE
-                        + "=replica switches off foreign keys, but this server can't switch off triggers. If they are"
-                        + " not a copy, write origin for that option, which only ends this warning");
+                        + "=replica disables foreign keys, but this server can't disable triggers. If they are not a"
+                        + " replica, set that option to origin, which only silences this warning");
     }
 }

@@ -77,7 +77,7 @@ final class MySqlNumberEncoder {
             return text.equalsIgnoreCase("true") ? BigDecimal.ONE : BigDecimal.ZERO;
         }
         if (type.name().equals("bit") && text.length() > 1) {
-            throw type.invalidValue("the value is a text, whose digits could be binary or decimal", "send a number");
+            throw type.invalidValue("the value is a string, whose digits could be binary or decimal", "send a number");
         }
         if (text.length() > MAX_DIGITS_AND_EXPONENT) {
             throw outOfRange(type);
@@ -85,7 +85,7 @@ final class MySqlNumberEncoder {
         String example = type.family() == MySqlType.Family.INTEGER ? "1234" : "1234.50";
         return parsed(text)
                 .orElseThrow(() -> type.invalidValue(
-                        "the value is a text that is not a number",
+                        "the value is a string that is not a number",
                         "correct the record, and write the number as in " + example + ", without commas or units"));
     }
 

@@ -48,8 +48,8 @@ final class MySqlTextEncoder {
         String text = text(selected.schema(), selected.value(), type, decodesJson);
         if (!Surrogates.arePaired(text)) {
             throw type.invalidValue(
-                    "the text contains half of a character (an unpaired surrogate)",
-                    "have the producer write whole characters");
+                    "the string contains half of a character (an unpaired surrogate)",
+                    "make the producer send whole characters");
         }
         return switch (type.name()) {
             case "enum" -> labels(List.of(text), type);
@@ -103,7 +103,7 @@ final class MySqlTextEncoder {
 
     private static String uuid(String text, MySqlType type) {
         if (!MySqlBytesEncoder.UUID_TEXT.matcher(text).matches()) {
-            throw type.invalidValue("the text is not a UUID");
+            throw type.invalidValue("the string is not a UUID");
         }
         return text.toLowerCase(Locale.ROOT);
     }
@@ -153,7 +153,7 @@ final class MySqlTextEncoder {
      */
     private static String requireFit(String text, MySqlType type) {
         if (isTooLong(text, type)) {
-            throw type.invalidValue("the text is too long");
+            throw type.invalidValue("the string is too long");
         }
         if (!type.collation().startsWith("utf8mb4") && !hasCharacters(type.charset(), text)) {
             throw unsupportedCharacter(type);
@@ -176,7 +176,7 @@ final class MySqlTextEncoder {
 
     static RecordException unsupportedCharacter(MySqlType type) {
         return type.invalidValue(
-                "the text has a character that the character set " + type.charset() + " lacks",
+                "the string has a character that the character set " + type.charset() + " lacks",
                 "convert the column to utf8mb4");
     }
 

@@ -156,9 +156,8 @@ public record MySqlType(
         if (name.equals("timestamp") && MySqlTimeEncoder.isLocal(unwrapped(value))) {
             throw new RecordException(
                     RecordException.Reaction.FAIL,
-                    "the database expects timestamp, but the time has no offset, and the connector doesn't say which"
-                            + " zone is meant; set db.timezone=UTC if it is UTC. For a"
-                            + " local time, make the column datetime");
+                    "the database expects timestamp, but the value has no offset, and no time zone is configured; set"
+                            + " db.timezone=UTC if it is UTC. For a local time, make the column datetime");
         }
     }
 

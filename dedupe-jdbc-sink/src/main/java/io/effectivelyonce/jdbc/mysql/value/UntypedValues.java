@@ -43,8 +43,9 @@ final class UntypedValues {
         }
         if (isLong && other.equals(MySqlType.UNKNOWN)) {
             throw new RecordException(
-                    "the sink can't tell whether this long number is compared with a text or a number, and the"
-                            + " wrong choice would match other rows; write cast(:name as char) or cast(:name as decimal(65, 0))");
+                    "the sink can't tell whether this long number is compared with a string or a number, and the"
+                            + " wrong choice would match other rows; write cast(:name as char) or cast(:name as"
+                            + " decimal(65, 0))");
         }
         return value instanceof Number && (isLong || number.scale() <= 0) ? number.toPlainString() : value;
     }
@@ -53,8 +54,8 @@ final class UntypedValues {
     static Object exactAsDouble(Object value) {
         if (value instanceof Number number && Math.abs(number.doubleValue()) >= INEXACT_INTEGERS) {
             throw new RecordException(
-                    "the server would round this long number if the other side of its comparison is a text, and so match"
-                            + " other rows; write cast(... as decimal(65, 0)) around the other side");
+                    "the server would round this long number if the other side of its comparison is a string, and so"
+                            + " match other rows; write cast(... as decimal(65, 0)) around the other side");
         }
         return value;
     }

@@ -35,16 +35,16 @@ final class ClaimsTableCatalog {
     static List<String> problems(Connection connection, TableName table) throws SQLException {
         List<String> problems = new ArrayList<>();
         if (Sql.texts(connection, PARTITIONED_BY, table.sql()).stream().anyMatch(by -> by.contains("processed_at"))) {
-            problems.add("is partitioned by processed_at: a redelivered event would be claimed again in another"
-                    + " partition, and applied twice");
+            problems.add("is partitioned by processed_at: a redelivered event would have its ID stored again in"
+                    + " another partition, and applied twice");
         }
         Catalog.inTree(connection, table, INEXACT_COLUMNS)
                 .ifPresent(names -> problems.add("compares " + names + " with a nondeterministic collation: different"
-                        + " ids could be equal, and an event treated as a duplicate of another; give the column and"
-                        + " its key a deterministic collation such as \"C\""));
+                        + " IDs could be equal, and an event treated as a duplicate of another; use a deterministic"
+                        + " collation such as \"C\" for the column and its key"));
         Catalog.inTree(connection, table, CONSTRAINTS)
                 .ifPresent(names -> problems.add(
-                        "has constraints other than its key (" + names + "), which may refuse claims; drop them"));
+                        "has constraints other than its key (" + names + "), which may reject event IDs; drop them"));
         return problems;
     }
 }

@@ -63,7 +63,8 @@ final class NumberEncoder {
 
     static RecordException withoutUnit(PostgresType type) {
         String remedy = type.name().equals("interval")
-                ? "send it as text, as in PT90S. A statement can also state the unit, as in :name::float8 * interval '1 microsecond'"
+                ? "send it as a string, as in PT90S. A statement can also state the unit, as in :name::float8 *"
+                        + " interval '1 microsecond'"
                 : "convert it with Kafka's transform TimestampConverter (field=NAME, target.type=Timestamp, and"
                         + " unix.precision unless it is in milliseconds). A statement can also state the unit, as in"
                         + " to_timestamp(:name) for seconds with or without a fraction, or to_timestamp(:name / 1000.0)"

@@ -130,10 +130,10 @@ public record PostgresType(String name, char decimalSeparator) implements Column
         if (ZONED.contains(isArray() ? name.substring(1) : name) && TimeTextEncoder.lacksZone(encoded)) {
             throw new RecordException(
                     RecordException.Reaction.FAIL,
-                    "the database expects " + name + ", but the time has no offset, and the connector doesn't say"
-                            + " which zone is meant; set db.timezone to the producer's zone, as in"
-                            + " db.timezone=Europe/Berlin, which also shifts now() in a timestamp, and the day of a timestamptz."
-                            + " If stored rows are found by this time, choose the zone in which they were written");
+                    "the database expects " + name + ", but the value has no offset, and no time zone is configured;"
+                            + " set db.timezone to the producer's zone, as in db.timezone=Europe/Berlin, which also"
+                            + " shifts now() in a timestamp, and the day of a timestamptz. If stored rows are"
+                            + " looked up by this value, choose the zone in which they were written");
         }
     }
 
@@ -146,8 +146,8 @@ public record PostgresType(String name, char decimalSeparator) implements Column
             default -> false;
         };
         if (isChecked && NumberEncoder.containsNonFinite(encoded)) {
-            throw new RecordException("the value is NaN or infinite, which would spoil sums and pass a check such as"
-                    + " balance >= 0; correct the record. If the column is meant to hold such values, "
+            throw new RecordException("the value is NaN or infinite, which would corrupt sums and pass a check such"
+                    + " as balance >= 0; correct the record. If the column is meant to hold such values, "
                     + Risk.NON_FINITE_NUMBERS.howToAccept());
         }
     }

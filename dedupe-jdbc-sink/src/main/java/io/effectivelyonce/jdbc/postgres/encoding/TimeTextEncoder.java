@@ -213,16 +213,16 @@ final class TimeTextEncoder {
     }
 
     private static RecordException uncertainSpelling(PostgresType type) {
-        return new RecordException("the database expects " + type.name() + ", but the string has no spelling that can"
-                + " be read with certainty; send ISO 8601, as in 2026-03-04 or 2026-03-04T10:00:00+01:00, or read it"
-                + " with Kafka's transform TimestampConverter (field=NAME, target.type=Timestamp, and its format). A"
-                + " statement can also state the format, as in to_date(:name, 'DD/MM/YYYY')");
+        return new RecordException("the database expects " + type.name() + ", but the string is not in an unambiguous"
+                + " format; send ISO 8601, as in 2026-03-04 or 2026-03-04T10:00:00+01:00, or read it with Kafka's"
+                + " transform TimestampConverter (field=NAME, target.type=Timestamp, and its format). A statement"
+                + " can also state the format, as in to_date(:name, 'DD/MM/YYYY')");
     }
 
     private static RecordException ignoredZone(PostgresType type) {
-        return new RecordException("the database expects " + type.name() + ", and would ignore the string's time zone;"
-                + " send each time in UTC, or as a value of its own such as 2026-03-04T10:00:00+02:00, or use a type"
-                + " with time zone");
+        return new RecordException("the database expects " + type.name() + ", and would ignore the string's time"
+                + " zone; send each timestamp in UTC, or as a value of its own such as 2026-03-04T10:00:00+02:00,"
+                + " or use a type with time zone");
     }
 
     private static RecordException timeOfDayInDate() {

@@ -55,7 +55,7 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types, List
             case "array" -> "write " + name + "::text[], with your elements' type, in place of array[" + name + "]";
             default -> "write " + name + "::text[], with your elements' type, and read that array with unnest";
         };
-        return elements + ". If one JSON text is meant, write " + name + "::json::text";
+        return elements + ". If a single JSON string is meant, write " + name + "::json::text";
     }
 
     /**

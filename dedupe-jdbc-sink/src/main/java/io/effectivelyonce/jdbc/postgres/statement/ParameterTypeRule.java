@@ -50,11 +50,11 @@ public final class ParameterTypeRule {
                 AND (provariadic <> 0 OR arguments <= CASE prokind
                     WHEN 'p' THEN coalesce(cardinality(proallargtypes), pronargs) ELSE pronargs END)""";
 
-    private static final String CASTS = "Cast each of them at that position to the type of its values: ::numeric for a"
-            + " number that can have a fraction, ::int or ::bigint for a whole number, ::text, ::boolean, ::uuid, ::date,"
-            + " ::timestamptz for a time with an offset, ::timestamp for one without, ::jsonb for a document, or an array"
-            + " such as ::text[] for a list. A cast to another type than the guessed one"
-            + " can change computed values, so if rows are found by those, correct the rows first";
+    private static final String CASTS = "Cast each of them at that position to the type of its values: ::numeric for"
+            + " a number that can have a fraction, ::int or ::bigint for an integer, ::text, ::boolean, ::uuid,"
+            + " ::date, ::timestamptz for a timestamp with an offset, ::timestamp for one without, ::jsonb for a"
+            + " document, or an array such as ::text[] for a list. A cast to a type other than the guessed one can"
+            + " change computed values, so if rows are looked up by those values, correct the rows first";
 
     /** Matches the number of a parameter in the errors 42P18 and 42P08, in any language. */
     private static final Pattern PARAMETER_NUMBER = Pattern.compile("\\$(\\d+)");

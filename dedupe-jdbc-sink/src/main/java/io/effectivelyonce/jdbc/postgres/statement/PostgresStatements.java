@@ -77,7 +77,7 @@ public final class PostgresStatements implements Statements {
         this.connection = connection;
         this.lockTimeout = lockTimeout;
         // This names the current step in the error message.
-        String doing = "looking at the tables of the statements";
+        String doing = "inspecting the tables of the statements";
         try {
             // The digests are read first, so that any migration during the following steps makes them outdated.
             this.migrations = new StatementMigrationChecks(connection, config.allStatements());
@@ -88,7 +88,7 @@ public final class PostgresStatements implements Statements {
                 executors.add(new StatementExecutor(catalog, statement, sharesTransaction));
             }
             this.ordinary = List.copyOf(executors.subList(0, config.statements().size()));
-            doing = "looking at the tables of the statements";
+            doing = "inspecting the tables of the statements";
             SharedTransactionProof proof = new SharedTransactionProof();
             Optional<BatchRestriction> sharingObstacle = proof.obstacle(
                     catalog,

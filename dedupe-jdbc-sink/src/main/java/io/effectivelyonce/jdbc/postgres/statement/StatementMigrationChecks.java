@@ -137,6 +137,6 @@ final class StatementMigrationChecks {
     }
 
     private static DatabaseException failureOfCheck(SQLException e) {
-        return SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "looking for altered tables", e);
+        return SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "checking for altered tables", e);
     }
 }

@@ -174,7 +174,7 @@ public final class BlockedChangeFinder {
     }
 
     private static String reason(TableDefinition table, Constraint constraint) {
-        return "constraint " + constraint.name() + " refuses the change of table " + table.sql()
+        return "constraint " + constraint.name() + " rejects the change of table " + table.sql()
                 + switch (constraint.kind()) {
                     case PARENT -> ", because " + constraint.otherTable() + " lacks the row that it refers to";
                     case CHILDREN -> ", because rows of " + constraint.otherTable() + " still refer to its row";

@@ -241,18 +241,20 @@ public final class PostgresTriggersAndCascades {
             // The tables may not be replicas, so the warning contains no SQL that would remove constraints or triggers
             // which they need.
             return Optional.of(found + ": " + String.join(", ", names)
-                    + ". If the tables are not a copy, set " + TableModeOptions.REPLICATION_ROLE
-                    + "=origin, which only ends this warning. A copy can lose rows or differ from its source, so for a copy set "
+                    + ". If the tables are not a CDC replica, set " + TableModeOptions.REPLICATION_ROLE
+                    + "=origin, which only silences this warning. A replica can lose rows or differ from its source,"
+                    + " so for a replica set "
                     + TableModeOptions.REPLICATION_ROLE
-                    + "=replica. The sink's writes then fire no ordinary trigger, not even one that keeps a history");
+                    + "=replica. The sink's writes then fire no ordinary trigger, not even a history trigger");
         }
         String switchOffAdvice =
-                "Let the sink switch them off with GRANT SET ON PARAMETER session_replication_role TO " + role
+                "Allow the sink to disable them with GRANT SET ON PARAMETER session_replication_role TO " + role
                         + " (before PostgreSQL 15: ALTER ROLE " + login
                         + " SET session_replication_role = replica) and restart it, or remove them. ";
         String keepTriggers =
-                "To keep a trigger that is meant to act on the copy, such as one that keeps its history, write ENABLE ALWAYS instead of DISABLE. ";
-        return Optional.of(found + ", so a copy can lose rows or differ from its source. "
+                "To keep a trigger that is meant to act on the replica, such as a history trigger, write ENABLE"
+                        + " ALWAYS instead of DISABLE. ";
+        return Optional.of(found + ", so a CDC replica can lose rows or differ from its source. "
                 + switchOffAdvice
                 + (names.stream().anyMatch(name -> name.startsWith("TRIGGER")) ? keepTriggers : "")
                 + "For all tables, run: " + String.join("; ", remedies));

@@ -89,7 +89,7 @@ record RowBatching(
             return rowByRow(reached, "it has a deferrable unique key or an exclusion constraint");
         }
         if (keys.getBoolean("other_collation")) {
-            return rowByRow(reached, "a unique index has another collation than its column");
+            return rowByRow(reached, "a unique index and its column have different collations");
         }
         boolean keepsOrder = furtherKeys
                 || reached.triggerReadsClock()

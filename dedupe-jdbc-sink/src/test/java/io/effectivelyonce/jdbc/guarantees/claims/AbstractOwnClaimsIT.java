@@ -383,7 +383,7 @@ public abstract class AbstractOwnClaimsIT extends SuitePart {
         create("shop varchar(9), event_id varchar(36), PRIMARY KEY (shop, event_id)");
 
         assertThat(problem(server.counting()))
-                .contains("Insert each id of this consumer into a new table")
+                .contains("Insert each ID of this consumer into a new table")
                 .doesNotContain("INSERT");
     }
 
@@ -391,7 +391,7 @@ public abstract class AbstractOwnClaimsIT extends SuitePart {
     void copiesNoGeneratedKey() {
         create("id bigint PRIMARY KEY, event_key STRING, processed_at INSTANT");
 
-        assertThat(problem(withTextIds())).contains("Insert each id").doesNotContain("INSERT INTO");
+        assertThat(problem(withTextIds())).contains("Insert each ID").doesNotContain("INSERT INTO");
     }
 
     @Test

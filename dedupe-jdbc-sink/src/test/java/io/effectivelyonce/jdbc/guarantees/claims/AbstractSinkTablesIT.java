@@ -152,7 +152,7 @@ public abstract class AbstractSinkTablesIT extends SuitePart {
         try (SinkTaskHarness task = server.payments().start()) {
             assertThatThrownBy(() -> task.write(payments(0, 12)))
                     .isInstanceOf(ConnectException.class)
-                    .hasMessageContaining("claims table processed_events or a part of it is missing")
+                    .hasMessageContaining("dedupe table processed_events or a part of it is missing")
                     .hasMessageContaining("consumer 'payments' has written before")
                     .hasMessageContaining("CREATE TABLE");
         }

@@ -336,7 +336,7 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
             delimiter = '|',
             value = {
                 "TABLE orders (id int PRIMARY KEY) ENGINE=MyISAM | InnoDB",
-                "VIEW orders AS SELECT 1 AS id | name its table",
+                "VIEW orders AS SELECT 1 AS id | specify the underlying table",
                 "TABLE orders (id text, UNIQUE (id(3))) | no unique index",
                 "TABLE Orders (id int PRIMARY KEY) | does not exist"
             })

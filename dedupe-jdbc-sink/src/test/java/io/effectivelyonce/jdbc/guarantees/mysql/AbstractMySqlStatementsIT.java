@@ -320,6 +320,6 @@ public abstract class AbstractMySqlStatementsIT extends SuitePart {
     void theLogNamesParametersWithoutAColumn() {
         assertThat(LogCapture.during(
                         () -> write(server.statement("UPDATE accounts SET trail = elt(1, :v) WHERE id = :n"), "x")))
-                .contains("No column gives a type to :value.v, so");
+                .contains("No column determines the type of :value.v, so");
     }
 }

@@ -211,7 +211,7 @@ public abstract class AbstractMySqlValuesIT extends TableModePart {
                 new Sample(
                         "decimal(10,2)",
                         "14,50",
-                        "expects decimal(10,2), but the value is a text that is not a number"),
+                        "expects decimal(10,2), but the value is a string that is not a number"),
                 new Sample("int", "1e999999999", "out of range"),
                 new Sample("tinyint", 128, "out of range"),
                 new Sample("bigint unsigned", -1L, "bigint.unsigned.handling.mode"),

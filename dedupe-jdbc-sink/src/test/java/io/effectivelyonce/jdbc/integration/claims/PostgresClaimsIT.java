@@ -65,7 +65,7 @@ class PostgresClaimsIT {
             task.write(payment(2, id(2), 100));
 
             assertThat(log.text())
-                    .containsSubsequence("Repeating the claim, because not all", "Limiting the batch size to 100")
+                    .containsSubsequence("Retrying the insert into the dedupe table", "Limiting the batch size to 100")
                     .doesNotContain(id(1).toString());
         }
     }
@@ -139,7 +139,7 @@ class PostgresClaimsIT {
         try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
             assertThatThrownBy(() -> task.write(payment(0, id(1), 5)))
                     .isInstanceOf(ConnectException.class)
-                    .hasMessageContaining("claims table processed_events ")
+                    .hasMessageContaining("dedupe table processed_events ")
                     .hasMessageMatching(".*(run: (CREATE|ALTER) TABLE|set event.id.type=text).*");
             assertThat(task.deadLetters()).isEmpty();
         }

@@ -78,7 +78,7 @@ class LastingWaitsIT {
         cluster.append(order(1, "a"), order(1, "b"));
         try (LogCapture log = new LogCapture();
                 SinkTaskHarness task = copy(WAIT).start(cluster, 0).awaitWaiting()) {
-            stepUntil(() -> log.text().contains("outdated row was removed"));
+            stepUntil(() -> log.text().contains("stale row was removed"));
             assertThat(postgres.rows("SELECT id FROM orders")).containsExactly("2");
             assertThat(task.committable()).isLessThan(2);
         }

@@ -89,7 +89,7 @@ class ErrorsOfOneRecordIT {
                 + " processed_at timestamptz DEFAULT now(), PRIMARY KEY (event_id, consumer))");
         try (SinkTaskHarness task = one("INSERT INTO notes VALUES ('done')").start()) {
             assertThatThrownBy(() -> task.write(event(0, id(1), "Noted", Map.of())))
-                    .hasMessageContaining("claim");
+                    .hasMessageContaining("dedupe table processed_events");
             assertThat(task.deadLetters()).isEmpty();
         }
     }

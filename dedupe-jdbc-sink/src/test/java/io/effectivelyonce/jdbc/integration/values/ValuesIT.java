@@ -156,7 +156,7 @@ class ValuesIT {
         assertThat(stored("numeric", read(new JsonConverter(), "{\"v\":1e400}")))
                 .singleElement()
                 .asString()
-                .contains("parameter :v", "too large for the double", "ExactJsonConverter");
+                .contains("parameter :v", "too large for the converter", "ExactJsonConverter");
     }
 
     @ParameterizedTest
@@ -441,7 +441,7 @@ class ValuesIT {
                 task.write(records);
                 assertThat(task.deadLetters())
                         .satisfiesExactly(
-                                due -> assertThat(due.reason()).contains("due", "with certainty"),
+                                due -> assertThat(due.reason()).contains("due", "unambiguous format"),
                                 more -> assertThat(more.reason()).contains("more", "time of day"));
             }
             assertThat(postgres.rows("SELECT due, more, count(*) FROM dated GROUP BY 1, 2"))

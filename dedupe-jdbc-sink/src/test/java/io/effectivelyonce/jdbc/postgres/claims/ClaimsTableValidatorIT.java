@@ -28,7 +28,7 @@ class ClaimsTableValidatorIT {
         try (SinkTaskHarness task = setup.start()) {
             assertThatThrownBy(() -> task.write(payment(0, id(1), 5)))
                     .isInstanceOf(ConnectException.class)
-                    .hasMessageContaining("claims table processed_events")
+                    .hasMessageContaining("dedupe table processed_events")
                     .hasMessageContaining(reason);
             assertThat(task.deadLetters()).isEmpty();
         }

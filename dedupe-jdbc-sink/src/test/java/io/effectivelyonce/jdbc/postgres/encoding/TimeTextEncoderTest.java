@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TimeTextEncoderTest {
-    private static final String MISSPELT = "no spelling that can be read with certainty";
+    private static final String MISSPELT = "not in an unambiguous format";
     private static final String TIME_OF_DAY = "has a time of day";
 
     private static String encode(Schema schema, Object value, String type) {
