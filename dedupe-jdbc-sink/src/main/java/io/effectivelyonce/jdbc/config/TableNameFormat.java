@@ -75,7 +75,7 @@ public final class TableNameFormat {
      * Returns the beginning of a remedy for a table that can't be created because a dot in its topic was read as a
      * schema name. Returns an empty string for any other table.
      */
-    public String remedyForDots(TableName table) {
+    public String fixForDots(TableName table) {
         return table.parts().size() == SCHEMA_AND_TABLE && !constant() && !format.contains(".")
                 ? "a dot in the topic has made " + table.parts().get(0) + " a schema. Set "
                         + TableModeOptions.TABLE_NAME_FORMAT

@@ -50,7 +50,7 @@ final class TopicChangeRecovery {
     private static final int MAX_SCANS = 3;
 
     /** The count of scans begins anew after this long without a suspicion. A cause that lasts never allows that. */
-    private static final Duration FORGET_AFTER = Duration.ofDays(1);
+    private static final Duration SCAN_EXPIRY = Duration.ofDays(1);
 
     /** More than one offset is read, because the last ones may be markers of transactions. */
     private static final int LAST_OFFSETS = 5;
@@ -312,7 +312,7 @@ final class TopicChangeRecovery {
 
     private int recentSuspicions(TopicPartition partition) {
         Suspicions known = suspicions.get(partition);
-        return known == null || known.last().plus(FORGET_AFTER).isBefore(clock.instant()) ? 0 : known.count();
+        return known == null || known.last().plus(SCAN_EXPIRY).isBefore(clock.instant()) ? 0 : known.count();
     }
 
     /** Returns a rewind that skips records from {@code seekTo} on, until it reaches the scan's offset or time. */

@@ -30,7 +30,7 @@ import java.util.Set;
 /** Finds all problems of one statement without running it. It must be used inside a transaction. */
 final class PostgresStatementValidator {
     /** Maps the errors that appear only when a statement is planned, whatever its arguments are, to their remedies. */
-    private static final Map<FailureCause, String> REMEDIES_FOR_PLANNING = Map.of(
+    private static final Map<FailureCause, String> FIXES_FOR_PLANNING = Map.of(
             FailureCause.NO_PRIVILEGE,
             "grant it to the role; a statement also needs SELECT on the columns in its WHERE, RETURNING or ON CONFLICT",
             FailureCause.NO_CONFLICT_KEY,
@@ -82,14 +82,14 @@ final class PostgresStatementValidator {
             return Optional.empty();
         }
         return failureOf(this::explain)
-                .flatMap(error -> remedyFor(error).map(remedy -> classify(error).getMessage() + "; " + remedy));
+                .flatMap(error -> fixFor(error).map(remedy -> classify(error).getMessage() + "; " + remedy));
     }
 
-    private static Optional<String> remedyFor(SQLException error) {
+    private static Optional<String> fixFor(SQLException error) {
         if (PostgresErrorCodes.isMissingReplicaIdentity(error)) {
             return Optional.of("add a primary key to the table, or set another REPLICA IDENTITY");
         }
-        return Optional.ofNullable(REMEDIES_FOR_PLANNING.get(SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, error)));
+        return Optional.ofNullable(FIXES_FOR_PLANNING.get(SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, error)));
     }
 
     private void explain() throws SQLException {

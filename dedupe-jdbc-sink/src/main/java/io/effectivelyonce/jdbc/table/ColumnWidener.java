@@ -144,7 +144,7 @@ final class ColumnWidener {
         }
         DeletedRowsTable deletedRows = context.deletedRowsInUse().get();
         Optional<String> remedy = context.readAndRollBack(() -> deletedRows.exists(context.connection())
-                ? deletedRows.remedyForNewKeyType(table, change.keyNames(), widening.column(), widening.type())
+                ? deletedRows.fixForNewKeyType(table, change.keyNames(), widening.column(), widening.type())
                 : Optional.empty());
         if (remedy.isPresent()) {
             throw new DatabaseException(

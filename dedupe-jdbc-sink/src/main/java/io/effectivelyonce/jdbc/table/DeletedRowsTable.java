@@ -175,7 +175,7 @@ public abstract class DeletedRowsTable extends PluginTable {
      *
      * @param key the names of the key columns, in their order
      */
-    protected Optional<String> remedyForNewKeyType(TableDefinition table, List<String> key, String column, String type)
+    protected Optional<String> fixForNewKeyType(TableDefinition table, List<String> key, String column, String type)
             throws SQLException {
         return Optional.empty();
     }

@@ -265,7 +265,7 @@ public final class TableDefinitions {
                 if (failure.reason() != FailureCause.MISCONFIGURED) {
                     throw failure;
                 }
-                String dots = config.tables().remedyForDots(table);
+                String dots = config.tables().fixForDots(table);
                 throw underscored
                         .map(failure::withRemedy)
                         .orElse(dots.isEmpty() ? failure : failure.withRemedy(dots + "create the schema"));

@@ -67,9 +67,9 @@ final class TableRequirements {
                                 .flatMap(flag -> flagProblem(table, definition, flag)))
                 .flatMap(Optional::stream)
                 .toList();
-        boolean haveSameRemedy =
+        boolean haveSameFix =
                 ofColumns.stream().allMatch(problem -> problem.sql().isPresent());
-        ofColumns.stream().limit(haveSameRemedy ? 1 : ofColumns.size()).forEach(problems::add);
+        ofColumns.stream().limit(haveSameFix ? 1 : ofColumns.size()).forEach(problems::add);
         return problems;
     }
 

@@ -124,7 +124,7 @@ public final class TableValidator {
         report(
                 TableModeOptions.AUTO_CREATE,
                 underscored.orElse("table " + table + " does not exist and " + reason.get() + "; "
-                        + config.tables().remedyForDots(table)
+                        + config.tables().fixForDots(table)
                         + "create it, or create the schema and grant the role CREATE on it"));
     }
 

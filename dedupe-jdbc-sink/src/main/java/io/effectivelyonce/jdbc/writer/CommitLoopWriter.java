@@ -111,7 +111,7 @@ final class CommitLoopWriter {
     }
 
     /** Frees the memory of the remembered records, because Connect keeps a failed task after it has stopped it. */
-    void forgetRecords() {
+    void discardRecords() {
         endRecovery();
         recordToWriteAlone = null;
     }

@@ -49,7 +49,7 @@ final class HoldDecisions {
     }
 
     /** A follower whose dead letter is about to be sent. */
-    record Follower(PendingRecord<JdbcEvent> record, HeldRow row) {}
+    record WaitingLetter(PendingRecord<JdbcEvent> record, HeldRow row) {}
 
     /** A number of held records, and of the keys that they block. */
     record Count(int records, int keys) {}
@@ -70,7 +70,7 @@ final class HoldDecisions {
     private final List<PendingRecord<JdbcEvent>> toWrite = new ArrayList<>();
     private final List<WriteResult<JdbcEvent>> results = new ArrayList<>();
     private final List<HeldRow> added = new ArrayList<>();
-    private final List<Follower> followers = new ArrayList<>();
+    private final List<WaitingLetter> waitingLetters = new ArrayList<>();
     private List<PendingRecord<JdbcEvent>> undecided = List.of();
     private int addedKeys;
     private boolean hasReachedLimit;
@@ -139,8 +139,8 @@ final class HoldDecisions {
         return addedKeys;
     }
 
-    List<Follower> followers() {
-        return followers;
+    List<WaitingLetter> waitingLetters() {
+        return waitingLetters;
     }
 
     Set<HeldKey> freeKeys() {
@@ -207,7 +207,7 @@ final class HoldDecisions {
         if (beingWritten.contains(candidate.key())) {
             return false;
         }
-        return isInTurn ? holdAsHead(candidate, key, own) : holdAsFollower(candidate, key, own, first.get());
+        return isInTurn ? holdAsBlocking(candidate, key, own) : holdAsWaiting(candidate, key, own, first.get());
     }
 
     /** A row with the record's offset but another id is from another topic of the same name. */
@@ -227,7 +227,7 @@ final class HoldDecisions {
         }
     }
 
-    private boolean holdAsHead(Candidate candidate, KeyRows key, Optional<HeldRow> own) throws SQLException {
+    private boolean holdAsBlocking(Candidate candidate, KeyRows key, Optional<HeldRow> own) throws SQLException {
         RecordException error = candidate.error().orElseThrow();
         if (own.isPresent()) {
             table.setState(own.get(), State.REJECTED);
@@ -242,7 +242,7 @@ final class HoldDecisions {
         return true;
     }
 
-    private boolean holdAsFollower(Candidate candidate, KeyRows key, Optional<HeldRow> own, HeldRow first) {
+    private boolean holdAsWaiting(Candidate candidate, KeyRows key, Optional<HeldRow> own, HeldRow first) {
         RecordException error = candidate
                 .record()
                 .event()
@@ -258,7 +258,7 @@ final class HoldDecisions {
         } else if (own.isEmpty() && isFull()) {
             return stopAtRecordLimit(candidate);
         } else {
-            followers.add(new Follower(candidate.record(), own.orElseGet(() -> add(candidate, key, State.WAITING))));
+            waitingLetters.add(new WaitingLetter(candidate.record(), own.orElseGet(() -> add(candidate, key, State.WAITING))));
             reject(candidate, error);
         }
         return true;

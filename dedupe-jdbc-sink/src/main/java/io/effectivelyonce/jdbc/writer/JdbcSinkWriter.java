@@ -97,7 +97,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
                 offsets,
                 limit,
                 metrics,
-                new GivingWayWarning(),
+                new BackOffWarning(),
                 /* hasWritten= */ new AtomicBoolean());
         startThreads(sources, taskName, taskMetrics);
     }

@@ -15,7 +15,7 @@ import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.writer.HoldDecisions.Candidate;
 import io.effectivelyonce.jdbc.writer.HoldDecisions.Count;
-import io.effectivelyonce.jdbc.writer.HoldDecisions.Follower;
+import io.effectivelyonce.jdbc.writer.HoldDecisions.WaitingLetter;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
@@ -55,7 +55,7 @@ final class KeyHolds {
      *
      * @param reported the followers whose rows it has marked
      */
-    record Result(List<PendingRecord<JdbcEvent>> part, HoldDecisions decisions, List<Follower> reported) {}
+    record Result(List<PendingRecord<JdbcEvent>> part, HoldDecisions decisions, List<WaitingLetter> reported) {}
 
     private final WriterContext context;
     private final JdbcSinkConfig config;
@@ -76,7 +76,7 @@ final class KeyHolds {
     private final Set<PendingRecord<JdbcEvent>> admitted = new HashSet<>();
 
     /** The followers whose rows don't show yet that the dead letter queue has them. */
-    private final List<Follower> unreported = new ArrayList<>();
+    private final List<WaitingLetter> unreported = new ArrayList<>();
 
     /** When the table was last read, on the monotonic clock; empty before the first time. */
     private Optional<Long> lastRead = Optional.empty();
@@ -126,7 +126,7 @@ final class KeyHolds {
     }
 
     /** Frees the memory of all records, because Connect keeps a failed task after it has stopped it. */
-    void forgetRecords() {
+    void discardRecords() {
         endBatch();
         unreported.clear();
     }
@@ -138,7 +138,7 @@ final class KeyHolds {
 
     /** Returns whether a transaction is needed even without records. */
     boolean isDue() {
-        unreported.removeIf(follower -> !follower.record().assignment().isActive() && !isInQueue(follower));
+        unreported.removeIf(waiting -> !waiting.record().assignment().isActive() && !isInQueue(waiting));
         return isReadDue() || unreported.stream().anyMatch(KeyHolds::isInQueue);
     }
 
@@ -149,9 +149,9 @@ final class KeyHolds {
                 .orElse(config.holdsKeys());
     }
 
-    private static boolean isInQueue(Follower follower) {
-        return follower.record().assignment().completed().offset()
-                >= follower.record().offset();
+    private static boolean isInQueue(WaitingLetter waiting) {
+        return waiting.record().assignment().completed().offset()
+                >= waiting.record().offset();
     }
 
     boolean needsTransaction(WriteSession session, List<PendingRecord<JdbcEvent>> part) {
@@ -178,9 +178,9 @@ final class KeyHolds {
     Result write(HeldRows table, List<PendingRecord<JdbcEvent>> part, Optional<OffsetUpdates> offsets)
             throws DatabaseException {
         try {
-            List<Follower> reported =
+            List<WaitingLetter> reported =
                     unreported.stream().filter(KeyHolds::isInQueue).toList();
-            table.markReported(reported.stream().map(Follower::row).toList());
+            table.markReported(reported.stream().map(WaitingLetter::row).toList());
             if (mustRead(part) || isReadDue()) {
                 read(table, part);
             }
@@ -268,7 +268,7 @@ final class KeyHolds {
         admitted.addAll(decisions.toWrite());
         decisions.freeKeys().forEach(keys::remove);
         unreported.removeAll(new HashSet<>(result.reported()));
-        unreported.addAll(decisions.followers());
+        unreported.addAll(decisions.waitingLetters());
         if (count == 0) {
             oldest = now();
         }

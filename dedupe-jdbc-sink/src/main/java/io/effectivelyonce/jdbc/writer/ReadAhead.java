@@ -166,7 +166,7 @@ final class ReadAhead {
 
     /** Begins a scan if the record has waited for the length of that scan, and returns whether it has begun one. */
     private boolean beginIfDue(PendingRecord<JdbcEvent> first) {
-        FinishedScan last = lastScanOrForget(first);
+        FinishedScan last = lastScanOrDiscard(first);
         Duration length = last == null ? firstLength : last.nextLength();
         if (!hasElapsed(length, waiting.since(first))) {
             return false;
@@ -184,7 +184,7 @@ final class ReadAhead {
      * Returns the last scan of the record's partition, or null if there is none. A scan that ended before the record is
      * forgotten, and gives null too.
      */
-    private FinishedScan lastScanOrForget(PendingRecord<JdbcEvent> first) {
+    private FinishedScan lastScanOrDiscard(PendingRecord<JdbcEvent> first) {
         return lastScans.computeIfPresent(
                 first.assignment().partition(), (partition, scan) -> first.offset() > scan.lastDropped() ? null : scan);
     }

@@ -146,11 +146,11 @@ final class WaitingRecords {
     boolean endRetry() {
         boolean fewer = waiting.size() < retried.size();
         retried = Map.of();
-        forgetRowsThatNoLongerWait();
+        removeRowsThatNoLongerWait();
         return fewer;
     }
 
-    private void forgetRowsThatNoLongerWait() {
+    private void removeRowsThatNoLongerWait() {
         newestByRow
                 .keySet()
                 .retainAll(waiting.keySet().stream()

@@ -26,7 +26,7 @@ record WriterContext(
         Optional<JdbcOffsetStore<JdbcEvent>> offsets,
         InFlightLimit limit,
         WriterMetrics metrics,
-        GivingWayWarning givingWay,
+        BackOffWarning backOffWarning,
         AtomicBoolean hasWritten) {
 
     /** Returns whether a record with this error becomes a dead letter that holds its key. */

@@ -170,7 +170,7 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
      * remedy. Only dates can be converted by a statement, because SQL can't spell a fraction as the sink does.
      */
     @Override
-    protected Optional<String> remedyForNewKeyType(TableDefinition table, List<String> key, String column, String type)
+    protected Optional<String> fixForNewKeyType(TableDefinition table, List<String> key, String column, String type)
             throws SQLException {
         MySqlType oldType = (MySqlType) table.column(column).type();
         boolean changesEncoding = oldType.family() != MySqlType.Family.INTEGER

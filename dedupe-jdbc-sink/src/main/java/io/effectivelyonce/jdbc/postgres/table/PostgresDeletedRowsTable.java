@@ -153,7 +153,7 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
      * JSON, all numbers have one form, and so have all texts. A date or a time has the form of its type.
      */
     @Override
-    protected Optional<String> remedyForNewKeyType(TableDefinition table, List<String> key, String column, String type)
+    protected Optional<String> fixForNewKeyType(TableDefinition table, List<String> key, String column, String type)
             throws SQLException {
         String oldType = table.column(column).type().name();
         boolean changesForm = type.equals("text")

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class GivingWayWarningTest {
+class BackOffWarningTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             LOCK_TIMEOUT | 0 15 30 45 59                       | 0
@@ -19,7 +19,7 @@ class GivingWayWarningTest {
             DEADLOCK     | 0 15 30 45 60                       | 0
             """)
     void warnsOnceAfterMinute(FailureCause cause, String seconds, int warnings) {
-        GivingWayWarning warning = new GivingWayWarning();
+        BackOffWarning warning = new BackOffWarning();
 
         String log = LogCapture.during(() -> Stream.of(seconds.split(" ", -1))
                 .forEach(at -> warning.gaveWay(

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
  * Warns once if a task keeps giving way, because only the operator knows whether its batches may wait instead. The
  * writers of a task share one instance.
  */
-final class GivingWayWarning {
-    private static final Logger LOG = LoggerFactory.getLogger(GivingWayWarning.class);
+final class BackOffWarning {
+    private static final Logger LOG = LoggerFactory.getLogger(BackOffWarning.class);
     private static final Duration LONG_SERIES = Duration.ofMinutes(1);
 
     /**
