@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Writes events to a database so that each is applied exactly once: the event id is claimed in the same transaction
+ * Writes events to a database so that each is applied exactly once: the event ID is claimed in the same transaction
  * that runs the event's statements. If an event is redelivered, its claim already exists, and it is counted as a
  * duplicate.
  */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Converts records to changes. That takes two steps, because only a record that changes something needs an event id,
+ * Converts records to changes. That takes two steps, because only a record that changes something needs an event ID,
  * and statements may bind that id.
  */
 public interface ChangeConverter {
@@ -28,7 +28,7 @@ public interface ChangeConverter {
     interface Match {
         Change toChange(Optional<EventId> id);
 
-        /** Returns false for a tombstone that is only checked, and so needs neither an id nor a time. */
+        /** Returns false for a tombstone that is only checked, and so needs neither an ID nor a time. */
         default boolean isEvent() {
             return true;
         }

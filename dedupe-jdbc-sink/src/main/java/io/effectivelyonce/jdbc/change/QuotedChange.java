@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * time, because a record is rejected only by a transaction of its own.
  */
 public final class QuotedChange {
-    /** PostgreSQL quotes only the first 64 bytes of each value of a refused row. */
+    /** PostgreSQL quotes only the first 64 bytes of each value of a rejected row. */
     private static final int COMPARED_CHARACTERS = 60;
 
     private QuotedChange() {}

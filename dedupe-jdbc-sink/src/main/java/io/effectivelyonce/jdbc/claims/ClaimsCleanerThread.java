@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes expired claims every hour on a separate connection. A failure never stops the task, and only means that
+ * Deletes expired claims every hour on a separate connection. An error never fails the task, and only means that
  * claims are kept longer.
  */
 public final class ClaimsCleanerThread implements AutoCloseable {

@@ -7,7 +7,7 @@ import java.util.Optional;
  * A column of an existing claims table, in terms that all databases share.
  *
  * @param declared the type as in CREATE TABLE
- * @param length the most characters or bytes of a text, and {@link #ANY_LENGTH} if the type has no limit
+ * @param length the most characters or bytes of a string, and {@link #ANY_LENGTH} if the type has no limit
  * @param defaultValue the default, without quotes if it is a text
  * @param numbered whether the database gives the column a new value in each row
  */
@@ -33,7 +33,7 @@ public record ClaimsColumn(
         /** Text that the column may change, or may treat as equal to another text. */
         INEXACT_TEXT,
         BIGINT,
-        /** Another type whose values can be converted to the text of an id, such as a small number. */
+        /** Another type whose values can be converted to the text of an ID, such as a small number. */
         CONVERTIBLE,
         TIMESTAMP,
         DATE,
@@ -57,7 +57,7 @@ public record ClaimsColumn(
 
     /**
      * Returns why the column can't hold this text as it is, in words that follow the text's name in a message. The
-     * servers can't be left to refuse a long text, because they cut it silently if the excess consists of spaces.
+     * servers can't be left to reject a long text, because they cut it silently if the excess consists of spaces.
      */
     Optional<String> whyNotStorable(String text) {
         int size = kind == Kind.BYTES

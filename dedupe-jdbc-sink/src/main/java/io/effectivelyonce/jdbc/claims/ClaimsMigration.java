@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Builds the advice with which an operator keeps the event ids of a table that the sink has refused. The table is
+ * Builds the advice with which an operator keeps the event IDs of a table that the sink has rejected. The table is
  * altered if that is enough. Otherwise this consumer's ids are copied to a new table, and the old table stays as it is,
  * because other consumers may still need it.
  *
@@ -76,7 +76,7 @@ public abstract class ClaimsMigration {
                 + config.table().sql() + " " + String.join(", ", clauses);
     }
 
-    /** The ids of another consumer would make the sink skip events. */
+    /** The IDs of another consumer would make the sink skip events. */
     private String whoseIdsWarning() {
         return "Its IDs will count as applied by consumer '" + config.consumer() + "', so " + DedupeOptions.TABLE
                 + " must be the table of the consumer that this connector replaces. ";
@@ -97,7 +97,7 @@ public abstract class ClaimsMigration {
     }
 
     /**
-     * Returns the advice to copy the ids, with a script if the table shows which ids are this consumer's.
+     * Returns the advice to copy the IDs, with a script if the table shows which ids are this consumer's.
      *
      * @param hasCutoff whether the old table has a table of retention cutoffs, which holds the day before which claims
      *     may be gone
@@ -108,7 +108,7 @@ public abstract class ClaimsMigration {
             return migrationByHand();
         }
         Optional<ClaimsColumn> consumer = consumerColumn(layout, id.get());
-        // If an id can occur twice, the table may serve several consumers, and no column tells them apart.
+        // If an ID can occur twice, the table may serve several consumers, and no column tells them apart.
         if (consumer.isEmpty() && !isUnique(layout, id.get())) {
             return migrationByHand();
         }
@@ -122,9 +122,9 @@ public abstract class ClaimsMigration {
     /**
      * Says which ids are copied, and where to.
      *
-     * @param id the old table's column with the event ids
-     * @param consumer the old table's column with the consumer; empty if all its ids count as this consumer's
-     * @param type the type of the ids in the new table
+     * @param id the old table's column with the event IDs
+     * @param consumer the old table's column with the consumer; empty if all its IDs count as this consumer's
+     * @param type the type of the IDs in the new table
      */
     private String explanation(ClaimsColumn id, Optional<ClaimsColumn> consumer, TableName newTable, EventIdType type) {
         String whose = consumer.isEmpty()
@@ -166,7 +166,7 @@ public abstract class ClaimsMigration {
                 + (hasCutoff && unpartitioned.isPresent() ? "; " + insertOfCutoff(newTable) : "");
     }
 
-    /** Returns the advice for a table whose ids only the operator can find or convert. */
+    /** Returns the advice for a table whose IDs only the operator can find or convert. */
     String migrationByHand() {
         TableName newTable = config.table().with("_new");
         return "Without its IDs, their events would be applied again. Insert each ID of this consumer into a new"
@@ -179,7 +179,7 @@ public abstract class ClaimsMigration {
 
     /**
      * Returns the column that is named for the event's id, or else the only unique column, if no other column could
-     * hold an id.
+     * hold an ID.
      */
     private static Optional<ClaimsColumn> idColumn(ClaimsLayout layout) {
         for (String name : List.of(EVENT_ID, "eventid", "message_id", "messageid")) {
@@ -190,7 +190,7 @@ public abstract class ClaimsMigration {
         List<ClaimsColumn> keys = layout.columns().stream()
                 .filter(column -> !column.numbered() && isUnique(layout, column))
                 .toList();
-        // Beside another column that could hold an id, the key may be one that the application has generated.
+        // Beside another column that could hold an ID, the key may be one that the application has generated.
         long candidates =
                 layout.columns().stream().filter(ClaimsColumn::isConvertible).count();
         return keys.size() == 1 && candidates == 1 ? Optional.of(keys.get(0)) : Optional.empty();
@@ -213,7 +213,7 @@ public abstract class ClaimsMigration {
 
     /**
      * Claims keep their times, because the CLI recognises the claim of a dismissed event by its time. GROUP BY 2 groups
-     * by the converted id, so that an id with several rows gets one claim.
+     * by the converted id, so that an ID with several rows gets one claim.
      */
     private String insertOfIds(
             ClaimsLayout layout,

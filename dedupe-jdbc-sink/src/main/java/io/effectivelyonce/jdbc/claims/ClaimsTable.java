@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The table in which the sink claims events, keyed by event id and consumer. If claims expire, a second table holds the
+ * The table in which the sink claims events, keyed by event ID and consumer. If claims expire, a second table holds the
  * retention cutoff, which is the day before which claims may have been deleted. On PostgreSQL, a cutoff with an empty
  * consumer name applies to all consumers.
  */
@@ -60,7 +60,7 @@ public abstract class ClaimsTable extends PluginTable {
     protected abstract ClaimsMigration migration(Connection connection) throws SQLException;
 
     /**
-     * Returns an error message with all that keeps the table from holding claims, and with a remedy that keeps them.
+     * Returns an error message with all that keeps the table from holding claims, and with a fix that keeps them.
      */
     public Optional<String> layoutProblem(Connection connection) throws SQLException {
         ClaimsLayout layout = layout(connection);
@@ -102,13 +102,13 @@ public abstract class ClaimsTable extends PluginTable {
     /** Returns the retention cutoff, which is the day before which claims may have been deleted. */
     protected abstract Optional<LocalDate> cutoff(Connection connection) throws SQLException;
 
-    /** Returns the ids that already have a claim, each with the time of its claim if the table stores that. */
+    /** Returns the IDs that already have a claim, each with the time of its claim if the table stores that. */
     protected abstract Map<EventId, Optional<Instant>> find(Connection connection, List<EventId> ids)
             throws SQLException;
 
     /**
-     * Does the same for the texts of ids, and returns them in their stored form. A text that doesn't fit the table's
-     * type of id can't have a claim.
+     * Does the same for the texts of IDs, and returns them in their stored form. A string that doesn't fit the table's
+     * type of ID can't have a claim.
      */
     public Map<String, Optional<Instant>> findTexts(Connection connection, Collection<String> ids) throws SQLException {
         Map<String, Optional<Instant>> found = new HashMap<>();
@@ -124,7 +124,7 @@ public abstract class ClaimsTable extends PluginTable {
         }
     }
 
-    /** Deletes the id's claim if it was made before this time. Returns the number of deleted rows. */
+    /** Deletes the ID's claim if it was made before this time. Returns the number of deleted rows. */
     protected abstract int forget(Connection connection, EventId id, Instant before) throws SQLException;
 
     /** Returns the cleaner of expired claims, or nothing if claims are kept forever. */

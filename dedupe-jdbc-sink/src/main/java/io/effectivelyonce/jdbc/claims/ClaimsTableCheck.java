@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds all reasons why an existing table may refuse a claim, or treat two events as one. Each reason is cured by an
+ * Finds all reasons why an existing table may reject a claim, or treat two events as one. Each reason is cured by an
  * option, by an ALTER after which the table's other users work as before, or else by a migration of the claims to a new
  * table. The constructor runs all checks.
  */
@@ -159,7 +159,7 @@ final class ClaimsTableCheck {
     private void checkKeys(ClaimsColumn consumer) {
         Set<String> key = partitionedByDay ? Set.of(EVENT_ID, CONSUMER, DAY) : Set.of(EVENT_ID, CONSUMER);
         if (layout.keys().contains(key)) {
-            // A key on the id alone can't refuse a claim of the only consumer that uses the table.
+            // A key on the ID alone can't reject a claim of the only consumer that uses the table.
             boolean isOnlyConsumer = consumer.defaultValue().equals(Optional.of(config.consumer()));
             checkFurtherKeys(isOnlyConsumer && !partitionedByDay ? Set.of(EVENT_ID) : key);
         } else if (layout.keys().stream().anyMatch(columns -> columns.contains(TIME))) {

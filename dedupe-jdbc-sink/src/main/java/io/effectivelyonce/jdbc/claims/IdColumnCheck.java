@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Rejects the event ids that the claims table would cut, or would confuse with other ids. */
+/** Rejects the event IDs that the claims table would cut, or would confuse with other ids. */
 public final class IdColumnCheck {
     private final ClaimsTable table;
     private final Connection connection;
@@ -21,15 +21,15 @@ public final class IdColumnCheck {
     }
 
     /**
-     * Checks the ids. Must be called between the transactions of a connection without auto-commit.
+     * Checks the IDs. Must be called between the transactions of a connection without auto-commit.
      *
-     * @throws RecordException if the column can't hold one of the ids
+     * @throws RecordException if the column can't hold one of the IDs
      */
     public void requireStorable(Collection<EventId> ids) throws SQLException {
         if (problem(ids).isEmpty()) {
             return;
         }
-        // The column is read again, because an operator may have altered it in order to re-drive this very record.
+        // The column is read again, because an operator may have altered it in order to redrive this very record.
         column = table.layout(connection).column(ClaimsLayout.EVENT_ID);
         connection.rollback();
         Optional<String> problem = problem(ids);

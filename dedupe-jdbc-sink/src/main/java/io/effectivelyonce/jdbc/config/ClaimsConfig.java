@@ -8,8 +8,8 @@ import java.util.Optional;
  * The settings for claims.
  *
  * @param consumer the name under which events are claimed
- * @param type how event ids are stored
- * @param composite whether an id consists of several parts, which are hashed if the type is {@code uuid}
+ * @param type how event IDs are stored
+ * @param composite whether an ID consists of several parts, which are hashed if the type is {@code uuid}
  * @param table the claims table
  * @param create whether a missing table is created
  * @param retention how long claims are kept; empty if claims don't store the day of their event and are kept forever

@@ -85,7 +85,7 @@ final class ConfigValidator {
     }
 
     private static void checkPollSize(OptionValues values, OptionRules rules) {
-        // The consumer itself refuses a value that isn't a number.
+        // The consumer itself rejects a value that isn't a number.
         if (!values.text(MAX_POLL_RECORDS).matches("[+-]?\\d{1,18}") || !rules.areValid(BATCH_SIZE)) {
             return;
         }

@@ -20,7 +20,7 @@ final class ConfigWarnings {
         return warnings;
     }
 
-    /** Warns if a sink without statements takes its ids from the default header. The values may be invalid. */
+    /** Warns if a sink without statements takes its IDs from the default header. The values may be invalid. */
     static Optional<String> aboutDefaultId(OptionValues values) {
         boolean hasStatements = values.isSet(StatementOptions.STATEMENTS)
                 || (!TableModeOptions.isChosen(values)

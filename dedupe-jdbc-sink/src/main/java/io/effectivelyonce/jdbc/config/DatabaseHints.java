@@ -7,7 +7,7 @@ import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateHints;
 import java.util.Map;
 
-/** The remedies that error messages of this sink suggest, by the SQLSTATE or error code of the database. */
+/** The fixes that error messages of this sink suggest, by the SQLSTATE or error code of the database. */
 public final class DatabaseHints {
     private static final String ORDER =
             "if this continues, find the other session in the database's deadlock report, and make it lock rows in"
@@ -40,7 +40,7 @@ public final class DatabaseHints {
 
     private DatabaseHints() {}
 
-    /** Returns the remedy for a failed write. Only statements have options for the order of their locks. */
+    /** Returns the fix for a failed write. Only statements have options for the order of their locks. */
     public static String forWrite(DatabaseException error, JdbcSinkConfig config) {
         if (error.reason() == FailureCause.LOST_STATE) {
             return MessageParts.LOST_STATE_REMEDY;

@@ -44,12 +44,12 @@ import org.apache.kafka.common.config.ConfigException;
  * @param storedOptions the options that must not change unnoticed under the consumer name
  * @param tooOld what happens to an event that is older than the oldest claims that are kept
  * @param redrives whether the topics are dead letter queues
- * @param eventId where records carry their event id
+ * @param eventId where records carry their event ID
  * @param eventTime where records carry the time of their event; empty if it isn't configured
  * @param statements the ordinary statements, in order
  * @param fallbacks the statements that run instead if the ordinary ones violate a constraint, in order
  * @param table the configuration of table mode; empty if there are statements
- * @param onMissingId what happens to a record without an event id
+ * @param onMissingId what happens to a record without an event ID
  * @param onUnmatched what happens to a record that no statement matches; empty to ignore it
  * @param acceptsShadowedFields whether a name such as {@code :key} may hide a field of the record
  * @param batchSize the maximum number of events in one transaction

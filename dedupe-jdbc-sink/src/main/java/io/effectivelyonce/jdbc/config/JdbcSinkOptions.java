@@ -82,7 +82,7 @@ public final class JdbcSinkOptions extends SinkOptions {
         return OffsetUses.in(values);
     }
 
-    /** Other JDBC sinks need no event id, so a configuration that comes from one of them lacks that option too. */
+    /** Other JDBC sinks need no event ID, so a configuration that comes from one of them lacks that option too. */
     @Override
     protected void checkSinkOptionsIfRefused(OptionValues values, OptionRules rules) {
         ConfigWarnings.aboutDefaultId(values).ifPresent(warning -> rules.report(EventIdOptions.FROM, warning));

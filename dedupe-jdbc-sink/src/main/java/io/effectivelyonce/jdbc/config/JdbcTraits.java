@@ -84,7 +84,7 @@ final class JdbcTraits extends SinkTraits {
         if (!isTableMode) {
             return !statements.stream().allMatch(this::onlyOverwrites);
         }
-        // Each event is a row of its own if it is inserted, or if its position or its event id is the key.
+        // Each event is a row of its own if it is inserted, or if its position or its event ID is the key.
         return values.is(INSERT_MODE, "insert")
                 || values.is(PK_MODE, "kafka")
                 || (values.is(PK_MODE, "record_header") && values.is(PK_FIELDS, "id"));

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists the options by which the sink uses offsets as event ids, or as versions of rows. */
+/** Lists the options by which the sink uses offsets as event IDs, or as versions of rows. */
 final class OffsetUses {
     private OffsetUses() {}
 
@@ -33,7 +33,7 @@ final class OffsetUses {
     }
 
     /**
-     * Validation refuses only listed topics that certainly share a table. Any other sink is right as long as the keys
+     * Validation rejects only listed topics that certainly share a table. Any other sink is right as long as the keys
      * of its topics never overlap, which validation can't know.
      */
     private static OffsetUse.Validation validationOfVersions(OptionValues values) {
@@ -43,7 +43,7 @@ final class OffsetUses {
         return isCertain ? OffsetUse.Validation.REFUSES : OffsetUse.Validation.ACCEPTS;
     }
 
-    /** Each topic gets a format of its own, because a format refuses the second topic whose name it shortens alike. */
+    /** Each topic gets a format of its own, because a format rejects the second topic whose name it shortens alike. */
     private static Optional<String> table(OptionValues values, String topic) {
         try {
             return Optional.of(TableModeOptions.tables(values).of(topic).toString());

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * The options of Confluent's, Aiven's and Debezium's JDBC sinks that this sink doesn't have. Options that would change
- * the written data are refused with an alternative. Options for other databases or for the internals of those sinks
+ * the written data are rejected with an alternative. Options for other databases or for the internals of those sinks
  * have no effect here, and are accepted. The list comes from the option definitions of those sinks.
  */
 final class OtherSinkKeys {

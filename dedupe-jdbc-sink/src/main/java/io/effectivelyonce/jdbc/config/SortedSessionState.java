@@ -20,7 +20,7 @@ final class SortedSessionState {
 
     private SortedSessionState() {}
 
-    /** Refuses the {@code order.by} of such a sorted statement. The SQL of all statements must be valid. */
+    /** Rejects the {@code order.by} of such a sorted statement. The SQL of all statements must be valid. */
     static void check(OptionValues values, OptionRules rules) {
         IdentifierSyntax syntax = StatementOptions.syntax(values.configured());
         boolean isPostgres = syntax == IdentifierSyntax.POSTGRES;
@@ -61,7 +61,7 @@ final class SortedSessionState {
         return false;
     }
 
-    /** An insert by a trigger or a function doesn't count, because the server restores the id when these end. */
+    /** An insert by a trigger or a function doesn't count, because the server restores the ID when these end. */
     private static boolean maySetLastInsertId(Expression statement) {
         return !statement.has(0, "UPDATE", "DELETE") || statement.calls().contains(LAST_INSERT_ID);
     }

@@ -49,7 +49,7 @@ public final class TableModeOptions {
 
     /**
      * Every option that only table mode has. The list also decides the mode: setting any of these chooses table mode,
-     * and is refused together with statements. So a new option of table mode must be added here, and one that
+     * and is rejected together with statements. So a new option of table mode must be added here, and one that
      * statements use too must not.
      */
     static final List<String> ALL = List.of(

@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * <p>For the topic {@code shop.public.orders}, the format {@code ${topic}} gives {@code public.orders} on PostgreSQL
  * and {@code orders} on MySQL, and {@code ${topic.table}} gives {@code orders} on both. An instance remembers the
- * topics that it has mapped, in order to refuse a second topic for a shortened name.
+ * topics that it has mapped, in order to reject a second topic for a shortened name.
  */
 public final class TableNameFormat {
     private static final String TOPIC = "${topic}";
@@ -72,7 +72,7 @@ public final class TableNameFormat {
     }
 
     /**
-     * Returns the beginning of a remedy for a table that can't be created because a dot in its topic was read as a
+     * Returns the beginning of a fix for a table that can't be created because a dot in its topic was read as a
      * schema name. Returns an empty string for any other table.
      */
     public String fixForDots(TableName table) {
@@ -180,7 +180,7 @@ public final class TableNameFormat {
     }
 
     /**
-     * Refuses two topics that map to the same table because a name was shortened. Two source databases may have tables
+     * Rejects two topics that map to the same table because a name was shortened. Two source databases may have tables
      * with the same name, whose rows must not overwrite each other.
      */
     private void reserveTable(String topic, TableName table, boolean isShortened) {
@@ -224,11 +224,11 @@ public final class TableNameFormat {
         List<String> parts = new ArrayList<>();
         char quoteOfDatabase = syntax.quoted("").charAt(0);
         int at = 0;
-        // A part is also read at the end of the text after a final dot, in order to refuse it as empty.
+        // A part is also read at the end of the text after a final dot, in order to reject it as empty.
         while (at <= text.length()) {
             boolean quotedPart = at < text.length() && (text.charAt(at) == '"' || text.charAt(at) == quoteOfDatabase);
             int end = quotedPart ? text.indexOf(text.charAt(at), at + 1) : dotOrEnd(text, at);
-            // A quote that is never closed gives an empty part, which is refused below.
+            // A quote that is never closed gives an empty part, which is rejected below.
             String part = end < 0 ? "" : text.substring(quotedPart ? at + 1 : at, end);
             int next = quotedPart ? end + 1 : end;
             boolean endsAtDotOrEnd = next >= text.length() || text.charAt(next) == '.';

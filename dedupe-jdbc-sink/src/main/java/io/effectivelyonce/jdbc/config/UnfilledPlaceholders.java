@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds placeholders of other tools in statements and table names. It refuses those that are evidently mistakes, and
+ * Finds placeholders of other tools in statements and table names. It rejects those that are evidently mistakes, and
  * warns of those that may be part of a stored template or of the SQL.
  */
 final class UnfilledPlaceholders {

@@ -20,7 +20,7 @@ public interface CommitLoop {
     /**
      * What one transaction of the loop writes.
      *
-     * @param id the id to claim, if events are claimed
+     * @param id the ID to claim, if events are claimed
      * @param day the day of the event, if claims have one
      * @param counterStep the change of a loop counter that shows that the event was committed, if events are not
      *     claimed

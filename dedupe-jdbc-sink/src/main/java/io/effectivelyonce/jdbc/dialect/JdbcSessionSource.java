@@ -76,7 +76,7 @@ public final class JdbcSessionSource implements SessionSource {
     }
 
     /**
-     * Validation refuses this too, but another connector with the same consumer name may have got a retention since.
+     * Validation rejects this too, but another connector with the same consumer name may have got a retention since.
      */
     private void refuseMissingRetention(Connection opened) throws SQLException, DatabaseException {
         if (dialect.claimsTable().isPresent()) {

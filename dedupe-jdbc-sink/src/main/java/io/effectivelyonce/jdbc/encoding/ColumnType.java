@@ -29,7 +29,7 @@ public interface ColumnType {
     }
 
     /**
-     * Stops the task if this type holds instants, and the value is a local time, which the session's zone would place.
+     * Fails the task if this type holds instants, and the value is a local time, which the session's zone would place.
      *
      * @param encoded the result of {@link #encode} for the value
      */

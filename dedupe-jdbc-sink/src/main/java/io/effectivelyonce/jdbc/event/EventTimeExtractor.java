@@ -44,7 +44,7 @@ public final class EventTimeExtractor {
     private static final String REMEDY = "; repair the record, or set event.time.from to the selector of its event"
             + " time";
 
-    /** Selects the time in a record. It is empty if the time is inside the event id. */
+    /** Selects the time in a record. It is empty if the time is inside the event ID. */
     private final Optional<Selector> selector;
 
     private final boolean isDaily;
@@ -70,7 +70,7 @@ public final class EventTimeExtractor {
                 isInId(text) ? Optional.empty() : Optional.of(Selector.parse(text)), isDaily, clock);
     }
 
-    /** Returns whether the option names the time inside the event id. */
+    /** Returns whether the option names the time inside the event ID. */
     public static boolean isInId(String text) {
         return text.equalsIgnoreCase(IN_ID);
     }
@@ -83,7 +83,7 @@ public final class EventTimeExtractor {
     /**
      * Returns the time of an event.
      *
-     * @param id the event id if it is a UUID
+     * @param id the event ID if it is a UUID
      * @throws RecordException if the event has no time, or a time that cannot be right
      */
     public Instant of(SinkRecord record, Optional<UUID> id) {

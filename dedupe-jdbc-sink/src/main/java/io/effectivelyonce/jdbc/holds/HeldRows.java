@@ -25,7 +25,7 @@ public interface HeldRows {
     /** Returns the rows that the lookups ask for, in any order, and perhaps more than once. */
     List<HeldRow> find(List<Lookup> lookups) throws SQLException;
 
-    /** Returns those of the event ids that have a claim. */
+    /** Returns those of the event IDs that have a claim. */
     Set<String> claimed(Collection<String> eventIds) throws SQLException;
 
     /** Fails with a duplicate key if another task has added a row at one of these positions. */
@@ -40,7 +40,7 @@ public interface HeldRows {
 
     void setEventId(HeldRow row, String eventId) throws SQLException;
 
-    /** Returns the rows whose event id has a claim, and which therefore hold nothing. */
+    /** Returns the rows whose event ID has a claim, and which therefore hold nothing. */
     default List<HeldRow> released(Collection<HeldRow> rows) throws SQLException {
         Set<String> claimed =
                 claimed(rows.stream().flatMap(row -> row.eventId().stream()).toList());

@@ -30,7 +30,7 @@ public final class KeyRows {
     /** Whether the key may have further open rows after {@link #first}. */
     private final boolean mayHaveMore;
 
-    /** The ids that are about to be claimed. Their rows count as released. */
+    /** The IDs that are about to be claimed. Their rows count as released. */
     private final Set<String> claiming = new HashSet<>();
 
     private long lastPosition;

@@ -63,7 +63,7 @@ final class TableMode implements WriteMode {
         }
     }
 
-    /** A table that doesn't fit the record would stop the task, so the preview must not accept the record. */
+    /** A table that doesn't fit the record would fail the task, so the preview must not accept the record. */
     private Effect planned(String action, RowChange row, Connection connection) throws SQLException, DatabaseException {
         try {
             return new RowPreview(row.table(), others -> dialect.tables(connection, others)).of(action, row);

@@ -132,7 +132,7 @@ public final class MySqlDialect implements Dialect {
         return new MySqlStatements(connection, config, running, hiddenTriggers);
     }
 
-    /** Returns the start of transactions that only store event ids in the claims table, and run no statements. */
+    /** Returns the start of transactions that only store event IDs in the claims table, and run no statements. */
     @Override
     public TransactionStarter claimsOnly(Connection connection) throws SQLException {
         return new MySqlTransactionStarter(

@@ -10,7 +10,7 @@ import java.util.Optional;
  * The server thread that serves a connection. After the connection has broken, the thread goes on with its statement
  * and keeps its locks.
  *
- * @param client the connection's address and port, which distinguish the thread from one that has the same id after a
+ * @param client the connection's address and port, which distinguish the thread from one that has the same ID after a
  *     restart or on another server
  */
 record ServerThread(long id, String client) {

@@ -17,7 +17,7 @@ import java.util.Map;
 final class UnsupportedOptions {
     private UnsupportedOptions() {}
 
-    /** Returns an error message with its remedy for each unsupported option, by the option's name. */
+    /** Returns an error message with its fix for each unsupported option, by the option's name. */
     static Map<String, String> problems(JdbcSinkConfig config) {
         Map<String, String> problems = new LinkedHashMap<>();
         if (config.claims().filter(ClaimsConfig::daily).isPresent()) {

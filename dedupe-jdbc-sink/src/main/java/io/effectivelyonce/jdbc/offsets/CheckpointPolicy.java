@@ -31,7 +31,7 @@ public record CheckpointPolicy(Response response, boolean seeksBeginning, Option
     public static CheckpointPolicy of(JdbcSinkConfig config) {
         boolean claims = config.claims().isPresent();
         // The offsets of a dead letter queue are not part of any id or version, and an operator chooses what to
-        // re-drive.
+        // redrive.
         if (config.offsets().isEmpty() || config.redrives() || !config.recognisesRepeats()) {
             return NONE;
         }

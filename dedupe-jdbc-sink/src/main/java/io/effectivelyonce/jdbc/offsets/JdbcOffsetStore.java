@@ -260,7 +260,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         List<OffsetUpdate> updates = new ArrayList<>();
         for (PartitionAssignment assignment : byPartition(records).keySet()) {
             PartitionOffsetState<E> partition = partitions.get(assignment);
-            // A rewinding partition is included, so that verify() refuses the transaction if another writer has just
+            // A rewinding partition is included, so that verify() rejects the transaction if another writer has just
             // found a loss.
             if (partition != null) {
                 updates.addAll(rows.apply(partition.rows()));
@@ -275,7 +275,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Returns the rows without which a transaction is refused, because the table must have been emptied. The
+     * Returns the rows without which a transaction is rejected, because the table must have been emptied. The
      * constructor of {@link OffsetUpdates} calls this method.
      *
      * <p>These are usually the rows of the given assignments. If one of them isn't established yet, a failover could

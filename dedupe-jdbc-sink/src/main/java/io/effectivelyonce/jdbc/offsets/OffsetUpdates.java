@@ -150,7 +150,7 @@ public final class OffsetUpdates {
     }
 
     /**
-     * Refuses the transaction if a row is gone that no failover would have lost. The events may still have their
+     * Rejects the transaction if a row is gone that no failover would have lost. The events may still have their
      * effects then, so the rewind of {@link #verify} could apply them twice.
      */
     public void requireEstablishedRows() throws DatabaseException {

@@ -93,7 +93,7 @@ public abstract class OffsetsTable extends PluginTable {
     }
 
     /**
-     * Refuses a table whose rows a crash or a failover would lose, or that a rule or trigger changes, because such a
+     * Rejects a table whose rows a crash or a failover would lose, or that a rule or trigger changes, because such a
      * table can't show lost commits.
      */
     @Override
@@ -257,7 +257,7 @@ public abstract class OffsetsTable extends PluginTable {
             // A replay may deliver records that the sink has never seen. They could contradict the checkpoint, and a
             // scan
             // would then apply records from before the operator's offset. A sink that stops never scans, and keeps its
-            // checkpoint, because its ids or versions remain.
+            // checkpoint, because its IDs or versions remain.
             if (policy.readsAgain()) {
                 clearCheckpoint(connection, partition);
                 if (!removed && before != null && entry.getValue() > before.offset()) {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Keeps the {@link StoredOptions} in the offsets table, whose only column for a text is part of its key:
+ * Keeps the {@link StoredOptions} in the offsets table, whose only column for a string is part of its key:
  *
  * <pre>{@code
  * topic                                 partition  next_offset

@@ -53,7 +53,7 @@ public final class WrittenOffsets {
         long highest = 0;
         for (Map.Entry<String, Map<String, Long>> other :
                 table.rowsByConsumer(connection, partition).entrySet()) {
-            // Only a sink with offsets as its ids or versions stores a first record.
+            // Only a sink with offsets as its IDs or versions stores a first record.
             if (!other.getKey().equals(table.config.consumer())
                     && other.getValue().containsKey(PartitionStarts.FIRST_RECORD)
                     && mayHaveOffsetsAsVersions(other.getKey(), partition.topic())) {
@@ -95,7 +95,7 @@ public final class WrittenOffsets {
                 .anyMatch(partition -> partition.topic().equals(topic));
     }
 
-    /** Remembers a moved key, so that the next task stops too, whatever other writers commit meanwhile. */
+    /** Remembers a moved key, so that the next task fails too, whatever other writers commit meanwhile. */
     public void storeMovedKey(TopicPartition partition, long offset, long millis) throws SQLException {
         table.store(connection, partition, MOVED_KEY, new Start(offset, millis));
     }

@@ -79,7 +79,7 @@ import org.postgresql.PGStatement;
  *
  * <p>The block catches no errors, because that would put each event into a subtransaction, which triggers could notice.
  *
- * <p>Each event uses a transaction id, so autovacuum has to freeze tables more often. A sink without claims slows down
+ * <p>Each event uses a transaction ID, so autovacuum has to freeze tables more often. A sink without claims slows down
  * while a backup or another long transaction holds a snapshot.
  */
 final class PostgresCommitLoop implements CommitLoop {

@@ -29,7 +29,7 @@ import java.util.Set;
 
 /** Finds all problems of one statement without running it. It must be used inside a transaction. */
 final class PostgresStatementValidator {
-    /** Maps the errors that appear only when a statement is planned, whatever its arguments are, to their remedies. */
+    /** Maps the errors that appear only when a statement is planned, whatever its arguments are, to their fixes. */
     private static final Map<FailureCause, String> FIXES_FOR_PLANNING = Map.of(
             FailureCause.NO_PRIVILEGE,
             "grant it to the role; a statement also needs SELECT on the columns in its WHERE, RETURNING or ON CONFLICT",
@@ -106,7 +106,7 @@ final class PostgresStatementValidator {
      * The server checks the privileges on sequences only when it runs a statement, and those on tables only up to the
      * first one that is missing.
      *
-     * @param isRefused whether the server has refused the statement. Otherwise it has confirmed the table privileges.
+     * @param isRefused whether the server has rejected the statement. Otherwise it has confirmed the table privileges.
      */
     private Set<String> missingGrants(boolean isRefused) throws SQLException {
         List<TableUse> uses = TableUse.in(statement.sql(), IdentifierSyntax.POSTGRES);

@@ -13,7 +13,7 @@ import java.util.Arrays;
  */
 public sealed interface NamedParameter {
 
-    /** The parameter {@code :event.id}, whose value is the event id in the form that the claims table stores. */
+    /** The parameter {@code :event.id}, whose value is the event ID in the form that the claims table stores. */
     record ClaimedId() implements NamedParameter {
         @Override
         public String toString() {

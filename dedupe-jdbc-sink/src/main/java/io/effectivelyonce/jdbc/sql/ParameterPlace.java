@@ -292,7 +292,7 @@ public final class ParameterPlace {
         if (!statement.has(bare.to(), "::")) {
             return around(bare);
         }
-        // Of the types whose names have several words, only one is a text. A type can have a length or brackets.
+        // Of the types whose names have several words, only one is a string. A type can have a length or brackets.
         int end = Math.min(statement.size(), bare.to() + (statement.has(bare.to() + 2, "VARYING") ? 3 : 2));
         while (statement.has(end, "(", "[") && end + 1 < statement.size()) {
             end = outline.levelOf(end + 1).end;

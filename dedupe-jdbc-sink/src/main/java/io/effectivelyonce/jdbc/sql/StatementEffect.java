@@ -13,7 +13,7 @@ public final class StatementEffect {
 
     /**
      * Returns true for a delete, and for an upsert or update whose new values are known not to depend on the row.
-     * Nothing is known of a text that isn't a valid statement, such as an unresolved reference.
+     * Nothing is known of a string that isn't a valid statement, such as an unresolved reference.
      */
     public static boolean onlyOverwrites(String text, IdentifierSyntax syntax) {
         try {

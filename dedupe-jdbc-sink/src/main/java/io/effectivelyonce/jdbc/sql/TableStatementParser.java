@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Splits a simple INSERT, UPDATE or DELETE into its clauses, and refuses every other form of statement. */
+/** Splits a simple INSERT, UPDATE or DELETE into its clauses, and rejects every other form of statement. */
 final class TableStatementParser {
     private static final String OTHER_FORM = "it is not a plain INSERT of one row of VALUES, UPDATE or DELETE";
 

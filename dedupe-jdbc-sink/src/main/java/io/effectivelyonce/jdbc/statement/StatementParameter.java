@@ -24,7 +24,7 @@ public record StatementParameter(StatementConfig statement, int index, Parameter
         return statement.sql().parameters().get(index);
     }
 
-    /** Returns the error for a value that needs an edit of the statement, and so stops the task. */
+    /** Returns the error for a value that needs an edit of the statement, and so fails the task. */
     public RecordException needsEdit(String problemAndRemedy) {
         return new RecordException(RecordException.Reaction.FAIL, problemAndRemedy).withContext(toString());
     }

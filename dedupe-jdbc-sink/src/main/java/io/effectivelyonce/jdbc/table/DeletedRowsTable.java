@@ -150,7 +150,7 @@ public abstract class DeletedRowsTable extends PluginTable {
         saveVersions(asSkippedUpdates(updates));
     }
 
-    /** Refuses to insert deleted rows again in a state that a skipped update has already replaced at the source. */
+    /** Rejects to insert deleted rows again in a state that a skipped update has already replaced at the source. */
     protected void refuseIfUpdateWasSkipped(List<EncodedChange> inserts) throws SQLException {
         List<OptionalLong> skipped = versions(asSkippedUpdates(inserts));
         for (int i = 0; i < inserts.size(); i++) {

@@ -28,7 +28,7 @@ final class NewColumnValidator {
     }
 
     /**
-     * Refuses to create columns for Debezium's envelope, which contains rows but isn't a row. A table that is meant to
+     * Rejects to create columns for Debezium's envelope, which contains rows but isn't a row. A table that is meant to
      * store envelopes already has their columns.
      */
     private static void rejectEnvelope(RowChange change) throws DatabaseException {

@@ -105,7 +105,7 @@ final class SchemaChangeDetector {
 
     /**
      * Tables that are configured as a replica, which is a copy of a source database's tables, could silently lose rows
-     * by a cascading foreign key, or differ because of a trigger. A new session refuses these too, but a migration can
+     * by a cascading foreign key, or differ because of a trigger. A new session rejects these too, but a migration can
      * add one at any time.
      */
     private void refuseCascadesAndTriggers(Set<TableName> written) throws SQLException, DatabaseException {

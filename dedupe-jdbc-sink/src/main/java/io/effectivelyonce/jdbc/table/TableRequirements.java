@@ -45,7 +45,7 @@ final class TableRequirements {
     }
 
     /**
-     * Returns the problems that need different remedies. One statement adds the columns for the version and for soft
+     * Returns the problems that need different fixes. One statement adds the columns for the version and for soft
      * deletes, so they count as one problem.
      */
     List<Problem> problems(TableName table, TableDefinition definition, Set<String> key) {

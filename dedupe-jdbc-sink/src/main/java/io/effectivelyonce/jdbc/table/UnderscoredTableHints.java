@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gives advice when a table is missing but exists under the name that Debezium's sink gives it, with underscores for
- * the topic's dots. The usual remedies would then create a second table, and leave the rows of the first one behind.
+ * the topic's dots. The usual fixes would then create a second table, and leave the rows of the first one behind.
  */
 final class UnderscoredTableHints {
     private static final Logger LOG = LoggerFactory.getLogger(UnderscoredTableHints.class);

@@ -199,7 +199,7 @@ public final class WritePlanner {
                 late.version().orElseThrow(), state.highestVersion().orElseThrow());
     }
 
-    /** Refuses an insert that is older than one of the {@link #skippedUpdates} of its row. */
+    /** Rejects an insert that is older than one of the {@link #skippedUpdates} of its row. */
     static void refuseIfOlder(EncodedChange insert, long skippedVersion) {
         if (insert.version().orElseThrow() < skippedVersion) {
             throw new RecordException(

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns once if a task keeps giving way, because only the operator knows whether its batches may wait instead. The
+ * Warns once if a task keeps backing off, because only the operator knows whether its batches may wait instead. The
  * writers of a task share one instance.
  */
 final class BackOffWarning {
@@ -26,7 +26,7 @@ final class BackOffWarning {
     private boolean warned;
 
     /**
-     * Records a batch that has given way. A deadlock doesn't count, because waiting would not have prevented it.
+     * Records a batch that has backed off. A deadlock doesn't count, because waiting would not have prevented it.
      *
      * @param now the time in nanoseconds of a monotonic clock
      */

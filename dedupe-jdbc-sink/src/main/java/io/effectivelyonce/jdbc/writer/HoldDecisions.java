@@ -32,13 +32,13 @@ import java.util.stream.Collectors;
  * failure.
  */
 final class HoldDecisions {
-    /** Followers are counted under this reason. */
+    /** Waiting records are counted under this reason. */
     private static final String REASON = "held";
 
     /**
      * A record that needs a decision.
      *
-     * @param id empty if the record has no event id that the database can store
+     * @param id empty if the record has no event ID that the database can store
      * @param error why the record is rejected, if its conversion or its write has failed
      */
     record Candidate(
@@ -48,7 +48,7 @@ final class HoldDecisions {
         }
     }
 
-    /** A follower whose dead letter is about to be sent. */
+    /** A waiting record whose dead letter is about to be sent. */
     record WaitingLetter(PendingRecord<JdbcEvent> record, HeldRow row) {}
 
     /** A number of held records, and of the keys that they block. */
@@ -172,7 +172,7 @@ final class HoldDecisions {
     /**
      * Decides for the next record.
      *
-     * @return false if the decision has to wait until the earlier records are written, or if the task stops here
+     * @return false if the decision has to wait until the earlier records are written, or if the task fails here
      */
     private boolean decide(Candidate candidate) throws SQLException {
         KeyRows key = keys.get(candidate.key());
@@ -222,7 +222,7 @@ final class HoldDecisions {
         beingWritten.add(candidate.key());
         candidate.id().ifPresent(key::assumeClaimed);
         if (own.isPresent() && !own.get().eventId().equals(candidate.id())) {
-            // The record has got an id through a change of the connector, and its claim must release the row.
+            // The record has got an ID through a change of the connector, and its claim must release the row.
             table.setEventId(own.get(), candidate.id().orElseThrow());
         }
     }
@@ -300,7 +300,7 @@ final class HoldDecisions {
                                 + " task"));
     }
 
-    /** The task stops at a record only when all earlier records are written, and no later record is decided. */
+    /** The task fails at a record only when all earlier records are written, and no later record is decided. */
     private boolean stopAt(Candidate candidate, RecordException error) {
         if (toWrite.isEmpty()) {
             reject(candidate, error);

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * Holds the event of one record, with everything that the event writes to the database.
  *
- * @param id the event id; always present if events are claimed
+ * @param id the event ID; always present if events are claimed
  * @param time the time that the event contains; always present if claims contain the day of their event
  */
 public record JdbcEvent(Optional<EventId> id, Optional<Instant> time, Change change) {
@@ -24,7 +24,7 @@ public record JdbcEvent(Optional<EventId> id, Optional<Instant> time, Change cha
         return EVENT_BYTES + change.memory();
     }
 
-    /** Returns whether this is a tombstone that deletes nothing, which has neither an id nor a time. */
+    /** Returns whether this is a tombstone that deletes nothing, which has neither an ID nor a time. */
     boolean isOnlyChecked() {
         return change.errorIfRowExists().isPresent();
     }

@@ -91,7 +91,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
         };
     }
 
-    /** Without claims, the id identifies nothing unless a statement binds it, so it needn't be valid. */
+    /** Without claims, the ID identifies nothing unless a statement binds it, so it needn't be valid. */
     private Optional<EventId> unclaimedId(SinkRecord record, ChangeConverter.Match match) {
         try {
             return ids.select(record);

@@ -53,7 +53,7 @@ final class KeyHolds {
     /**
      * What a transaction has done.
      *
-     * @param reported the followers whose rows it has marked
+     * @param reported the waiting records whose rows it has marked
      */
     record Result(List<PendingRecord<JdbcEvent>> part, HoldDecisions decisions, List<WaitingLetter> reported) {}
 
@@ -69,13 +69,13 @@ final class KeyHolds {
     /** The errors of the records whose write has failed, and whose rows are still to be added. */
     private final Map<PendingRecord<JdbcEvent>, RecordException> failed = new HashMap<>();
 
-    /** The database's encoding can't store the event ids of these records, so their rows have none. */
+    /** The database's encoding can't store the event IDs of these records, so their rows have none. */
     private final Set<PendingRecord<JdbcEvent>> withUnstorableId = new HashSet<>();
 
     /** These records may be written without a further question, until a write fails. */
     private final Set<PendingRecord<JdbcEvent>> admitted = new HashSet<>();
 
-    /** The followers whose rows don't show yet that the dead letter queue has them. */
+    /** The waiting records whose rows don't show yet that the dead letter queue has them. */
     private final List<WaitingLetter> unreported = new ArrayList<>();
 
     /** When the table was last read, on the monotonic clock; empty before the first time. */
@@ -104,7 +104,7 @@ final class KeyHolds {
     boolean takeOver(PendingRecord<JdbcEvent> record, RecordException error) {
         boolean holds = context.holdsKeyAfter(record.record(), error);
         if (errorOf(record).isPresent()) {
-            // Only the transaction for its row can fail for such a record, and that stores nothing of it but the id.
+            // Only the transaction for its row can fail for such a record, and that stores nothing of it but the ID.
             return withUnstorableId.add(record);
         }
         if (holds) {

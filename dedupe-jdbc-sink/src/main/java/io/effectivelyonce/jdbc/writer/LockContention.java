@@ -11,17 +11,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the state of giving way. A batch gives way to another session that locks the same rows by rolling back. Its
+ * Keeps the state of backing off. A batch backs off from another session that locks the same rows by rolling back. Its
  * writer then goes through the {@linkplain Stage stages}, which {@link AttemptPolicy} applies to the next attempts.
  * Only the writer's thread uses this class.
  *
  * <pre>
  * when                                                           the stage becomes
- * a batch gives way, and took no turn or only its first one      IN_TURNS
- * a batch gives way in its second turn in a row, or a later one  EACH_EVENT if the loop is safe, otherwise HALVED
- * no batch has given way for FEWER_LOCKS_FOR                     IN_TURNS, from EACH_EVENT or HALVED
+ * a batch backs off, and took no turn or only its first one      IN_TURNS
+ * a batch backs off in its second turn in a row, or a later one  EACH_EVENT if the loop is safe, otherwise HALVED
+ * no batch has backed off for FEWER_LOCKS_FOR                    IN_TURNS, from EACH_EVENT or HALVED
  * the writer has another session                                 IN_TURNS, from EACH_EVENT
- * no batch has given way for TURNS_FOR                           FREE
+ * no batch has backed off for TURNS_FOR                          FREE
  * </pre>
  */
 final class LockContention {
@@ -41,17 +41,17 @@ final class LockContention {
     private static final int TRIES_IN_TURNS = 2;
 
     enum Stage {
-        /** No batch has given way lately. */
+        /** No batch has backed off lately. */
         FREE,
         /**
-         * Whole batches wait for those of the other writers that have given way. If only the sink's tasks lock the
+         * Whole batches wait for those of the other writers that have backed off. If only the sink's tasks lock the
          * rows, that is enough, and much faster than single events.
          */
         IN_TURNS,
         /** Turns were not enough, so the server's loop also commits each event separately. */
         EACH_EVENT,
         /**
-         * Turns were not enough, and the loop isn't available or would weaken a guarantee. Each batch that gives way
+         * Turns were not enough, and the loop isn't available or would weaken a guarantee. Each batch that backs off
          * halves the size of the next ones.
          */
         HALVED
@@ -67,18 +67,19 @@ final class LockContention {
     private final LongSupplier nanoTime;
     private final boolean loopIsSafe;
 
-    /** Holds the state that began when a batch last gave way. It wears off with the time since then. */
+    /** Holds the state that began when a batch last backed off. It wears off with the time since then. */
     private State latest = State.of(Stage.FREE);
 
-    /** When a batch last gave way, in nanoseconds of the monotonic clock. */
+    /** When a batch last backed off, in nanoseconds of the monotonic clock. */
     private long gaveWayAt;
-    /** How many batches in a row have given way although they took their turn. */
+    /** How many batches in a row have backed off although they took their turn. */
     private long failedTurns;
 
     private boolean logged;
 
     /**
-     * Holds the session whose batch last gave way. A later session may have other plans, or a server without the loop.
+     * Holds the session whose batch last backed off. A later session may have other plans, or a server without the
+     * loop.
      */
     private Optional<WriteSession> gaveWayIn = Optional.empty();
 

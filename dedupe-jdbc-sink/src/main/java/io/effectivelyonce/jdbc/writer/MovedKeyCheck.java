@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stops a sink whose versions are offsets at a key that has moved to another partition or topic. If no later record of
+ * Fails a sink whose versions are offsets at a key that has moved to another partition or topic. If no later record of
  * a partition has been written, a record of it can be stale only because its row has an offset from elsewhere.
  *
  * <p>Later records may have been written before the assignment began, which the offsets table shows, or by this writer
@@ -72,7 +72,7 @@ final class MovedKeyCheck {
         }
     }
 
-    /** Stops the task at the first stale record that is new. That rolls the transaction back. */
+    /** Fails the task at the first stale record that is new. That rolls the transaction back. */
     void beforeCommit(WriteSession session, Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets)
             throws DatabaseException {
         if (!isNeeded || session.writtenOffsets().isEmpty()) {
@@ -144,7 +144,7 @@ final class MovedKeyCheck {
     }
 
     /**
-     * Names the key's text columns. The database may take two spellings of a text as one key, while Kafka puts them
+     * Names the key's text columns. The database may take two spellings of a string as one key, while Kafka puts them
      * into different partitions.
      */
     private static Optional<String> textKey(RowChange row) {

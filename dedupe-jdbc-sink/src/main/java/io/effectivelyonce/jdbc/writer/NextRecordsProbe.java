@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds out whether the records after a failed record could be written, which tells an invalid record from a table that
- * refuses all records. Each record is tried in a transaction that is rolled back, so it doesn't overtake the failed
+ * rejects all records. Each record is tried in a transaction that is rolled back, so it doesn't overtake the failed
  * record, and a crash leaves nothing behind.
  */
 final class NextRecordsProbe {
@@ -145,7 +145,7 @@ final class NextRecordsProbe {
         }
     }
 
-    /** A successful deletion proves little, because a table that refuses every new row still accepts deletions. */
+    /** A successful deletion proves little, because a table that rejects every new row still accepts deletions. */
     private static boolean isDeletion(JdbcEvent event) {
         return event.change().isDeletion();
     }

@@ -87,7 +87,7 @@ final class OffsetSteps {
     }
 
     /**
-     * Takes the steps that precede the first records of a topic or an assignment. It stops the task if a topic was read
+     * Takes the steps that precede the first records of a topic or an assignment. It fails the task if a topic was read
      * by another connector, or with other ids or versions.
      */
     void beforeTransaction(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets)
@@ -109,7 +109,7 @@ final class OffsetSteps {
     }
 
     /**
-     * Returns the ids of the records that lie before the beginning of their partition's claims, each with the offset of
+     * Returns the IDs of the records that lie before the beginning of their partition's claims, each with the offset of
      * that beginning. This query changes nothing, and uses only the starts that have been read so far.
      */
     Map<EventId, Long> beforeClaims(List<PendingRecord<JdbcEvent>> records) {
@@ -172,7 +172,7 @@ final class OffsetSteps {
     }
 
     /**
-     * Stops the task if one of these records is from another topic of the same name. If that is uncertain, the task
+     * Fails the task if one of these records is from another topic of the same name. If that is uncertain, the task
      * first reads ahead to see whether the topic still matches the checkpoint.
      */
     void checkForAnotherTopic(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) throws DatabaseException {

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Protects a sink whose event ids or versions are made of offsets from another topic of the same name, which was
+ * Protects a sink whose event IDs or versions are made of offsets from another topic of the same name, which was
  * recreated or is on another cluster. Such a topic uses the offsets again, so its events would look like duplicates.
  * The {@link ReusedOffsetDetector} judges each record by <em>checkpoints</em>, which are stored offsets with the
  * timestamps that their records had: that of the partition's first record, and those from before this transaction.
@@ -63,7 +63,7 @@ final class RecreatedTopicCheck {
     }
 
     /**
-     * Stops the task at a record of another topic of the same name even if it could be applied, because the stored
+     * Fails the task at a record of another topic of the same name even if it could be applied, because the stored
      * offset of the old topic hides commits that the database has lost.
      */
     void beforeWriting(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, PartitionStarts starts)
@@ -134,7 +134,7 @@ final class RecreatedTopicCheck {
         return topic.substring(topic.lastIndexOf('.') + 1);
     }
 
-    /** Stops the task before it drops a record of another topic of the same name as a duplicate or as stale. */
+    /** Fails the task before it drops a record of another topic of the same name as a duplicate or as stale. */
     void beforeCommit(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws RepeatException {
         if (idsOrVersionsAreOffsets) {
             for (WriteResult<JdbcEvent> result : results) {

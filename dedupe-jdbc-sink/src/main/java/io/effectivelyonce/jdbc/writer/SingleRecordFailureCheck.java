@@ -20,7 +20,7 @@ import java.util.Set;
 final class SingleRecordFailureCheck {
 
     private final DatabaseKind kind;
-    /** Holds the tables, columns and constraints that refused a row in table mode just after the table was altered. */
+    /** Holds the tables, columns and constraints that rejected a row in table mode just after the table was altered. */
     private final Set<String> refusingSinceAltered = new HashSet<>();
 
     SingleRecordFailureCheck(DatabaseKind kind) {
@@ -50,7 +50,7 @@ final class SingleRecordFailureCheck {
 
     /**
      * Returns whether the row lacks a value for the column of the error, although other records had one. If no record
-     * had one, a migration has probably added the column, and the table refuses every record.
+     * had one, a migration has probably added the column, and the table rejects every record.
      */
     private boolean omitsColumnThatOthersFilled(WriteSession session, Change change, DatabaseException failure) {
         return failure.column().isPresent()

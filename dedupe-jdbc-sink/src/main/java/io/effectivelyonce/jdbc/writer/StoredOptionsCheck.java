@@ -37,11 +37,11 @@ final class StoredOptionsCheck {
     /**
      * Must be called between transactions.
      *
-     * @throws ConnectException if the task must stop
+     * @throws ConnectException if the task must fail
      */
     void check(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets)
             throws DatabaseException {
-        // A re-drive reads the events of another connector on purpose.
+        // A redrive reads the events of another connector on purpose.
         if (config.redrives()) {
             return;
         }

@@ -41,7 +41,7 @@ final class ClaimRows {
     private static final HexFormat HEX = HexFormat.of();
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** The cast gives the bytes of a text, and the 16 bytes of MariaDB's type {@code uuid}. */
+    /** The cast gives the bytes of a string, and the 16 bytes of MariaDB's type {@code uuid}. */
     private static final String SELECT_ID = "SELECT cast(event_id AS binary)";
 
     /** For a longer IN list, the server may scan the table or build a temporary table. */
@@ -130,7 +130,7 @@ final class ClaimRows {
         };
     }
 
-    /** Returns the ids that already have a claim, each with the time of its claim. The query takes no locks. */
+    /** Returns the IDs that already have a claim, each with the time of its claim. The query takes no locks. */
     Map<EventId, Optional<Instant>> find(Collection<EventId> ids) throws SQLException {
         Map<EventId, Optional<Instant>> found = new HashMap<>();
         String time = layout.has(ClaimsLayout.TIME, Kind.TIMESTAMP) ? EpochMicrosSql.of(ClaimsLayout.TIME) : "NULL";
@@ -145,7 +145,7 @@ final class ClaimRows {
         return row.wasNull() ? Optional.empty() : Optional.of(Instant.EPOCH.plus(micros, ChronoUnit.MICROS));
     }
 
-    /** Returns the next page of ids whose claims fulfil a condition, in ascending order. The query takes no locks. */
+    /** Returns the next page of IDs whose claims fulfil a condition, in ascending order. The query takes no locks. */
     List<EventId> next(Optional<EventId> after, String condition) throws SQLException {
         return Sql.query(
                 connection,
@@ -156,7 +156,7 @@ final class ClaimRows {
                 this::id);
     }
 
-    /** Deletes the claims of these ids that fulfil a condition, without locking any other claim. */
+    /** Deletes the claims of these IDs that fulfil a condition, without locking any other claim. */
     int delete(List<EventId> ids, String condition, Object... arguments) throws SQLException {
         int deleted = 0;
         for (String from : fromIds(ids)) {
@@ -193,7 +193,7 @@ final class ClaimRows {
         byte[] bytes = row.getBytes(1);
         if (config.type() == EventIdType.TEXT) {
             String text = new String(bytes, StandardCharsets.UTF_8);
-            // The table takes an id that another program has stored with trailing spaces for the id without them.
+            // The table takes an ID that another program has stored with trailing spaces for the ID without them.
             boolean padded = layout.has(ClaimsLayout.EVENT_ID, Kind.TEXT_IGNORING_TRAILING_SPACES);
             return new EventId.OfText(padded ? MySqlValues.withoutPadding(text) : text);
         }

@@ -6,7 +6,7 @@ import io.effectivelyonce.jdbc.claims.ClaimsColumn.Kind;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 
-/** The SQL of MySQL and MariaDB for altering or copying a table of event ids. */
+/** The SQL of MySQL and MariaDB for altering or copying a table of event IDs. */
 final class MySqlClaimsMigration extends ClaimsMigration {
     private final String exactCollation;
 

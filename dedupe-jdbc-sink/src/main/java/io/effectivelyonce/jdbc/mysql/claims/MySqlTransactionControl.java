@@ -14,7 +14,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  * Begins and ends the transactions of one connection, whose auto-commit is off.
  *
  * <p>A procedure can commit or roll back, also through DDL, which would separate the claims from their effects. So if a
- * statement is a CALL, the sink uses XA transactions, in which the server refuses a commit or rollback by the
+ * statement is a CALL, the sink uses XA transactions, in which the server rejects a commit or rollback by the
  * procedure. These transactions are committed in one phase, so none outlives its connection.
  */
 public final class MySqlTransactionControl {
@@ -92,7 +92,7 @@ public final class MySqlTransactionControl {
         try {
             Sql.execute(connection, "XA END " + name);
         } catch (SQLException e) {
-            // After a deadlock the server refuses XA END, and accepts only the XA ROLLBACK that follows.
+            // After a deadlock the server rejects XA END, and accepts only the XA ROLLBACK that follows.
         }
     }
 }

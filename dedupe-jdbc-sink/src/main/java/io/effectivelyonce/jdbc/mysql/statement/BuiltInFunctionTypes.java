@@ -107,7 +107,7 @@ final class BuiltInFunctionTypes {
 
     /**
      * Returns the type for the amount of an INTERVAL. Only seconds may have a fraction, and a compound unit such as
-     * HOUR_MINUTE takes a text.
+     * HOUR_MINUTE takes a string.
      */
     static MySqlParameter amountOf(Expression unit) {
         if (unit.has(0, "MICROSECOND", "MINUTE", "HOUR", "DAY", "WEEK", "MONTH", "QUARTER", "YEAR")) {

@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /**
- * Chooses the lock timeout for a session's calls of procedures, and refuses calls that have taken as long as that
+ * Chooses the lock timeout for a session's calls of procedures, and rejects calls that have taken as long as that
  * timeout. A handler can hide the timeout's error, so only an earlier response proves that there was none.
  *
  * <p>Calls that are merely slow get through in smaller batches. A single event can't be split, so it is repeated with a

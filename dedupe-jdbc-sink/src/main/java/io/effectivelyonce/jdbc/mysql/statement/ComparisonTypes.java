@@ -14,7 +14,7 @@ import java.util.Optional;
  * Derives the type for the operands of a comparison. It is the type that the statement shows, such as a column's. If it
  * shows none, the server is asked about the other side.
  *
- * <p>Equality and order differ if that side may be a text. To test equality, the number 7 is sent as the text 7, so
+ * <p>Equality and order differ if that side may be a string. To test equality, the number 7 is sent as the text 7, so
  * that it doesn't equal 007. To test order, it stays a number, because the text 10 is less than the text 9.
  */
 final class ComparisonTypes {
@@ -24,11 +24,11 @@ final class ComparisonTypes {
     /** Sends a number as a number, but rejects one that a double would round. */
     private static final MySqlParameter AS_IN_RECORD_IF_EXACT = MySqlParameter.AS_DOUBLE;
 
-    /** The other side of a comparison: a number, a text, or an expression whose type the server can't tell. */
+    /** The other side of a comparison: a number, a string, or an expression whose type the server can't tell. */
     private record OtherSide(MySqlType type) {
         static final OtherSide TEXT_OR_NUMBER = new OtherSide(MySqlType.UNKNOWN);
 
-        /** Sends a whole number as a text, unless this side is known to be a number. */
+        /** Sends a whole number as a string, unless this side is known to be a number. */
         MySqlParameter matchingValue() {
             return new MySqlParameter(type, Use.EQUALS);
         }

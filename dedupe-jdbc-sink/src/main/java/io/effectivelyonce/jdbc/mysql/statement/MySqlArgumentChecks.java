@@ -33,14 +33,14 @@ final class MySqlArgumentChecks {
         if (isUntyped && (place.isOrdered() || place.equalsParameter())) {
             return check.and(comparedAsTexts(parameter));
         }
-        // A text that goes directly into a binary column is rejected when it is encoded.
+        // A string that goes directly into a binary column is rejected when it is encoded.
         boolean storesTextAsBytes =
                 type.family() == MySqlType.Family.BYTES && binding.use() != MySqlParameter.Use.DIRECT;
         return storesTextAsBytes ? check.and(base64(parameter)) : check;
     }
 
     /**
-     * The shorter json_contains is no advice, because it finds no date, no null and no number that is sent as a text.
+     * The shorter json_contains is no advice, because it finds no date, no null and no number that is sent as a string.
      * After NOT it would match all those rows.
      */
     private static String adviceForList(ParameterPlace place, MySqlType type) {

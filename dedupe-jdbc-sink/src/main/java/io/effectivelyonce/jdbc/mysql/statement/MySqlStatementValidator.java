@@ -30,7 +30,7 @@ public final class MySqlStatementValidator {
     private MySqlStatementValidator() {}
 
     /**
-     * Returns an error message with its remedy if the statement is unsafe. Throws an SQLException if the server refuses
+     * Returns an error message with its fix if the statement is unsafe. Throws an SQLException if the server rejects
      * the statement.
      */
     public static Optional<String> problem(Connection connection, StatementConfig statement) throws SQLException {
@@ -128,7 +128,7 @@ public final class MySqlStatementValidator {
         return joined(problems);
     }
 
-    /** The server refuses such a statement too, but doesn't say what to write. */
+    /** The server rejects such a statement too, but doesn't say what to write. */
     private static String adviceForRows(String name) {
         return "a list is not expanded into rows as in Spring; write (select a, b from json_table(" + name
                 + ", '$[*]' columns (a TYPE path '$[0]', b TYPE path '$[1]')) elements) in place of (" + name

@@ -43,7 +43,7 @@ public final class MySqlStatements implements Statements {
     /** The statements without the fallbacks. A fallback runs alone, so it has no influence on batches. */
     private final List<MySqlStatement> ordinary;
 
-    /** For each table of the ordinary statements, a text that changes when the table is altered. */
+    /** For each table of the ordinary statements, a string that changes when the table is altered. */
     private final Map<TableName, String> definitionDigests = new HashMap<>();
 
     private final PacketLimit packets;

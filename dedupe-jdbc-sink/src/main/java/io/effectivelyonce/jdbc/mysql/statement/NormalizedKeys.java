@@ -45,7 +45,7 @@ final class NormalizedKeys {
         return formsByParameter.get(parameter).get(literals.get(parameter));
     }
 
-    /** Returns a text that is equal for executions whose key values all have equal normal forms. */
+    /** Returns a string that is equal for executions whose key values all have equal normal forms. */
     String wholeKey(List<String> literals) {
         return formsByParameter.keySet().stream()
                 .map(parameter -> keyValue(literals, parameter))

@@ -42,7 +42,7 @@ final class OperandTypes {
      */
     static final MySqlParameter FACTOR = new MySqlParameter(DECIMAL, Use.DIRECT);
 
-    /** MariaDB compares its JSON columns as texts, so the value is encoded as a text, but it may well be a list. */
+    /** MariaDB compares its JSON columns as texts, so the value is encoded as a string, but it may well be a list. */
     static final MySqlType TEXT_OF_JSON = MySqlType.of("longtext /* json */");
 
     private final DeclaredTypes catalog;
@@ -119,7 +119,7 @@ final class OperandTypes {
         }
         MySqlParameter compared = forComparison(arguments);
         // The arguments' type counts only if it says more than the result's. It doesn't if the result is a time, which
-        // an argument may spell as a text, or if the arguments have no type, or are texts only because of a function.
+        // an argument may spell as a string, or if the arguments have no type, or are texts only because of a function.
         boolean keepsExpected = type.isTime() || compared.isUnknown() || isComputedText(arguments);
         return (keepsExpected ? expected : compared).through(Use.INDIRECT);
     }

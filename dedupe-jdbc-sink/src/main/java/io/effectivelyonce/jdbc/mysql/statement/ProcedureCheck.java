@@ -23,9 +23,9 @@ import org.apache.kafka.connect.errors.ConnectException;
  * without its whole effect.
  *
  * <ul>
- *   <li>The sink's XA transaction refuses commands that would end it. The session's status counts those commands even
- *       if they are refused, so this class compares the counts before and after the calls.
- *   <li>The sink's session has a lock timeout. This class times the calls, and {@link CallLockTimeout} refuses those
+ *   <li>The sink's XA transaction rejects commands that would end it. The session's status counts those commands even
+ *       if they are rejected, so this class compares the counts before and after the calls.
+ *   <li>The sink's session has a lock timeout. This class times the calls, and {@link CallLockTimeout} rejects those
  *       that may have reached it.
  * </ul>
  */
@@ -50,7 +50,7 @@ final class ProcedureCheck {
 
     ProcedureCheck(Connection connection) throws SQLException {
         this.connection = connection;
-        // MySQL counts temporary tables together with permanent ones, and refuses both only with this setting.
+        // MySQL counts temporary tables together with permanent ones, and rejects both only with this setting.
         boolean countsOnlyRefusedTables = MySqlSessions.isMariaDb(connection)
                 || Sql.query(connection, "SHOW VARIABLES LIKE 'xa_detach_on_prepare'", row -> row.getString(2))
                         .contains("ON");
@@ -97,7 +97,7 @@ final class ProcedureCheck {
         lockTimeout.requireInTime(names, Duration.ofNanos(System.nanoTime() - begin));
     }
 
-    /** A handler may have answered the refused command with another error, which must not reject a valid record. */
+    /** A handler may have answered the rejected command with another error, which must not reject a valid record. */
     private void finishFailed(String names, Map<String, Long> before) {
         try {
             finish(names, before);

@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.util.regex.Pattern;
 
 /**
- * Reads the result of SHOW CREATE TABLE. For a user who has grants only on columns the server refuses that statement,
+ * Reads the result of SHOW CREATE TABLE. For a user who has grants only on columns the server rejects that statement,
  * and the result is an empty text.
  */
 public final class ShowCreateTable {
@@ -34,7 +34,7 @@ public final class ShowCreateTable {
         }
     }
 
-    /** Returns a text that changes when the table is altered, or gains or loses a trigger. */
+    /** Returns a string that changes when the table is altered, or gains or loses a trigger. */
     public static String definitionDigest(Connection connection, TableName table) throws SQLException {
         return NEXT_NUMBER.matcher(shown(connection, table)).replaceAll("") + MySqlCatalog.triggers(connection, table);
     }

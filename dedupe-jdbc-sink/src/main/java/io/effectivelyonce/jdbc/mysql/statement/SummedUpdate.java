@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * An UPDATE that adds amounts to the columns of a table without triggers, so that its executions on one row can be
  * replaced by sums. {@link IncrementSums} computes the sums.
  *
- * <p>For example, two executions of {@code UPDATE t SET total = total + ? WHERE id = ?} with the same id and the
+ * <p>For example, two executions of {@code UPDATE t SET total = total + ? WHERE id = ?} with the same ID and the
  * <em>amounts</em> 3 and 4 become one that adds 7. The constructor throws {@link NotCombinableException} if the
  * statement or the table could notice that the values in between are missing.
  */

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  * @param showsTriggers whether the user has the grant TRIGGER, without which the list of triggers may be incomplete
  * @param definition the lines of SHOW CREATE TABLE in lower case; empty for a view, and for a user with grants on
  *     columns only
- * @param definitionDigest a text that changes when the table is altered; it is read first, so that no later change can
+ * @param definitionDigest a string that changes when the table is altered; it is read first, so that no later change
+ *     can
  *     go unnoticed
  */
 public record TableCatalogEntry(

@@ -71,7 +71,7 @@ final class TypeProbe {
     private final boolean mariaDb;
     private final Set<Part> fromClauses = new LinkedHashSet<>();
 
-    /** Caches each probe's columns. An empty value means that the server has refused the query. */
+    /** Caches each probe's columns. An empty value means that the server has rejected the query. */
     private final Map<String, Optional<List<Column>>> columnsByQuery = new HashMap<>();
 
     TypeProbe(Connection connection, DeclaredTypes catalog) throws SQLException {
@@ -86,7 +86,8 @@ final class TypeProbe {
     }
 
     /**
-     * Returns whether the server compares a whole number with a text as two doubles. MariaDB compares them as decimals.
+     * Returns whether the server compares a whole number with a string as two doubles. MariaDB compares them as
+     * decimals.
      */
     boolean comparesTextsAsDoubles() {
         return !mariaDb;
@@ -111,7 +112,7 @@ final class TypeProbe {
     }
 
     /**
-     * Returns how a parameter flows into each column of a query, or nothing if the server refuses the query.
+     * Returns how a parameter flows into each column of a query, or nothing if the server rejects the query.
      *
      * @param prefix the words that make a query of the part's body
      */

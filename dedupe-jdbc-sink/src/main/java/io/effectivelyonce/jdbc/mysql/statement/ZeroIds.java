@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 
 /**
  * Finds a 0 that an INSERT gives to an auto_increment column. Other clients get a new number for it, but the sink's
- * sessions store it, because table mode must be able to copy a row with the id 0. The keyword DEFAULT gives 0 too.
+ * sessions store it, because table mode must be able to copy a row with the ID 0. The keyword DEFAULT gives 0 too.
  */
 final class ZeroIds {
-    /** Follows the statement's name in its refusal. */
+    /** Follows the statement's name in its rejection. */
     static final String OF_LITERAL = "assigns 0 or default to an auto_increment column. The sink would store 0"
             + " instead of a new number, so all events would write to the same row. Write null in its place, or"
             + " cast(0 as signed) if you mean the row 0";
@@ -88,7 +88,7 @@ final class ZeroIds {
                         .isPresent();
     }
 
-    /** Returns the check for a 0 from a record, such as the id of an entity that Java hasn't saved yet. */
+    /** Returns the check for a 0 from a record, such as the ID of an entity that Java hasn't saved yet. */
     ArgumentCheck checkOf(StatementParameter parameter) {
         if (!parameters.contains(parameter.index())) {
             return ArgumentCheck.NONE;

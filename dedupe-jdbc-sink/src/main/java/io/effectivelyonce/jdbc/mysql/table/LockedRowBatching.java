@@ -68,7 +68,7 @@ record LockedRowBatching(boolean plain, Set<String> firstKey, boolean cascades) 
         return arranged;
     }
 
-    /** Returns whether the write has null for an AUTO_INCREMENT column, which only an UPDATE would refuse. */
+    /** Returns whether the write has null for an AUTO_INCREMENT column, which only an UPDATE would reject. */
     static boolean hasNullForAutoIncrement(RowWrite write) {
         for (int i = 0; i < write.columns().size(); i++) {
             if (write.textValues().get(i) == null

@@ -82,7 +82,7 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     }
 
     /**
-     * The result is also empty if no type holds both the new value and the existing rows. The encoder then refuses the
+     * The result is also empty if no type holds both the new value and the existing rows. The encoder then rejects the
      * value, or rounds it.
      */
     @Override
@@ -130,7 +130,7 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
             // An unsigned bigint isn't widened. Debezium sends its upper half as negative numbers, which must not be
             // stored.
             case "bigint" -> type.isUnsigned() ? Stream.empty() : decimals(0, field);
-            // A larger scale leaves fewer digits before the point. The server refuses the change if an existing row
+            // A larger scale leaves fewer digits before the point. The server rejects the change if an existing row
             // needs those digits.
             case "decimal" -> decimals(type.scale(), field);
             case "bit" -> Stream.of("bit(64)");

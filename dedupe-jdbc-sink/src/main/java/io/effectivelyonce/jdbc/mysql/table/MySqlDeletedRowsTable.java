@@ -129,9 +129,9 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
      * in the same order.
      *
      * <pre>{@code
-     * INSERT INTO deleted_rows (table_name, key_hash, row_key, version, deleted_at) VALUES (?,?,?,?,now(6)),(?,?,?,?,now(6))
-     *     ON DUPLICATE KEY UPDATE version = greatest(version, VALUES(version)), deleted_at = now(6)
-     * }</pre>
+     * INSERT INTO deleted_rows (table_name, key_hash, row_key, version, deleted_at) VALUES
+     * (?,?,?,?,now(6)),(?,?,?,?,now(6))     ON DUPLICATE KEY UPDATE version = greatest(version, VALUES(version)),
+     * deleted_at = now(6) }</pre>
      */
     @Override
     public void saveVersions(List<EncodedChange> deleted) throws SQLException {
@@ -165,9 +165,9 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
     }
 
     /**
-     * Returns a remedy if entries would no longer be found after a key column has got this type, because it spells the
+     * Returns a fix if entries would no longer be found after a key column has got this type, because it spells the
      * key differently. Whole numbers and the family OTHER (such as enum) are spelled as their text, so they need no
-     * remedy. Only dates can be converted by a statement, because SQL can't spell a fraction as the sink does.
+     * fix. Only dates can be converted by a statement, because SQL can't spell a fraction as the sink does.
      */
     @Override
     protected Optional<String> fixForNewKeyType(TableDefinition table, List<String> key, String column, String type)

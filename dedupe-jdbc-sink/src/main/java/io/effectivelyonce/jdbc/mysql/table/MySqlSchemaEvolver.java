@@ -78,7 +78,7 @@ final class MySqlSchemaEvolver extends SchemaEvolver {
             attributes = attributes.replaceFirst("^( CHARACTER SET \\w+)?( COLLATE \\w+)?", "");
         }
         if (type.startsWith("long")) {
-            // MySQL takes the default of a text or a blob only as an expression.
+            // MySQL takes the default of a string or a blob only as an expression.
             attributes = LITERAL_DEFAULT.matcher(attributes).replaceFirst("$1($2)");
         }
         return "ALTER TABLE " + table.sql() + " MODIFY " + BoundSql.quoted(column) + " " + type

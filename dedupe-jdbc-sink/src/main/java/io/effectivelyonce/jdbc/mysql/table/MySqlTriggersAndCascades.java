@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the foreign keys and triggers that can make the copy of a table differ from its source table, where they have
+ * Finds the foreign keys and triggers that can make a replicated table differ from its source table, where they have
  * already acted.
  */
 public final class MySqlTriggersAndCascades {

@@ -71,7 +71,7 @@ public record Collations(Connection connection, PacketLimit packets) {
         }
     }
 
-    /** Returns the SQL that counts the characters of a text, apart from its question marks. */
+    /** Returns the SQL that counts the characters of a string, apart from its question marks. */
     private static String countOthers(String text) {
         return "CHAR_LENGTH(REPLACE(" + text + ", '?', ''))";
     }

@@ -117,7 +117,7 @@ final class MySqlNumberEncoder {
         return whole.toPlainString();
     }
 
-    /** A two-digit year is refused, because the server would add a century to it. */
+    /** A two-digit year is rejected, because the server would add a century to it. */
     private static boolean isYear(int year) {
         return year == 0 || (year >= 1901 && year <= 2155);
     }

@@ -38,7 +38,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
     private static final MySqlType DATETIME = MySqlType.of("datetime(6)");
 
     /**
-     * No numeric or time column accepts this text, so the server refuses the record if it takes the branch that uses
+     * No numeric or time column accepts this text, so the server rejects the record if it takes the branch that uses
      * the value.
      */
     private static final String UNFIT_TEXT = "a value that does not fit its column";
@@ -54,13 +54,15 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         /** The value goes through a branch of IF or CASE, which the server may not take. */
         BRANCH,
         /**
-         * The value is read as a time. The sink converts texts in ISO 8601, refuses ambiguous dates, and leaves all
+         * The value is read as a time. The sink converts texts in ISO 8601, rejects ambiguous dates, and leaves all
          * other values to the server.
          */
         TIME,
         /** The value becomes a member of a JSON object or an element of a JSON array. */
         JSON_VALUE,
-        /** The value goes into JSON through another function, whose result the server treats as a number or a text. */
+        /**
+         * The value goes into JSON through another function, whose result the server treats as a number or a string.
+         */
         TOWARDS_JSON,
         /**
          * The value is tested for equality with an expression that is not a column. The type is that of the expression,
@@ -68,7 +70,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
          */
         EQUALS,
         /**
-         * The value is compared by {@code <} or {@code >} with an expression that may be a text. If the value is a
+         * The value is compared by {@code <} or {@code >} with an expression that may be a string. If the value is a
          * number, the server turns both into doubles.
          */
         AS_DOUBLE,
@@ -93,7 +95,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         IS_AN_INSTANT,
         /** The parameter is compared with a date, and must find the row that the same text has inserted. */
         IS_ITS_DAY,
-        /** The parameter is compared with a date by {@code <} or {@code >}. The text stops the task. */
+        /** The parameter is compared with a date by {@code <} or {@code >}. The text fails the task. */
         IS_AMBIGUOUS
     }
 
@@ -154,7 +156,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         return new MySqlParameter(type, use, literal, midnight);
     }
 
-    /** Returns the description for the first argument of a NULLIF whose second is a text, but no literal. */
+    /** Returns the description for the first argument of a NULLIF whose second is a string, but no literal. */
     public MySqlParameter withNullIfText() {
         // The literal '' stands in for that text, so that a number is sent as its digits.
         return withNullIfLiteral("''");
@@ -290,7 +292,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
     }
 
     /**
-     * Replaces a midnight with an offset by its day for {@code IS_ITS_DAY}, and refuses it for {@code IS_AMBIGUOUS}.
+     * Replaces a midnight with an offset by its day for {@code IS_ITS_DAY}, and rejects it for {@code IS_AMBIGUOUS}.
      */
     private SelectedValue withLocalMidnightAsDay(SelectedValue given, Supplier<String> name) {
         Optional<String> day =
@@ -310,8 +312,8 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
     }
 
     /**
-     * Sends a number as a text if NULLIF compares it with a text, because the number 0 would equal any text that is no
-     * number.
+     * Sends a number as a text if NULLIF compares it with a string, because the number 0 would equal any text that is
+     * no number.
      */
     private Object asTextIfNullIfComparesText(Object bound) {
         boolean comparesWithText = nullIfLiteral.startsWith("'");
@@ -334,9 +336,9 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
     }
 
     /**
-     * Returns the type for a text that is read as a time. A whole timestamp keeps its date even if the type is TIME,
-     * and a time of day is converted only for that type. An ambiguous date gets a type so that it is refused. Any other
-     * value is left to the server.
+     * Returns the type for a string that is read as a time. A whole timestamp keeps its date even if the type is TIME,
+     * and a time of day is converted only for that type. An ambiguous date gets a type so that it is rejected. Any
+     * other value is left to the server.
      */
     private MySqlType timeTypeOf(SelectedValue value) {
         if (becomesNull(value.value()) || !(value.value() instanceof String text)) {

@@ -93,7 +93,7 @@ final class MySqlTextEncoder {
         }
     }
 
-    /** Unknown members are refused, because the server would read a text of digits as the position of a member. */
+    /** Unknown members are rejected, because the server would read a string of digits as the position of a member. */
     private static String labels(List<String> members, MySqlType type) {
         if (!type.labels().containsAll(members)) {
             throw type.invalidValue("the value is not in that list");

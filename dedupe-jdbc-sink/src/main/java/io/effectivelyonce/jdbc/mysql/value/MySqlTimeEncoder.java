@@ -79,7 +79,7 @@ final class MySqlTimeEncoder {
         return LogicalType.of(selected.schema()) == LogicalType.DATE;
     }
 
-    /** Returns the day of a text that is a midnight or a bare date, and has an offset other than that of UTC. */
+    /** Returns the day of a string that is a midnight or a bare date, and has an offset other than that of UTC. */
     static Optional<String> dayOfLocalMidnight(Object value) {
         if (!(value instanceof String text) || text.length() <= "2026-03-04".length()) {
             return Optional.empty();

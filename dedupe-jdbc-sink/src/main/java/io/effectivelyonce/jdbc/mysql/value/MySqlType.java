@@ -234,7 +234,7 @@ public record MySqlType(
         return collation.substring(0, Math.max(0, collation.indexOf('_')));
     }
 
-    /** Returns the maximum size in bytes of a text or blob type that declares no length. */
+    /** Returns the maximum size in bytes of a string or blob type that declares no length. */
     int capacity() {
         return switch (name) {
             case "tinytext", "tinyblob" -> 0xff;

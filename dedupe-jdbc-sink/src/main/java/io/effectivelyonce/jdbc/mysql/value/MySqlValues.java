@@ -31,7 +31,7 @@ public final class MySqlValues {
     private static final MySqlType BYTES = MySqlType.of("longblob");
     private static final MySqlType TEXT = MySqlType.of("longtext");
 
-    /** Up to this length, the size of a text is estimated as three bytes for each character. */
+    /** Up to this length, the size of a string is estimated as three bytes for each character. */
     private static final int MAX_ESTIMATED_LENGTH = 256;
 
     /** This many bytes are reserved for the quotes and escapes around a short text, or for an integer. */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * matches a wrong row with it.
  */
 final class UntypedValues {
-    /** The server compares a number and a text as doubles, which keep this many digits. */
+    /** The server compares a number and a string as doubles, which keep this many digits. */
     private static final int DIGITS_OF_DOUBLE = 15;
 
     /** From this magnitude on, neighbouring whole numbers become the same double. */
@@ -22,7 +22,7 @@ final class UntypedValues {
     private UntypedValues() {}
 
     /**
-     * Converts a value for an equality test. A whole number is sent as a text of digits unless the other side is a
+     * Converts a value for an equality test. A whole number is sent as a string of digits unless the other side is a
      * number, because the number 7 would equal the text 007. A short fraction stays a number, because 1.5 and 1.50 are
      * the same amount.
      *

@@ -31,7 +31,7 @@ final class ClaimsTableCatalog {
         return Sql.texts(connection, PARTITIONED_BY, table.sql()).contains("r event_day");
     }
 
-    /** Returns why the table may refuse a claim or treat two events as one, in words that follow the table's name. */
+    /** Returns why the table may reject a claim or treat two events as one, in words that follow the table's name. */
     static List<String> problems(Connection connection, TableName table) throws SQLException {
         List<String> problems = new ArrayList<>();
         if (Sql.texts(connection, PARTITIONED_BY, table.sql()).stream().anyMatch(by -> by.contains("processed_at"))) {

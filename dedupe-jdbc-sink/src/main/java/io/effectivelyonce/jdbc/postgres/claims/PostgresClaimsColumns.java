@@ -40,7 +40,7 @@ final class PostgresClaimsColumns {
         return Optional.of(literal.matches() ? literal.group(1).replace("''", "'") : sql);
     }
 
-    /** A domain counts as another type, because its constraints may refuse a claim. */
+    /** A domain counts as another type, because its constraints may reject a claim. */
     private static Kind kind(PostgresTableDescription.Type type) {
         return switch (type.builtInName()) {
             case "uuid" -> Kind.UUID;

@@ -4,7 +4,7 @@ import io.effectivelyonce.jdbc.claims.ClaimsColumn;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 
-/** PostgreSQL's SQL for altering or copying a table of event ids. */
+/** PostgreSQL's SQL for altering or copying a table of event IDs. */
 final class PostgresClaimsMigration extends ClaimsMigration {
     PostgresClaimsMigration(ClaimsConfig config) {
         super(config);

@@ -36,9 +36,9 @@ import java.util.UUID;
  * table is partitioned, and is part of the key only if the table is partitioned. An existing table may differ from that
  * as far as {@link ClaimsLayout} describes.
  *
- * <p>With a retention, old claims are removed, and {@code config.daily()} says that the table has a partition for each
- * day. A second table then holds the retention cutoff, as a day. Its row with the empty consumer applies to all
- * consumers.
+ * <p>With a retention period, old claims are removed, and {@code config.daily()} says that the table has a partition
+ * for each day. A second table then holds the retention cutoff, as a day. Its row with the empty consumer applies to
+ * all consumers.
  */
 public final class PostgresClaimsTable extends ClaimsTable {
 
@@ -85,7 +85,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
     }
 
     /**
-     * Returns the SQL that claims many events, returns the ids of the new ones and leaves existing claims alone. With a
+     * Returns the SQL that claims many events, returns the IDs of the new ones and leaves existing claims alone. With a
      * retention and UUIDs, the SQL and its parameters are:
      *
      * <pre>{@code
@@ -96,7 +96,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
      * SELECT max(forgotten_before)::text FROM claims_horizon WHERE consumer IN ('', ?)  -- 4: consumer
      * }</pre>
      *
-     * <p>Without a retention, it has neither the days nor the second statement.
+     * <p>Without a retention period, it has neither the days nor the second statement.
      */
     String claim(ClaimsLayout layout) {
         return insertFromArrays(layout) + " ON CONFLICT (" + keyColumns() + ") DO NOTHING RETURNING event_id"
@@ -122,7 +122,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
      * Returns {@code INSERT INTO claims (COLUMNS) SELECT VALUES}, to which the caller may append a FROM. It also fills
      * the further columns that an application's table requires, which take no parameters.
      *
-     * @param values the SQL for the consumer, the id and, if claims have a day, the day
+     * @param values the SQL for the consumer, the ID and, if claims have a day, the day
      */
     public String insert(ClaimsLayout layout, String values) {
         StringBuilder names = new StringBuilder("consumer, event_id");
@@ -174,7 +174,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
     }
 
     /**
-     * Returns the query that selects the ids that already have a claim. Its parameters are the consumer, the ids and,
+     * Returns the query that selects the IDs that already have a claim. Its parameters are the consumer, the IDs and,
      * if claims expire, their days.
      */
     String lookUp() {
@@ -229,7 +229,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
                         .map(LocalDate::parse);
     }
 
-    /** Returns those of the ids that have a claim, each with the time of its claim if the table shows one. */
+    /** Returns those of the IDs that have a claim, each with the time of its claim if the table shows one. */
     @Override
     protected Map<EventId, Optional<Instant>> find(Connection connection, List<EventId> ids) throws SQLException {
         // The row is read as JSON, because a table that was created by hand may lack the column processed_at, or have a
@@ -286,13 +286,13 @@ public final class PostgresClaimsTable extends ClaimsTable {
         }
     }
 
-    /** Returns the FROM and WHERE for the claims of some ids. Its parameters are the consumer and the array of ids. */
+    /** Returns the FROM and WHERE for the claims of some ids. Its parameters are the consumer and the array of IDs. */
     private String fromIds() {
         return " FROM " + config.table().sql() + " AS claim WHERE consumer = ? AND event_id = ANY (?::"
                 + config.type().columnType() + "[])";
     }
 
-    /** Returns the ids as one array parameter, in their order. */
+    /** Returns the IDs as one array parameter, in their order. */
     static Object array(Connection connection, EventIdType type, Collection<EventId> ids) throws SQLException {
         return type == EventIdType.UUID
                 ? new UuidArray(

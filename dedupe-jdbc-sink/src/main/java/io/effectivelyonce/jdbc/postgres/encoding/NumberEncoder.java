@@ -31,7 +31,7 @@ final class NumberEncoder {
                 && decimal.precision() > PostgresType.MAX_WHOLE_DIGITS
                 && Decimals.wholeDigits(decimal) > PostgresType.MAX_WHOLE_DIGITS
                 && type.isNumber()) {
-            // The server would refuse the number too, but printing its digits can take seconds.
+            // The server would reject the number too, but printing its digits can take seconds.
             throw new RecordException("a number has more than " + PostgresType.MAX_WHOLE_DIGITS
                     + " digits, which is out of range for " + type.name() + "; correct the record");
         }

@@ -39,7 +39,7 @@ final class TextEncoder {
     }
 
     /**
-     * Refuses a string that is too long for the types {@code name} and {@code "char"}, which would truncate it without
+     * Rejects a string that is too long for the types {@code name} and {@code "char"}, which would truncate it without
      * an error.
      */
     private static String requireLength(String text, int bytes, PostgresType type) {
@@ -51,7 +51,7 @@ final class TextEncoder {
     }
 
     /**
-     * Refuses a string for a bytea column unless it is in PostgreSQL's escape syntax. The server would store base64
+     * Rejects a string for a bytea column unless it is in PostgreSQL's escape syntax. The server would store base64
      * characters as they are, and not the bytes that they encode.
      */
     private static String requireBytes(String text) {

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * 100 hours west, and silently drops a zone or a time of day for which the type has no room.
  *
  * <p>Only the usual form, as in {@code 2026-03-04T10:00:00+01:00}, is ever converted. Any other spelling is sent
- * unchanged or refused, because stored rows may be found by what the server makes of it.
+ * unchanged or rejected, because stored rows may be found by what the server makes of it.
  */
 final class TimeTextEncoder {
     private static final String FIRST_DAY = "1970-01-01T";

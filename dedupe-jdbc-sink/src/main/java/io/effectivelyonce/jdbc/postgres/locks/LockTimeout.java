@@ -46,7 +46,7 @@ public final class LockTimeout {
         usual = Optional.empty();
     }
 
-    /** Returns whether the transaction has the timeout after which a batch gives way. */
+    /** Returns whether the transaction has the timeout after which a batch backs off. */
     public boolean isShort() {
         return backsOff && usual.isPresent();
     }

@@ -31,7 +31,7 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types, List
     }
 
     private static ArgumentCheck checkOf(StatementParameter parameter, PostgresType type) {
-        // A type such as a range or a vector reads a list's JSON text. The server refuses that text for most others.
+        // A type such as a range or a vector reads a list's JSON text. The server rejects that text for most others.
         boolean isStated =
                 parameter.place().hasCast() || parameter.place().call().isPresent();
         boolean holdsLists = type.isArray() || type.isJson() || (isStated && !type.isText());

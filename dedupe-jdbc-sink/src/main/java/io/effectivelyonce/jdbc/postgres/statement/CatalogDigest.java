@@ -23,7 +23,7 @@ import java.util.Set;
  * prepared statements and compiled triggers. In table mode, where the sink builds the statements itself, it reads the
  * table again, and reconnects only if a column has another type.
  *
- * @param digests for the SQL name of each table, a digest of the <em>xmins</em> of its catalog rows, which are the ids
+ * @param digests for the SQL name of each table, a digest of the <em>xmins</em> of its catalog rows, which are the IDs
  *     of the transactions that wrote those rows
  * @param functions the names of the functions whose definitions are part of each digest
  */

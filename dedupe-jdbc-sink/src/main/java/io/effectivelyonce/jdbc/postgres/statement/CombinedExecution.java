@@ -106,7 +106,7 @@ final class CombinedExecution {
     /**
      * Returns whether executions may overtake executions with other keys. That usually needs canonical keys, which are
      * written in the only way that their type has, as 1 and not 01. An unconditional upsert with arrays is the
-     * exception: its first SQL statement contains each key text once, and the server refuses that statement if two
+     * exception: its first SQL statement contains each key text once, and the server rejects that statement if two
      * texts name the same row.
      */
     private boolean mayReorder(RowKey key, List<List<String>> rows) {

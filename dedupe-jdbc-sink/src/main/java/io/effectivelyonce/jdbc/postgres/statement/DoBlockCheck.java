@@ -20,7 +20,7 @@ import java.util.Optional;
  * Checks whether a DO block can run the events, or whether the sink has to send each event separately.
  *
  * <p>A {@link StatementBlock} and the commit loop are both DO blocks, which save a round trip for each event. To
- * <i>refuse</i> one is to throw a {@link NotCombinableException} with the reason.
+ * <i>reject</i> one is to throw a {@link NotCombinableException} with the reason.
  *
  * <p>A DO block is one statement of the client, so a function that reads the client's statement, such as
  * {@code statement_timestamp()}, returns the same value for all events in it. The queries call such a function a
@@ -109,7 +109,7 @@ public final class DoBlockCheck {
     }
 
     /**
-     * Refuses DO blocks if any code in the database could behave differently in one than in statements that a client
+     * Rejects DO blocks if any code in the database could behave differently in one than in statements that a client
      * sends.
      */
     static void refuseIfCodeCouldNotice(Connection connection) throws SQLException, NotCombinableException {
@@ -119,7 +119,7 @@ public final class DoBlockCheck {
     }
 
     /**
-     * Sends a trial DO block, and refuses the loop if the server refuses the block. It must be called outside of
+     * Sends a trial DO block, and rejects the loop if the server rejects the block. It must be called outside of
      * transactions.
      *
      * @throws SQLException if the failure says nothing about the block, as when the connection is lost

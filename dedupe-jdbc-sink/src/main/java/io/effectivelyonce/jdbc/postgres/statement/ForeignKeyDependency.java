@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * Describes a foreign key from the rows that one statement inserts to the rows that another statement inserts, as from
  * order lines to their order. All parents of a batch may be inserted before all children, unless a child arrived before
- * its parent: written one by one, that child would be refused.
+ * its parent: written one by one, that child would be rejected.
  */
 record ForeignKeyDependency(StatementExecutor parent, RowKey parentKey, StatementExecutor child, RowKey childKey) {
     /** Returns the dependency, or empty if the statements' arguments don't show which child belongs to which parent. */

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  *
  * <p>The result is the same, because nothing reads the intermediate values, and sums of integers and decimals are
  * exact. Only amounts with the same sign are summed, so each intermediate value lies between the first value and the
- * last. A type or a check that only sets limits would therefore refuse an intermediate value only if it also refuses
+ * last. A type or a check that only sets limits would therefore reject an intermediate value only if it also rejects
  * the last value.
  *
  * <p>A summed execution has one more argument, which is the number of executions that it replaces. Constant amounts are

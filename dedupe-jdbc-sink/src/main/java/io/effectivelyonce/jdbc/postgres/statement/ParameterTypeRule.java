@@ -75,7 +75,7 @@ public final class ParameterTypeRule {
         this.types = types;
     }
 
-    /** Returns the message that refuses a statement, if any parameter needs a cast. */
+    /** Returns the message that rejects a statement, if any parameter needs a cast. */
     public static Optional<String> problem(Connection connection, StatementConfig statement) throws SQLException {
         List<String> names = describe(connection, statement.sql().bareDriverText());
         return problem(connection, statement, names, PostgresType.named(connection, names));

@@ -54,7 +54,7 @@ public final class ReachedTables {
      * @param keyed whether a unique or exclusion constraint reads the column
      * @param partitions whether the column decides the partition, and therefore has to be part of each key
      * @param referenced whether a foreign key refers to the column
-     * @param castByUser whether a user's function converts a text to the column's type
+     * @param castByUser whether a user's function converts a string to the column's type
      * @param types the OIDs of the column's type, and of its base and element types
      */
     record Column(

@@ -48,7 +48,7 @@ final class StatementBatcher {
      * Runs the executions of a single event in the current transaction. Each statement is sent separately and exactly
      * as configured, so that an error names the statement that failed, and can't come from combining executions.
      *
-     * @throws DatabaseException if the server refuses a statement
+     * @throws DatabaseException if the server rejects a statement
      */
     void runAlone(List<StatementRun> inEventOrder) throws DatabaseException {
         for (List<StatementRun> same : byStatement(inEventOrder)) {
@@ -67,7 +67,7 @@ final class StatementBatcher {
     /**
      * Runs the executions of several events in the current transaction.
      *
-     * @throws DatabaseException if the server refuses a statement
+     * @throws DatabaseException if the server rejects a statement
      */
     void runBatch(List<StatementRun> inEventOrder) throws DatabaseException {
         try {

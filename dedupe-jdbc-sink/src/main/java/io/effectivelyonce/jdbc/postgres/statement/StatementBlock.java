@@ -86,7 +86,7 @@ final class StatementBlock {
 
     /**
      * Creates the block and tries it on the server. It must be called outside of transactions, because the server may
-     * refuse the block.
+     * reject the block.
      */
     static StatementBlock of(CatalogCache catalog, List<StatementExecutor> statements)
             throws SQLException, NotCombinableException {

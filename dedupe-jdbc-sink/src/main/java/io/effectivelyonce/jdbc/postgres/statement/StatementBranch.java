@@ -144,7 +144,7 @@ public final class StatementBranch {
 
     /**
      * Returns a branch that assigns the arguments to typed variables. They are not cast, because a cast would truncate
-     * a text that is too long for a domain.
+     * a string that is too long for a domain.
      */
     private String branch(int label, String body) {
         String declarations = SqlFragments.joined(

@@ -222,7 +222,7 @@ public final class StatementExecutor {
             runBatch(prepared, executions);
             return;
         }
-        // The driver refuses statements that return rows in a batch.
+        // The driver rejects statements that return rows in a batch.
         for (List<String> arguments : executions) {
             bind(prepared, 0, arguments);
             readResult(prepared, prepared.execute());

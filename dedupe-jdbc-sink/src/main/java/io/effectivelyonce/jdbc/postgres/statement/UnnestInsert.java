@@ -42,7 +42,7 @@ final class UnnestInsert {
     }
 
     /**
-     * Rewrites an INSERT to take arrays. It must be called outside of transactions, because the server may refuse the
+     * Rewrites an INSERT to take arrays. It must be called outside of transactions, because the server may reject the
      * new statement.
      */
     static UnnestInsert of(CatalogCache catalog, StatementText text) throws SQLException, NotCombinableException {

@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the changes that a foreign key or a unique key would refuse at the moment, with one query for each constraint.
+ * Finds the changes that a foreign key or a unique key would reject at the moment, with one query for each constraint.
  * Finding them by trial would take two failed transactions for each change. The result only saves work: no change is
- * rejected unless the server has refused it.
+ * rejected unless the server has rejected it.
  */
 public final class BlockedChangeFinder {
     /**

@@ -26,7 +26,7 @@ final class KeyComparison {
     private KeyComparison() {}
 
     /**
-     * Returns the SQL for a value as the column would store and compare it. A value that the column would refuse stays
+     * Returns the SQL for a value as the column would store and compare it. A value that the column would reject stays
      * unchanged, and so matches no row.
      *
      * @param value an SQL expression of the column's type, without its length or precision
@@ -89,7 +89,7 @@ final class KeyComparison {
 
     /**
      * Returns whether the writes need no comparison of keys. If all have the same kind and columns, the first statement
-     * contains each key text once, and the server refuses it if two texts name the same row. The exception is an upsert
+     * contains each key text once, and the server rejects it if two texts name the same row. The exception is an upsert
      * that sets no column, which is sent with DO NOTHING.
      */
     private static boolean needNoKeys(List<Step> steps) {

@@ -24,7 +24,7 @@ import java.util.Set;
  * commit.
  *
  * <p>A row's first change is always written, because it may insert the row. The overwritten upserts are still sent,
- * with ON CONFLICT DO NOTHING, so that the server refuses an invalid value as it would for the single event.
+ * with ON CONFLICT DO NOTHING, so that the server rejects an invalid value as it would for the single event.
  *
  * @param written the writes that have to be performed. Those of one row keep their order, and so do the first writes of
  *     all rows.

@@ -82,7 +82,7 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
             "interval", Set.of("time", "timetz"));
 
     /**
-     * PostgreSQL adds this number to the length or precision when it stores the type modifier of a text or a number.
+     * PostgreSQL adds this number to the length or precision when it stores the type modifier of a string or a number.
      */
     private static final int MODIFIER_OFFSET = 4;
 
@@ -166,7 +166,7 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
     }
 
     /**
-     * Returns false if a column of this type would change or refuse the value, and a wider type would help. So it is
+     * Returns false if a column of this type would change or reject the value, and a wider type would help. So it is
      * true for a value of quite another kind, which is left to the write.
      */
     private static boolean isWideEnough(PostgresType type, int modifier, Schema schema, Object value) {
@@ -186,7 +186,7 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
             case "varchar", "bpchar" -> modifier < 0 || !isLongerText(value, modifier - MODIFIER_OFFSET);
             case "time", "timetz", "timestamp", "timestamptz" ->
                 modifier < 0 || !fieldType.startsWith("time") || keepsFraction(type, modifier, schema, value);
-            // A text must come back as it was written, and a timestamp would lose its time of day.
+            // A string must come back as it was written, and a timestamp would lose its time of day.
             case "date", "bool", "uuid" ->
                 fieldType.equals("text")
                         ? CANONICAL.get(type.name()).matcher(value.toString()).matches()

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the foreign keys and triggers that can make the copy of a table differ from its source table, and switches them
+ * Finds the foreign keys and triggers that can make a replicated table differ from its source table, and switches them
  * off if configured. They have already acted in the source database, and Kafka keeps no order between the changes of
  * different rows.
  *
@@ -87,7 +87,7 @@ public final class PostgresTriggersAndCascades {
             + anyOf(IS_DEFERRABLE_UNIQUE_OR_EXCLUSION, CLOSES_CYCLE_OF_TABLES, PARENT_HAS_SECOND_UNIQUE_KEY)
             + " AS may_form_cycle";
 
-    /** The remedy drops the key. A key that only cascades is added again without its actions. */
+    /** The fix drops the key. A key that only cascades is added again without its actions. */
     private static final String ACTIVE_KEYS = """
             SELECT cascades,
                 format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname)
@@ -109,7 +109,7 @@ public final class PostgresTriggersAndCascades {
             WHERE NOT tgisinternal AND tgenabled = 'O' AND tgtype & 28 <> 0 AND tgname <> 'ts_insert_blocker' AND NOT ?""";
 
     /**
-     * Selects for each key or trigger that acts whether it falsifies a replica, the statement that is its remedy, and
+     * Selects for each key or trigger that acts whether it falsifies a replica, the statement that is its fix, and
      * its name. The parameters are the configured tables, whether the session has the replica role, the tables that are
      * being written, and again whether it has that role.
      */

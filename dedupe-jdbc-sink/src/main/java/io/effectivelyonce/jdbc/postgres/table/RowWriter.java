@@ -214,7 +214,7 @@ final class RowWriter {
     /**
      * Postpones each delete that is the last write of its row, so that the deletes share a statement and don't divide
      * the other writes, which keep their order. If one of those needs a unique value of a deleted row, the server
-     * refuses it, and the transaction is repeated in the order of the events.
+     * rejects it, and the transaction is repeated in the order of the events.
      */
     private void writeWithDeletesLast(List<WritePlanner.Step> steps, boolean locked)
             throws SQLException, DatabaseException {
@@ -239,7 +239,7 @@ final class RowWriter {
 
     /**
      * Lets the server find keys such as 1.0 and 1.00 that name the same row. If all writes have one form, this is
-     * normally skipped: the first round is then one statement, and the server refuses an upsert that names a row twice.
+     * normally skipped: the first round is then one statement, and the server rejects an upsert that names a row twice.
      */
     private List<WritePlanner.Step> compareKeysUnlessOneForm(List<WritePlanner.Step> steps) throws SQLException {
         return KeyComparison.withComparableKeys(connection, steps);

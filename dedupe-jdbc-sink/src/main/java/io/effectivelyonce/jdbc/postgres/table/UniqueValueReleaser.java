@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Deletes a row of a copy while its next change waits for a unique value, so that the row's old unique values become
- * free. Two rows that swap values may belong to different tasks, so no single transaction could write both. The change
- * stays pending and inserts the row again, also after a crash.
+ * Deletes a row of a CDC replica while its next change waits for a unique value, so that the row's old unique values
+ * become free. Two rows that swap values may belong to different tasks, so no single transaction could write both. The
+ * change stays pending and inserts the row again, also after a crash.
  */
 final class UniqueValueReleaser {
     /**
