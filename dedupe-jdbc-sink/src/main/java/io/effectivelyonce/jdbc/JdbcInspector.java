@@ -110,7 +110,8 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         Optional<PartitionStarts> starts = Dialects.of(config)
                 .offsetsTable()
                 .map(offsets -> database.run(
-                        "reading the offsets at which deduplication begins", connection -> PartitionStarts.stored(connection, offsets)));
+                        "reading the offsets at which deduplication begins",
+                        connection -> PartitionStarts.stored(connection, offsets)));
         return events.stream().map(read -> unclaimed(read, cutoff, starts)).toList();
     }
 

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes expired claims every hour on a separate connection. An error never fails the task, and only means that
- * claims are kept longer.
+ * Deletes expired claims every hour on a separate connection. An error never fails the task, and only means that claims
+ * are kept longer.
  */
 public final class ClaimsCleanerThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimsCleanerThread.class);

@@ -59,9 +59,7 @@ public abstract class ClaimsTable extends PluginTable {
 
     protected abstract ClaimsMigration migration(Connection connection) throws SQLException;
 
-    /**
-     * Returns an error message with all that keeps the table from holding claims, and with a fix that keeps them.
-     */
+    /** Returns an error message with all that keeps the table from holding claims, and with a fix that keeps them. */
     public Optional<String> layoutProblem(Connection connection) throws SQLException {
         ClaimsLayout layout = layout(connection);
         ClaimsMigration migration = migration(connection);

@@ -79,8 +79,9 @@ final class ConfigValidator {
                             + " redelivery, or uuidv7, or timestamp if the IDs come from offsets");
         }
         if (claimsHaveDays && values.is(DedupeOptions.MODE, "none")) {
-            rules.refuse(DedupeOptions.MODE, "is none, so there are no stored event IDs to partition by day or to"
-                    + " delete");
+            rules.refuse(
+                    DedupeOptions.MODE,
+                    "is none, so there are no stored event IDs to partition by day or to" + " delete");
         }
     }
 

@@ -40,7 +40,8 @@ public final class HoldOptions {
                 TableName.VALIDATOR,
                 Importance.LOW,
                 "The name of the table of blocking and waiting records, optionally schema-qualified. On PostgreSQL,"
-                        + " unquoted names are folded to lower case. The sink creates the table unless " + DedupeOptions.CREATE + " is false.");
+                        + " unquoted names are folded to lower case. The sink creates the table unless "
+                        + DedupeOptions.CREATE + " is false.");
         group.add(
                 LIMIT,
                 ConfigDef.Type.INT,
@@ -73,7 +74,8 @@ public final class HoldOptions {
                     PRESERVE_KEY_ORDER,
                     PRESERVE_KEY_ORDER + " is missing: later events with the same key could overtake a dead letter"
                             + " and leave a wrong balance or state. To make them wait for its repair while all"
-                            + " other keys continue, set " + PRESERVE_KEY_ORDER + "=true. If their order doesn't matter, set "
+                            + " other keys continue, set " + PRESERVE_KEY_ORDER
+                            + "=true. If their order doesn't matter, set "
                             + PRESERVE_KEY_ORDER + "=false");
         }
     }

@@ -56,7 +56,8 @@ public final class RetentionOptions {
 
     private static void validateDays(String key, Object value) {
         if (value instanceof Long millis && millis != -1 && (millis < DAY || millis > MAX_RETENTION_MS)) {
-            throw new ConfigException(key, value, "must be -1, or between " + DAY + " (one day) and " + MAX_RETENTION_MS);
+            throw new ConfigException(
+                    key, value, "must be -1, or between " + DAY + " (one day) and " + MAX_RETENTION_MS);
         }
     }
 }

@@ -175,7 +175,8 @@ final class StatementValidator {
                     rows,
                     rows
                             + " is missing: the statement can match no row, as when a payment arrives before its"
-                            + " account, and the event would then count as applied. To reject such a record, set " + rows + "=one, or "
+                            + " account, and the event would then count as applied. To reject such a record, set "
+                            + rows + "=one, or "
                             + rows + "=at-least-one. If no row is a correct result, as with a version guard, set "
                             + rows + "=any"
                             + UncountedWrites.in(sql.expression())

@@ -41,12 +41,11 @@ final class TableModeValidator {
         } else if (values.isSet(STATEMENTS)) {
             TableModeOptions.ALL.stream()
                     .filter(values::isConfigured)
-                    .forEach(
-                            key -> rules.refuse(
-                                    key,
-                                    "can't be combined with " + STATEMENTS
-                                            + ": either statements or these options determine what is written; remove"
-                                            + " one of them"));
+                    .forEach(key -> rules.refuse(
+                            key,
+                            "can't be combined with " + STATEMENTS
+                                    + ": either statements or these options determine what is written; remove"
+                                    + " one of them"));
         } else {
             rules.refuse(
                     STATEMENTS,

@@ -72,8 +72,8 @@ public final class TableNameFormat {
     }
 
     /**
-     * Returns the beginning of a fix for a table that can't be created because a dot in its topic was read as a
-     * schema name. Returns an empty string for any other table.
+     * Returns the beginning of a fix for a table that can't be created because a dot in its topic was read as a schema
+     * name. Returns an empty string for any other table.
      */
     public String fixForDots(TableName table) {
         return table.parts().size() == SCHEMA_AND_TABLE && !constant() && !format.contains(".")

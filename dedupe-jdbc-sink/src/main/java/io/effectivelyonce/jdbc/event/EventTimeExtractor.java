@@ -41,8 +41,8 @@ public final class EventTimeExtractor {
     /** An event time may lie this far in the future, which covers any wrong clock or time zone. */
     private static final Duration AHEAD = Duration.ofDays(7);
 
-    private static final String REMEDY = "; repair the record, or set event.time.from to the selector of its event"
-            + " time";
+    private static final String REMEDY =
+            "; repair the record, or set event.time.from to the selector of its event" + " time";
 
     /** Selects the time in a record. It is empty if the time is inside the event ID. */
     private final Optional<Selector> selector;

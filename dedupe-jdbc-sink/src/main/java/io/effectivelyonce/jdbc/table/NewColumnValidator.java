@@ -44,7 +44,8 @@ final class NewColumnValidator {
         Optional<String> problem = rules.nameProblem(column);
         if (problem.isPresent()) {
             throw new RecordException(problem.get() + ". Rename the field with the transform ReplaceField and its"
-                    + " replace.null.with.default=false, after any unwrap, or list the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
+                    + " replace.null.with.default=false, after any unwrap, or list the fields to write with "
+                    + TableModeOptions.FIELDS_WHITELIST);
         }
     }
 }

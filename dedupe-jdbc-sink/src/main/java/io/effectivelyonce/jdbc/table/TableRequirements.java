@@ -133,8 +133,8 @@ final class TableRequirements {
         if (!definition.has(name)) {
             return Optional.of(new Problem(
                     option,
-                    "table " + table + " has no column " + ColumnValue.quoted(name) + ", which " + option + " specifies; "
-                            + requirement,
+                    "table " + table + " has no column " + ColumnValue.quoted(name) + ", which " + option
+                            + " specifies; " + requirement,
                     evolver.addColumnsSql(definition, List.of())));
         }
         ColumnShape column = definition.column(name);

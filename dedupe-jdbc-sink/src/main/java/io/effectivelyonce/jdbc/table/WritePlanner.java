@@ -202,12 +202,11 @@ public final class WritePlanner {
     /** Rejects an insert that is older than one of the {@link #skippedUpdates} of its row. */
     static void refuseIfOlder(EncodedChange insert, long skippedVersion) {
         if (insert.version().orElseThrow() < skippedVersion) {
-            throw new RecordException(
-                    "the record would insert a stale row: a later update of that row, with version "
-                            + skippedVersion
-                            + ", was skipped, because it lacked a TOAST value while the row was missing; take a new"
-                            + " snapshot of the source table (see " + MessageParts.REPAIR_OF_COPY + "). "
-                            + UnavailableValue.REMEDY);
+            throw new RecordException("the record would insert a stale row: a later update of that row, with version "
+                    + skippedVersion
+                    + ", was skipped, because it lacked a TOAST value while the row was missing; take a new"
+                    + " snapshot of the source table (see " + MessageParts.REPAIR_OF_COPY + "). "
+                    + UnavailableValue.REMEDY);
         }
     }
 

@@ -258,7 +258,8 @@ final class HoldDecisions {
         } else if (own.isEmpty() && isFull()) {
             return stopAtRecordLimit(candidate);
         } else {
-            waitingLetters.add(new WaitingLetter(candidate.record(), own.orElseGet(() -> add(candidate, key, State.WAITING))));
+            waitingLetters.add(
+                    new WaitingLetter(candidate.record(), own.orElseGet(() -> add(candidate, key, State.WAITING))));
             reject(candidate, error);
         }
         return true;

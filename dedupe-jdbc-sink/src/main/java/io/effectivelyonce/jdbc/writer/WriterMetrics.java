@@ -44,14 +44,15 @@ public final class WriterMetrics {
             Metric.of("event-to-commit-ms-avg", "Average time from the event time to the commit, in milliseconds.");
     private static final Metric EVENT_TO_COMMIT_MAX =
             Metric.of("event-to-commit-ms-max", "Maximum time from the event time to the commit, in milliseconds.");
-    private static final Metric HORIZON =
-            Metric.of("claims-horizon-ms", "The start of the period for which all event IDs are retained, in epoch"
-                    + " milliseconds.");
+    private static final Metric HORIZON = Metric.of(
+            "claims-horizon-ms",
+            "The start of the period for which all event IDs are retained, in epoch" + " milliseconds.");
     private static final Metric OLDEST_DAY =
             Metric.of("claims-oldest-ms", "The day of the dedupe table's oldest partition, in epoch milliseconds.");
 
-    private static final Metric HELD =
-            Metric.of("held-records", "Blocking and waiting records of this consumer name, across all tasks. A repair"
+    private static final Metric HELD = Metric.of(
+            "held-records",
+            "Blocking and waiting records of this consumer name, across all tasks. A repair"
                     + " is reflected within 30 seconds.");
     private static final Metric OLDEST_HOLD =
             Metric.of("oldest-hold-age-ms", "The age of the oldest blocking or waiting record.");

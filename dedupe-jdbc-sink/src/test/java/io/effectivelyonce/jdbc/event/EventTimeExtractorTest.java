@@ -105,7 +105,9 @@ class EventTimeExtractorTest {
     @Test
     void aMissingTimeOrAnotherTypeIsInvalid() {
         assertThatThrownBy(() -> at(null)).isInstanceOf(RecordException.class).hasMessageContaining("missing");
-        assertThatThrownBy(() -> at(1.5)).isInstanceOf(RecordException.class).hasMessageContaining("not a valid event time");
+        assertThatThrownBy(() -> at(1.5))
+                .isInstanceOf(RecordException.class)
+                .hasMessageContaining("not a valid event time");
     }
 
     @ParameterizedTest
@@ -188,6 +190,7 @@ class EventTimeExtractorTest {
                         1.7e9f,
                         new BigDecimal("1772611200"),
                         new BigDecimal("1e-999999999")))
-                .allSatisfy(number -> assertThatThrownBy(() -> at(number)).hasMessageContaining("not a valid event time"));
+                .allSatisfy(
+                        number -> assertThatThrownBy(() -> at(number)).hasMessageContaining("not a valid event time"));
     }
 }

@@ -68,8 +68,8 @@ final class MySqlArgumentChecks {
                 "a number in a string would be compared as a string, so 90 is greater than 100, and 1.0 is not 1.00."
                         + " Write "
                         + cast + "decimal(65, 30))" + otherwise;
-        String ofTime =
-                "a timestamp would be compared as a string, regardless of its offset. Write " + cast + "datetime(6))" + otherwise;
+        String ofTime = "a timestamp would be compared as a string, regardless of its offset. Write " + cast
+                + "datetime(6))" + otherwise;
         // Whole numbers are equal as texts if they are equal as numbers.
         Pattern numbers = parameter.place().isOrdered() ? NUMBER : FRACTION;
         return argument -> {

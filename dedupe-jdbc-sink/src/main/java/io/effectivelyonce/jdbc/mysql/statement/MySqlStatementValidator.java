@@ -114,10 +114,9 @@ public final class MySqlStatementValidator {
             MySqlCatalog.checkProcedure(connection, new SqlTemplate(all.part(1, all.find("(", ";"))).with(List.of()));
         }
         if (all.has(0, "CALL") && MySqlCatalog.lacksXa(connection)) {
-            problems.add(
-                    "statement '" + statement + "' calls a procedure. Only an XA transaction prevents a procedure"
-                            + " from committing, and this server has none, as in a Galera cluster; make it a stored"
-                            + " function and write SELECT name(...), or configure its statements one by one");
+            problems.add("statement '" + statement + "' calls a procedure. Only an XA transaction prevents a procedure"
+                    + " from committing, and this server has none, as in a Galera cluster; make it a stored"
+                    + " function and write SELECT name(...), or configure its statements one by one");
         }
         if (ZeroIds.read(connection, statement).hasLiteral()) {
             problems.add("statement '" + statement + "' " + ZeroIds.OF_LITERAL);

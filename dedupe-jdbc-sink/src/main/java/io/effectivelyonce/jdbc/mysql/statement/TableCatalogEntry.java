@@ -30,8 +30,7 @@ import java.util.stream.Stream;
  * @param definition the lines of SHOW CREATE TABLE in lower case; empty for a view, and for a user with grants on
  *     columns only
  * @param definitionDigest a string that changes when the table is altered; it is read first, so that no later change
- *     can
- *     go unnoticed
+ *     can go unnoticed
  */
 public record TableCatalogEntry(
         TableName name,

@@ -131,7 +131,8 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
      * <pre>{@code
      * INSERT INTO deleted_rows (table_name, key_hash, row_key, version, deleted_at) VALUES
      * (?,?,?,?,now(6)),(?,?,?,?,now(6))     ON DUPLICATE KEY UPDATE version = greatest(version, VALUES(version)),
-     * deleted_at = now(6) }</pre>
+     * deleted_at = now(6)
+     * }</pre>
      */
     @Override
     public void saveVersions(List<EncodedChange> deleted) throws SQLException {
@@ -165,9 +166,9 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
     }
 
     /**
-     * Returns a fix if entries would no longer be found after a key column has got this type, because it spells the
-     * key differently. Whole numbers and the family OTHER (such as enum) are spelled as their text, so they need no
-     * fix. Only dates can be converted by a statement, because SQL can't spell a fraction as the sink does.
+     * Returns a fix if entries would no longer be found after a key column has got this type, because it spells the key
+     * differently. Whole numbers and the family OTHER (such as enum) are spelled as their text, so they need no fix.
+     * Only dates can be converted by a statement, because SQL can't spell a fraction as the sink does.
      */
     @Override
     protected Optional<String> fixForNewKeyType(TableDefinition table, List<String> key, String column, String type)

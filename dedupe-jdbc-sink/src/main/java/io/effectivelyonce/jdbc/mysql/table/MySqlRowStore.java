@@ -114,7 +114,8 @@ final class MySqlRowStore implements RowStore {
                 .collect(Collectors.joining(" or "));
         return new RecordException(
                 RecordException.Reaction.FAIL,
-                "a trigger on table " + tables + " writes additional rows, although " + TableModeOptions.REPLICATION_ROLE
+                "a trigger on table " + tables + " writes additional rows, although "
+                        + TableModeOptions.REPLICATION_ROLE
                         + "=replica says that triggers have already fired at the source. This server can't disable"
                         + " triggers, so the change was rolled back. List them with SHOW TRIGGERS as an"
                         + " administrator. If they belong to an online schema change, such as"

@@ -109,8 +109,8 @@ public final class PostgresTriggersAndCascades {
             WHERE NOT tgisinternal AND tgenabled = 'O' AND tgtype & 28 <> 0 AND tgname <> 'ts_insert_blocker' AND NOT ?""";
 
     /**
-     * Selects for each key or trigger that acts whether it falsifies a replica, the statement that is its fix, and
-     * its name. The parameters are the configured tables, whether the session has the replica role, the tables that are
+     * Selects for each key or trigger that acts whether it falsifies a replica, the statement that is its fix, and its
+     * name. The parameters are the configured tables, whether the session has the replica role, the tables that are
      * being written, and again whether it has that role.
      */
     private static final String ACTIVE = """

@@ -54,7 +54,8 @@ public abstract class AbstractClaimsBeginIT extends SuitePart {
         long before = db.count("payments");
         try (SinkTaskHarness task = setup.start()) {
             assertThatThrownBy(() -> task.write(records))
-                    .hasMessageContainingAll("began to store event IDs at offset 2", "behavior.on.too.old=apply", "skip", "reject");
+                    .hasMessageContainingAll(
+                            "began to store event IDs at offset 2", "behavior.on.too.old=apply", "skip", "reject");
         }
         assertThat(db.count("payments")).isEqualTo(before);
     }
@@ -88,7 +89,8 @@ public abstract class AbstractClaimsBeginIT extends SuitePart {
                 SinkTaskHarness task = setup.set("behavior.on.too.old", choice).start()) {
             task.write(payments(0, 4));
 
-            assertThat(log.text()).contains(outcome == Outcome.REJECTED ? "WARN" : "INFO", "began to store event IDs at offset 2");
+            assertThat(log.text())
+                    .contains(outcome == Outcome.REJECTED ? "WARN" : "INFO", "began to store event IDs at offset 2");
             assertThat(task.count(outcome)).isEqualTo(2);
             assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(2);
             assertThat(task.metric("too-old-total")).isEqualTo(2L);
