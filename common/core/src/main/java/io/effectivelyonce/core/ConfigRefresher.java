@@ -40,7 +40,7 @@ public final class ConfigRefresher {
         } catch (RuntimeException e) {
             if (readable) {
                 LOG.warn(
-                        "The configuration could not be read again ({}); the task continues with the previous one."
+                        "The configuration could not be reloaded ({}); the task continues with the previous one."
                                 + " Check what the config providers return.",
                         e.getClass().getName(),
                         RedactedException.of(e));

@@ -82,7 +82,7 @@ public final class Outage {
         if (warning.isDue(cause)) {
             logged = true;
             LOG.warn(
-                    "{} has failed since {} (attempt {}). The task waits and tries again; it skips no record. The reason: {}",
+                    "{} has failed since {} (attempt {}). The task keeps retrying and skips no records. Cause: {}",
                     activity,
                     Instant.ofEpochSecond(since / 1000),
                     attempts,

@@ -53,7 +53,7 @@ public record RetryConfig(Duration first, Duration longest, Optional<Duration> t
 
     public Optional<String> warning() {
         return first.compareTo(longest) > 0
-                ? Optional.of(BACKOFF + " is above " + BACKOFF_MAX + ", which limits every pause; raise that too")
+                ? Optional.of(BACKOFF + " is above " + BACKOFF_MAX + ", which caps the backoff; raise that too")
                 : Optional.empty();
     }
 
@@ -75,7 +75,7 @@ public record RetryConfig(Duration first, Duration longest, Optional<Duration> t
         if (isOver(failing)) {
             throw new ConnectException(
                     activity + " has failed for " + failing.toMillis() + " ms, and " + TIMEOUT
-                            + " is over; the last reason: " + PrintableText.of(reason)
+                            + " has expired; last error: " + PrintableText.of(reason)
                             + ". No record was skipped: restart the task when the server is available, or set -1 to retry forever");
         }
     }

@@ -59,7 +59,7 @@ public final class TaskThread {
             logUnexpected(Thread.currentThread(), e);
             onFailure.accept(RedactedException.taskFailure(
                     "unexpected error in thread " + name + " (" + e.getClass().getName()
-                            + "); restart the task, which skips no record",
+                            + "); restart the task; no records are skipped",
                     e));
         }
     }

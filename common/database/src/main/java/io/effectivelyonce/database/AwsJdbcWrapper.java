@@ -25,7 +25,7 @@ public final class AwsJdbcWrapper {
     private static final Set<String> LOGINS = Set.of("iam", "awsSecretsManager", "federatedAuth", "okta");
 
     public static final String MISSING = "the driver " + DRIVER
-            + " is missing; put the jar aws-advanced-jdbc-wrapper into the folder lib of the plugin and of the CLI";
+            + " is missing; put the jar aws-advanced-jdbc-wrapper into the lib directory of the plugin and of the CLI";
 
     private AwsJdbcWrapper() {}
 

@@ -116,7 +116,7 @@ public final class DatabaseCheck {
             problems.put(DatabaseOptions.USER, error.getMessage());
             problems.put(
                     DatabaseOptions.PASSWORD,
-                    "the database refused the login; check " + DatabaseOptions.PASSWORD + " and "
+                    "the database rejected the credentials; check " + DatabaseOptions.PASSWORD + " and "
                             + DatabaseOptions.USER);
         } else if (error.is(LoginProblem.MISSING_CREDENTIALS) && !config.hasPassword()) {
             problems.put(

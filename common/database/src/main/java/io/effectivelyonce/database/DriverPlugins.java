@@ -23,7 +23,7 @@ public final class DriverPlugins {
 
     /** The advice that ends the message about a property which the driver doesn't know. */
     public static final String REMEDY =
-            "correct or remove it. If it is for a plugin of the driver, name that plugin too";
+            "correct or remove it. If it belongs to a driver plugin, specify that plugin too";
 
     private DriverPlugins() {}
 
@@ -51,8 +51,8 @@ public final class DriverPlugins {
                         && !Stream.of(classes.split(",")).allMatch(name -> isPresent(name.strip())))
                 .findFirst()
                 .map(property ->
-                        "the class that " + property + " names is missing; put its jar, and those that it needs,"
-                                + " into the folder lib of the plugin and of the CLI");
+                        "the class that " + property + " names is missing; put its jar and dependencies into the lib"
+                                + " directory of the plugin and of the CLI");
     }
 
     public static boolean isPresent(String className) {

@@ -59,7 +59,7 @@ public final class DriverSettingsValidator {
                                 || DriverPlugins.SECRET.matcher(name).matches()
                         ? Stream.of(credentialsIn(name))
                         : database.whyInvalid(url, name, properties.get(name), allNames(url)).stream()
-                                .map(why -> options.url() + " sets " + name + ", which is refused: " + why))
+                                .map(why -> options.url() + " sets " + name + ", which is not allowed: " + why))
                 .distinct()
                 .collect(Collectors.joining(". "));
         return Optional.of(problems).filter(text -> !text.isEmpty());
@@ -69,7 +69,7 @@ public final class DriverSettingsValidator {
     public Optional<String> propertyProblem(String url, String property, String value) {
         return Database.of(url)
                 .whyInvalid(url, property, value, allNames(url))
-                .map(why -> options.driverPrefix() + property + " is refused: " + why);
+                .map(why -> options.driverPrefix() + property + " is not allowed: " + why);
     }
 
     /**

@@ -26,6 +26,6 @@ public final class PluginFailures {
                 text = text.replace(value, "[hidden]");
             }
         }
-        return "the driver or a plugin of it has thrown " + text.replaceAll("\\s+", " ");
+        return "the driver or one of its plugins threw " + text.replaceAll("\\s+", " ");
     }
 }

@@ -29,7 +29,7 @@ public final class SecretLeakingDriverOptions {
             new Rule("path|namedPipePath", ".*", "a file", NO_PIPE),
             new Rule("idTokenFile|ociConfigFile|ociConfigProfile", ".*", "a file", PROVIDER),
             // These options belong to PostgreSQL's driver.
-            new Rule("service", ".*", "the file pg_service.conf", "name the host and the database in the URL"),
+            new Rule("service", ".*", "the file pg_service.conf", "specify the host and the database in the URL"),
             new Rule("sslfactoryarg", "(env|sys):.*", "a variable or a system property", PROVIDER),
             // This option belongs to Google's Cloud SQL socket factory.
             new Rule(
@@ -44,7 +44,8 @@ public final class SecretLeakingDriverOptions {
                     "(?!.*user).*",
                     "any field of a secret",
                     "keep the user's name in a field whose name contains \"user\""),
-            new Rule("database", ".*[?&].*", "options that name a variable or a file", "name the database in the URL"));
+            new Rule("database", ".*[?&].*", "options that name a variable or a file", "specify the database in the"
+                    + " URL"));
 
     private SecretLeakingDriverOptions() {}
 

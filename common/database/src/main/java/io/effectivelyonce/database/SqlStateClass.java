@@ -20,7 +20,7 @@ public final class SqlStateClass {
             Map.entry("25", "invalid transaction state"),
             Map.entry("26", "unknown prepared statement"),
             Map.entry("27", "a trigger changed the same row"),
-            Map.entry("28", "login refused"),
+            Map.entry("28", "authentication failed"),
             Map.entry("2B", "other objects depend on it"),
             Map.entry("2D", "the transaction can't end here"),
             Map.entry("2F", "error in a routine"),

@@ -21,8 +21,8 @@ final class InvalidSniHostWorkaround {
         }
         if (tls == TlsMode.VERIFY_IDENTITY) {
             throw MySqlError.ofSettings("the driver can't check a certificate for the host " + name
-                    + ", because TLS allows no underscore and no final dot in a name; give the host another"
-                    + " name, or set sslMode=VERIFY_CA");
+                    + ", because TLS allows no underscore and no final dot in a name; use another host name, or set"
+                    + " sslMode=VERIFY_CA");
         }
         try {
             InetAddress address = InetAddress.getByName(name);

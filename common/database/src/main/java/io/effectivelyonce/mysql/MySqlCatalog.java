@@ -39,7 +39,8 @@ public final class MySqlCatalog {
         return MySqlSessions.value(connection, "@@log_bin AND @@binlog_format = 'STATEMENT'")
                         .equals("1")
                 ? Optional.of(
-                        "the server logs statements, and so refuses writes at READ COMMITTED; set binlog_format to ROW")
+                        "the server uses statement-based logging, and so rejects writes at READ COMMITTED; set"
+                                + " binlog_format to ROW")
                 : Optional.empty();
     }
 

@@ -44,7 +44,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         for (Map.Entry<String, String> option : config.driver().entrySet()) {
             String inUrl = options.put(option.getKey(), option.getValue());
             if (inUrl != null && !inUrl.equalsIgnoreCase(option.getValue())) {
-                throw MySqlError.ofSettings(option.getKey() + " has another value in the URL; set it in one place");
+                throw MySqlError.ofSettings(option.getKey() + " has a different value in the URL; set it in one place");
             }
         }
         for (Map.Entry<String, String> option : options.entrySet()) {
@@ -54,7 +54,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
                     option.getValue(),
                     DriverPlugins.mayRead(option.getKey(), config.url(), options.keySet()));
             if (whyInvalid.isPresent()) {
-                throw MySqlError.ofSettings(option.getKey() + " is refused: " + whyInvalid.get());
+                throw MySqlError.ofSettings(option.getKey() + " is not allowed: " + whyInvalid.get());
             }
         }
         Optional<String> missing = AwsJdbcWrapper.isMissingFor(config.url())

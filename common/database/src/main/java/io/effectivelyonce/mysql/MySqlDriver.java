@@ -110,7 +110,7 @@ enum MySqlDriver {
             throw new SQLException(PluginFailures.describe(e, properties), error.state(), error.number());
         } catch (IllegalArgumentException | LinkageError | ServiceConfigurationError e) {
             throw MySqlError.ofSettings(PluginFailures.describe(e, properties)
-                    + "; check the driver's options, and that the folder lib has all jars of its plugins");
+                    + "; check the driver's options, and that the lib directory contains all jars for its plugins");
         } catch (RuntimeException e) {
             throw new SQLException(PluginFailures.describe(e, properties), "08001", MySqlErrorCodes.NO_CONNECTION);
         }
@@ -136,7 +136,7 @@ enum MySqlDriver {
                     .newInstance();
         } catch (ReflectiveOperationException e) {
             throw MySqlError.ofSettings(
-                    "the driver " + className + " can't be loaded; put its jar into the plugin's folder lib");
+                    "the driver " + className + " can't be loaded; put its jar into the plugin's lib directory");
         }
     }
 }

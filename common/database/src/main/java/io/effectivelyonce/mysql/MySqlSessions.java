@@ -18,7 +18,7 @@ public final class MySqlSessions {
     public static final String PROCEDURE_ADVICE = "remove START TRANSACTION, COMMIT, SET TRANSACTION, SET autocommit"
             + " and DDL from the procedure and from those that it calls. End each handler for SQLEXCEPTION with"
             + " RESIGNAL, and remove the ROLLBACK to which it led. Replace any other ROLLBACK with SIGNAL SQLSTATE"
-            + " '45000', or a failed event keeps a part of its effect";
+            + " '45000'. Otherwise a failed event can be partially applied";
 
     private static final Duration IDLE = Duration.ofSeconds(60);
 

@@ -87,6 +87,7 @@ record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<Str
 
     private static IllegalArgumentException unreadable() {
         return new IllegalArgumentException(
-                "can't be read; it should look like jdbc:mysql://host:3306/database?option=value, and must name a database");
+                "can't be read; it should look like jdbc:mysql://host:3306/database?option=value, and must include a"
+                        + " database");
     }
 }

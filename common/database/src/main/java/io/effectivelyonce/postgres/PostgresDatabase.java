@@ -116,7 +116,7 @@ public final class PostgresDatabase implements Database {
     private static Optional<String> readOnlyProblem(Connection connection) throws SQLException {
         return Catalog.isReadOnly(connection)
                 ? Optional.of("the server accepts no writes: it is a standby, or its transactions are read-only;"
-                        + " name the primary, or several hosts with targetServerType=primary")
+                        + " specify the primary, or several hosts with targetServerType=primary")
                 : Optional.empty();
     }
 

@@ -34,7 +34,8 @@ public final class PostgresDriver {
         new Rule(
                 PGProperty.REWRITE_BATCHED_INSERTS,
                 "false",
-                "it merges the inserts of different events, so that an invalid event can't be told from the others"),
+                "it merges the inserts of different events, so that an invalid event can't be isolated from the"
+                        + " others"),
         new Rule(PGProperty.AUTOSAVE, "never", "a failed statement must undo the whole transaction"),
         new Rule(PGProperty.READ_ONLY, "false", "the connector writes"),
         new Rule(
@@ -121,7 +122,7 @@ public final class PostgresDriver {
         for (String name : all.stringPropertyNames()) {
             Optional<String> whyInvalid = SecretLeakingDriverOptions.whyInvalid(name, all.getProperty(name));
             if (whyInvalid.isPresent()) {
-                throw new SQLException(name + " is refused: " + whyInvalid.get(), CONFIGURATION_ERROR);
+                throw new SQLException(name + " is not allowed: " + whyInvalid.get(), CONFIGURATION_ERROR);
             }
         }
     }

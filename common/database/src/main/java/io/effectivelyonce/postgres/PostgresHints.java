@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Chooses the advice that an operator gets for an error of PostgreSQL, by its SQLSTATE. */
 final class PostgresHints {
     private static final String LOCKS = "find the session that holds the lock (pg_locks, pg_stat_activity)";
-    private static final String LOG = "look at the server's log";
+    private static final String LOG = "check the server's log";
 
     private final Map<String, String> byClass;
     private final Map<String, String> byState = new HashMap<>(
@@ -19,7 +19,7 @@ final class PostgresHints {
                     "23514", "add the missing partition",
                     "25P03", "the server ended an idle transaction; check the load of the worker",
                     "40001", "another session changed the same rows; if this continues, find out which one",
-                    "53100", "make space on the server's disk",
+                    "53100", "free up space on the server's disk",
                     "53300", "close other sessions, or raise max_connections",
                     "53400", "raise the limit on the server",
                     "55P03", LOCKS,
@@ -34,11 +34,11 @@ final class PostgresHints {
         String pooler = "a pooler in transaction mode needs " + options.driverPrefix()
                 + "prepareThreshold=0, or must track prepared statements itself";
         this.byClass = Map.of(
-                "08", network, "28", login, "57", network, "58", "look at the server's log and its disk", "XX", LOG);
+                "08", network, "28", login, "57", network, "58", "check the server's log and its disk", "XX", LOG);
         byState.put("08004", login);
         byState.put(
                 "08P01",
-                "correct the setting that the pooler names: " + options.user() + ", " + options.password()
+                "correct the setting that the pooler reports: " + options.user() + ", " + options.password()
                         + " or the database in "
                         + options.url()
                         + ", which are read again at each attempt. If it is a startup parameter, remove "
@@ -46,13 +46,13 @@ final class PostgresHints {
                         + "options, and set it for the role with ALTER ROLE ... SET");
         byState.put(
                 "42704",
-                "see in the server's log what is unknown; give the role a missing setting with ALTER ROLE ... SET");
+                "check the server's log for the unknown object; define a missing setting with ALTER ROLE ... SET");
         byState.put("3D000", "correct the database's name in " + options.url());
         byState.put("26000", pooler);
         byState.put("42P05", pooler);
         byState.put(
                 "55000",
-                "look at the server's log; if the table is in a publication, it needs a primary key or another REPLICA"
+                "check the server's log; if the table is in a publication, it needs a primary key or another REPLICA"
                         + " IDENTITY for updates and deletes");
         byState.put(
                 "25006",

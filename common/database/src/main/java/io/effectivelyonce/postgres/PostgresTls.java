@@ -15,9 +15,9 @@ final class PostgresTls {
     private static final String REJECTED = "08004";
     private static final String REMEDY =
             "; a server on another machine needs a certificate for its name that the JVM trusts. Otherwise add to the"
-                    + " URL sslrootcert=FILE for a private certificate authority, sslmode=verify-ca&sslrootcert=FILE if"
-                    + " the certificate has another name, sslmode=require for TLS without a check, or sslmode=disable"
-                    + " for no TLS";
+                    + " URL sslrootcert=FILE for a private certificate authority, sslmode=verify-ca&sslrootcert=FILE"
+                    + " if the certificate has another name, sslmode=require for TLS without verification, or"
+                    + " sslmode=disable for no TLS";
 
     /** Matches the driver's errors for an untrusted certificate, a name mismatch and a missing CA file. */
     private static final Pattern UNVERIFIED = Pattern.compile("SSL.*PKIX path|HostnameVerifier|SSL root certificate");

@@ -40,7 +40,7 @@ class DriverSettingsValidatorTest {
     @CsvSource({"autosave, always", "defaultRowFetchSize, 10", "preferQueryMode, simple", "noSuchProperty, 1"})
     void refusesSettingsThatBreakTransactions(String property, String value) {
         assertThat(validator.propertyProblem("jdbc:postgresql://server/shop", property, value))
-                .hasValueSatisfying(problem -> assertThat(problem).startsWith("db." + property + " is refused: "));
+                .hasValueSatisfying(problem -> assertThat(problem).startsWith("db." + property + " is not allowed: "));
         assertThat(validator.urlProblem("jdbc:postgresql://server/shop?" + property + "=" + value))
                 .hasValueSatisfying(problem -> assertThat(problem).contains("sets " + property));
     }

@@ -104,7 +104,7 @@ abstract class AbstractMySqlLoginsIT extends MySqlFixture {
     void unknownUsersAreRefusedLogins() {
         for (int i = 0; i < 8; i++) {
             chooseNewUserName();
-            assertThat(failure(this::connect)).hasMessageContaining("login refused");
+            assertThat(failure(this::connect)).hasMessageContaining("authentication failed");
         }
     }
 
@@ -134,7 +134,7 @@ abstract class AbstractMySqlLoginsIT extends MySqlFixture {
                         config(host(replicaWithoutTls), "sslMode=REQUIRED"),
                         config(host(replicaWithoutTls), "requireSSL=true")))
                 .allSatisfy(config -> assertThat(problems(config).get(DatabaseOptions.URL))
-                        .contains("TLS failed", "name its authority", "sslMode=VERIFY_CA"));
+                        .contains("TLS failed", "specify its CA", "sslMode=VERIFY_CA"));
     }
 
     /** The server could only report a wrong password if it had received the answer to its challenge. */
@@ -148,7 +148,7 @@ abstract class AbstractMySqlLoginsIT extends MySqlFixture {
 
             assertThat(untrusted)
                     .allSatisfy(config -> assertThat(problems(config).get(DatabaseOptions.URL))
-                            .contains("TLS failed", "name its authority"));
+                            .contains("TLS failed", "specify its CA"));
         }
     }
 

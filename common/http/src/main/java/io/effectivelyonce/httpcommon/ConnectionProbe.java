@@ -65,7 +65,7 @@ public final class ConnectionProbe {
             try {
                 connect(socket, proxy.orElse(InetSocketAddress.createUnresolved(address.getHost(), port)));
             } catch (UnknownHostException e) {
-                return Optional.of(new Problem(optionOfFirstHop, "names a host that can't be resolved"));
+                return Optional.of(new Problem(optionOfFirstHop, "specifies a host that can't be resolved"));
             } catch (IOException e) {
                 return Optional.of(new Problem(optionOfFirstHop, "can't be reached: " + reason(e)));
             }
@@ -74,13 +74,13 @@ public final class ConnectionProbe {
                 if (status == NO_STATUS) {
                     return Optional.of(new Problem(
                             optionOfFirstHop,
-                            "names a server that doesn't respond as an HTTP proxy; check the proxy's port, which must"
-                                    + " not be one for SOCKS"));
+                            "points to a server that doesn't respond as an HTTP proxy; check the proxy's port, which"
+                                    + " must not be one for SOCKS"));
                 }
                 if (status != 200) {
                     return Optional.of(new Problem(
                             optionOfFirstHop,
-                            "names a proxy that refuses the connection: it responds with status " + status
+                            "points to a proxy that refuses the connection: it responds with status " + status
                                     + (status == 407 ? "; check the proxy's user and password" : "")));
                 }
             }
@@ -92,7 +92,7 @@ public final class ConnectionProbe {
 
     private String reason(IOException e) {
         if (e instanceof SocketTimeoutException) {
-            return "no answer came within " + millis + " ms, so the server is slow or a firewall drops the connection";
+            return "there was no response within " + millis + " ms, so the server is slow or a firewall drops the connection";
         }
         return e instanceof ConnectException
                 ? "no server listens on this port"
@@ -152,8 +152,8 @@ public final class ConnectionProbe {
         } catch (SocketTimeoutException e) {
             return Optional.of(new Problem(
                     option,
-                    "leads to a server that doesn't complete the TLS handshake in time; either it is slow, or"
-                            + " it uses no TLS on this port"));
+                    "points to a server that doesn't complete the TLS handshake in time; either it is slow, or it"
+                            + " uses no TLS on this port"));
         } catch (SSLException e) {
             return Optional.of(
                     HttpSender.isCausedBy(CertificateException.class, e)
@@ -162,13 +162,13 @@ public final class ConnectionProbe {
                                     "is not enough to trust the server's certificate: " + e.getMessage())
                             : new Problem(
                                     option,
-                                    "leads to a server that closed the TLS connection; check that it uses TLS on this"
-                                            + " port, and whether it requires a client certificate: "
+                                    "points to a server that closed the TLS connection; check that it uses TLS on"
+                                            + " this port, and whether it requires a client certificate: "
                                             + e.getMessage()));
         } catch (IOException e) {
             return Optional.of(new Problem(
                     option,
-                    "leads to a server that closed the TLS connection; check that it uses TLS on this port, and"
+                    "points to a server that closed the TLS connection; check that it uses TLS on this port, and"
                             + " whether it requires a client certificate"));
         }
     }

@@ -163,7 +163,7 @@ public final class HttpSender implements AsyncSender {
             config.handshakeFailed();
             return new HttpResult.NoResponse(
                     Failure.NOT_CONNECTED,
-                    message + ": the server refused the TLS handshake and has read no request; check "
+                    message + ": the server rejected the TLS handshake before reading the request; check "
                             + config.keyOption());
         }
         if (exchange.isTooLong() && !exchange.isAnsweredEarly()) {

@@ -326,7 +326,7 @@ class TlsContextTest {
         assertThat(problem(uri, Map.of("trusted.pem", pem(), "host.check", ""))).isEmpty();
         assertThat(problem(URI.create("http://host.invalid/"), Map.of()))
                 .hasValueSatisfying(problem -> assertThat(problem)
-                        .hasToString("Problem[option=url, message=names a host that can't be resolved]"));
+                        .hasToString("Problem[option=url, message=specifies a host that can't be resolved]"));
         try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 RefusingPort absent = new RefusingPort()) {
             assertThat(problem(URI.create("http://127.0.0.1:" + listening.getLocalPort()), Map.of()))

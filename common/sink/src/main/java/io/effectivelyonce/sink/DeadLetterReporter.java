@@ -67,7 +67,7 @@ final class DeadLetterReporter<E> {
     void report(PendingRecord<E> entry, RecordException error) {
         String where = Coordinates.of(entry.record());
         if (tolerance.stopsAt(error)) {
-            throw new ConnectException(where + ": " + error.getLocalizedMessage() + " (the task stops here: "
+            throw new ConnectException(where + ": " + error.getLocalizedMessage() + " (the task fails here: "
                     + tolerance.whyStopped(error) + ")");
         }
         RecordException named = error.withContext(where);
@@ -164,11 +164,11 @@ final class DeadLetterReporter<E> {
         return new ConnectException(
                 Coordinates.of(entry.record())
                         + ": " + found
-                        + ", but could not be written to the dead letter queue; the worker's log says why"
-                        + " (\"Could not produce message to dead letter queue\"). For a record that is too large raise"
-                        + " producer.override.max.request.size of the connector and max.message.bytes of the queue's topic;"
-                        + " otherwise check that the topic named by errors.deadletterqueue.topic.name exists and that the worker"
-                        + " may write to it",
+                        + ", but could not be written to the dead letter queue; the worker's log says why (\"Could"
+                        + " not produce message to dead letter queue\"). For a record that is too large raise"
+                        + " producer.override.max.request.size of the connector and max.message.bytes of the DLQ"
+                        + " topic. Otherwise check that the topic in errors.deadletterqueue.topic.name exists and"
+                        + " that the worker may write to it",
                 cause);
     }
 }

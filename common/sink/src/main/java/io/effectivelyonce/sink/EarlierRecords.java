@@ -28,8 +28,8 @@ public interface EarlierRecords {
      */
     static String refusal(String finding, String restore, String option) {
         return finding + ", but Kafka has records before the task's start offset that this sink would have written."
-                + " If the sink has run before, its state is lost: " + restore + ". Setting its offsets to anything but"
-                + " the beginning can make it start without that state. If it is new and is meant to skip"
-                + " those records, add this option until it has written its first record:\n" + option + "=true\n";
+                + " If the sink has run before, its state is lost: " + restore + ". Resetting its offsets to anything"
+                + " but the beginning can make it start without that state. If the sink is new and should skip those"
+                + " records, add this option until it has written its first record:\n" + option + "=true\n";
     }
 }

@@ -69,18 +69,19 @@ public final class ErrorTolerance {
             rules.report(
                     TOLERANCE,
                     TOLERANCE
-                            + "=all without a dead letter queue would lose invalid records, also if they are logged: set "
-                            + NEW_QUEUE + ", or set " + TOLERANCE + "=none to stop at an invalid record");
+                            + "=all without a dead letter queue would lose invalid records, even if they are logged:"
+                            + " set "
+                            + NEW_QUEUE + ", or set " + TOLERANCE + "=none to fail at an invalid record");
         } else if (!isTrue(config, HEADERS)) {
             rules.report(
-                    HEADERS, "a dead letter without its context headers can't be re-driven; set " + HEADERS + "=true");
+                    HEADERS, "a dead letter without its context headers can't be redriven; set " + HEADERS + "=true");
         }
     }
 
     /** Returns a warning if a dead letter queue is configured that the sink would never use. */
     public static Optional<String> warning(Map<String, String> config) {
         return namesQueue(config) && !tolerates(config)
-                ? Optional.of(QUEUE + " is set, but the task stops at the first invalid record; set " + TOLERANCE
+                ? Optional.of(QUEUE + " is set, but the task fails at the first invalid record; set " + TOLERANCE
                         + "=all" + (isTrue(config, HEADERS) ? "" : " and " + HEADERS + "=true"))
                 : Optional.empty();
     }

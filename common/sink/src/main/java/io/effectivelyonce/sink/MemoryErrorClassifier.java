@@ -30,8 +30,8 @@ public final class MemoryErrorClassifier {
             throw memory;
         }
         return new RecordException(
-                "converting the record takes more memory than the worker has; check its schema and value for a wrong"
-                        + " length or scale, or raise the worker's heap (-Xmx)");
+                "converting the record requires more memory than the worker has; check its schema and value for a"
+                        + " wrong length or scale, or raise the worker's heap (-Xmx)");
     }
 
     /** A lack of other memory than the heap, such as that for classes, is never the fault of a record. */

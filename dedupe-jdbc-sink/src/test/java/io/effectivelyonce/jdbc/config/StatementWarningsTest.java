@@ -58,7 +58,7 @@ class StatementWarningsTest {
             options.put("transforms.route.replacement", replacement);
         }
         String problems = problemsOf("postgresql", options);
-        assertThat(problems.contains("other IDs than in the first connector"))
+        assertThat(problems.contains("different IDs than in the first connector"))
                 .as(problems)
                 .isEqualTo(isRefused);
     }

@@ -160,7 +160,7 @@ class JdbcRecordConverterTest {
 
         config.put("statements.order.sql", "INSERT INTO orders VALUES (:value.no.digits, :value.lines.sku)");
         assertThat(refusal(SinkRecords.event(0, SinkRecords.id(1), "Paid", ORDER), Reaction.REJECT))
-                .contains("value.no is no object");
+                .contains("value.no is not an object");
     }
 
     @Test

@@ -60,7 +60,7 @@ class DocumentConverterTest {
 
         assertThat(lines(read(changes, "p1", Map.of("tenant", "a")))).startsWith("{\"index\"");
         assertThatThrownBy(() -> read(changes, "p1", null))
-                .hasMessageContainingAll("another table or index", "misdirected-deletes");
+                .hasMessageContainingAll("a different table or index", "misdirected-deletes");
         changes.put("accept.risks", "misdirected-deletes");
         assertThat(lines(read(changes, "p1", null))).startsWith("{\"delete\"");
     }
@@ -284,7 +284,7 @@ class DocumentConverterTest {
                 .isInstanceOfSatisfying(
                         RecordException.class,
                         error -> assertThat(error.reaction()).isEqualTo(Reaction.FAIL))
-                .hasMessageContaining("records of a-0 and b-0 have the same ids");
+                .hasMessageContaining("records of a-0 and b-0 have the same IDs");
     }
 
     private static SinkRecord renamed(String topic) {

@@ -181,7 +181,7 @@ abstract class AbstractRecordingIT {
             assertThat(task.count(Outcome.DUPLICATE)).isOne();
 
             task.write(mails.id(SAME).value(Map.of("text", "shipped", "sentAt", 3)));
-            assertThat(task.deadLetters().get(0).reason()).contains("same event id", "under a new id");
+            assertThat(task.deadLetters().get(0).reason()).contains("same event ID", "under a new ID");
             assertThat(receiver.done()).hasSize(1);
         }
     }

@@ -394,7 +394,7 @@ class RequestConverterTest {
         assertThatThrownBy(() -> request(record, "request.body", "{\"file\": \"${header.file}\"}"))
                 .hasMessageContaining("as text in UTF-8");
         assertThatThrownBy(() -> request(record, "request.body", "{\"order\": \"${header.order}\"}"))
-                .hasMessageContaining("Let the producer write the header as text");
+                .hasMessageContaining("Have the producer write the header as text");
     }
 
     @Test

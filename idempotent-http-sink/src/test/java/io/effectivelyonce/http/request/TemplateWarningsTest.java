@@ -73,7 +73,7 @@ class TemplateWarningsTest {
     @ValueSource(strings = {"name?", "name ?? guest"})
     void refusesValueWithoutFields(String placeholder) {
         assertThatThrownBy(() -> Records.VALUES.select(Placeholder.parse(placeholder), Records.of(5)))
-                .hasMessageContaining("value is no object");
+                .hasMessageContaining("value is not an object");
     }
 
     @ParameterizedTest

@@ -90,7 +90,7 @@ class MailConverterTest {
         record.headers().addString("file", "M\uFFFDller.pdf");
         assertThatThrownBy(() -> convert(record))
                 .isInstanceOf(RecordException.class)
-                .hasMessageContaining("Let the producer write the header as text");
+                .hasMessageContaining("Have the producer write the header as text");
     }
 
     @Test

@@ -36,8 +36,9 @@ public final class UnresolvedReferences {
                         "holds " + reference.group()
                                 + ", which the worker has not resolved: the worker needs a config provider named '"
                                 + reference.group(1)
-                                + "' (config.providers in the worker's properties) that is allowed to read it, and"
-                                + " what it refers to must exist, in a file without a byte order mark if it is the first entry");
+                                + "' (config.providers in the worker's properties) with permission to read it, and"
+                                + " the referenced entry must exist. A byte order mark hides the first entry of a"
+                                + " file");
             }
         });
         return problems;

@@ -43,8 +43,8 @@ public final class TaskMetrics implements AutoCloseable {
         try {
             return new TaskMetrics(worker.get());
         } catch (NoSuchMethodError | NoClassDefFoundError e) {
-            LOG.info("This worker doesn't support metrics of plugins, which Kafka 4.1 introduced. The task registers"
-                    + " them as MBeans in the domain io.effectivelyonce instead.");
+            LOG.info("This worker doesn't support plugin metrics, which Kafka 4.1 introduced. The task registers them"
+                    + " as MBeans in the domain io.effectivelyonce instead.");
             Matcher thread = THREAD.matcher(Thread.currentThread().getName());
             return new TaskMetrics(new JmxMetricsExporter(
                     config.get().getOrDefault("name", "unnamed"), thread.matches() ? thread.group(1) : "0"));
@@ -98,7 +98,7 @@ public final class TaskMetrics implements AutoCloseable {
         } catch (RuntimeException e) {
             if (!exportFailed) {
                 LOG.warn(
-                        "Some metrics of the task are missing, because the worker has refused them. Check its metric.reporters.",
+                        "Some task metrics are missing, because the worker rejected them. Check its metric.reporters.",
                         e);
             }
             exportFailed = true;

@@ -51,13 +51,13 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
                         ? new OffsetUse(
                                 option,
                                 OffsetScope.sameName(),
-                                "get the same name from a transform, and with " + option + " the same ids" + DROPPED,
+                                "get the same name from a transform, and with " + option + " the same IDs" + DROPPED,
                                 "remove the transform" + instead,
                                 Validation.REFUSES)
                         : new OffsetUse(
                                 option,
                                 place,
-                                "get the same ids, because " + option + " leaves out the topic" + DROPPED,
+                                "get the same IDs, because " + option + " leaves out the topic" + DROPPED,
                                 "set " + option + "=topic,partition,offset",
                                 Validation.REFUSES));
     }
@@ -72,8 +72,8 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
             rules.refuse(
                     RedriveOptions.REDRIVE,
                     "can't be combined with a transform that renames topics, because " + option
-                            + " puts the topic into the IDs and the transform sees the queue's name. Events would get"
-                            + " other IDs than in the first connector, and could be applied twice; use"
+                            + " puts the topic into the IDs and the transform sees the DLQ's name. Events would get"
+                            + " different IDs than in the first connector, and could be applied twice; use"
                             + " effectively-once dead-letters redrive instead");
         }
     }
@@ -97,7 +97,7 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
                 (validation == Validation.REFUSES
                                 ? "create a connector for each topic if their keys never overlap, or"
                                 : "that is harmless if their keys never overlap. Otherwise")
-                        + " name a version that the producers increment",
+                        + " use a version that the producers increment",
                 validation);
     }
 }

@@ -63,8 +63,8 @@ public final class TopicCollisions {
             if (pattern.hasWildcard() && names.mergesWholePattern() && followsFromName(use.scope())) {
                 rules.report(
                         use.option(),
-                        "all topics of topics.regex " + use.harm() + "; if there is only one topic, name it in topics."
-                                + " Otherwise " + use.remedy() + IF_WRITTEN);
+                        "all topics of topics.regex " + use.harm() + "; if there is only one topic, list it in"
+                                + " topics. Otherwise " + use.remedy() + IF_WRITTEN);
             }
         }
     }
@@ -93,8 +93,8 @@ public final class TopicCollisions {
                 && uses.stream().anyMatch(use -> use.scope() instanceof OffsetScope.ByName)
                 && topics.stream().map(names::of).anyMatch(Optional::isEmpty);
         return hidden
-                ? Optional.of("the options don't show which names the transforms give the topics; make sure that no two"
-                        + " topics get the same name, because the sink makes ids or versions from offsets")
+                ? Optional.of("the topic names that the transforms produce can't be determined; make sure that no two"
+                        + " topics get the same name, because the sink derives IDs or versions from offsets")
                 : Optional.empty();
     }
 

@@ -55,14 +55,14 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
 
     private enum Kind {
         ID(
-                "event id",
-                "If it is another event, publish it under a new id. If that happens often, set event.id.from to an id"
-                        + " that each event has for itself; that of an order or a customer is not one"),
+                "event ID",
+                "If it is a different event, publish it under a new ID. If this happens often, set event.id.from to"
+                        + " an ID that is unique to each event, unlike an order ID or a customer ID"),
         VERSION(
                 "key and the same version",
-                "If it is a later change, publish it under a new id and a higher version. If that happens often, set"
-                        + " version.from, or the version that a statement compares, to a number that rises with each"
-                        + " change; see docs/operating/monitoring.md#conflictingversions");
+                "If it is a later change, publish it under a new ID and a higher version. If that happens often, set"
+                        + " version.from, or the version that a statement compares, to a number that increases with"
+                        + " each change; see docs/operating/monitoring.md#conflictingversions");
 
         final String identity;
         final String remedy;
@@ -255,7 +255,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
             return Optional.empty();
         }
         conflicts.increment();
-        String finding = first.get().position() + " has the same " + kind.identity + ", but other contents";
+        String finding = first.get().position() + " has the same " + kind.identity + ", but different contents";
         // A key that is deleted and created again reuses its versions, so its records are stale.
         boolean isDropped = outcome == Outcome.DUPLICATE || outcome == Outcome.STALE;
         if (isDropped && first.get().wasApplied()) {
@@ -267,7 +267,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
         }
         if (warning.isDue("")) {
             LOG.warn(
-                    "{}: {}, so probably only one of them has an effect, unless this one repairs a rejected record. {}.",
+                    "{}: {}, so probably only one of them is applied, unless this one repairs a rejected record. {}.",
                     position,
                     finding,
                     kind.remedy);

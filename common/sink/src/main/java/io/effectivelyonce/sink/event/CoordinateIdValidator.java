@@ -77,7 +77,8 @@ public final class CoordinateIdValidator {
         if (other != null && !other.equals(real)) {
             throw new RecordException(
                     Reaction.FAIL,
-                    "records of " + other + " and " + real + " have the same ids, so one would be taken for the other; "
+                    "records of " + other + " and " + real + " have the same IDs, so one would be mistaken for the"
+                            + " other; "
                             + remedy);
         }
         last = real;

@@ -19,8 +19,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class EventIdExtractor {
     private static final String REMEDY =
             "set event.id.from=topic,partition,offset, and if a transform gives several topics the same name, remove"
-                    + " it (table.name.format of the JDBC sink can name one table for all topics). If the sink has already written,"
-                    + " follow " + MessageParts.COLLIDING_TOPICS;
+                    + " it (table.name.format of the JDBC sink can specify one table for all topics). If the sink has"
+                    + " already written, follow " + MessageParts.COLLIDING_TOPICS;
 
     private final List<Selector> selectors;
     private final EventIdType type;
@@ -122,7 +122,7 @@ public final class EventIdExtractor {
         return read(record)
                 .orElseThrow(() -> new RecordException(
                         reaction,
-                        "the record has no event id at " + places() + hint(record) + "; set " + EventIdOptions.FROM
-                                + " to the selector of the id, and let no transform remove it"));
+                        "the record has no event ID at " + places() + hint(record) + "; set " + EventIdOptions.FROM
+                                + " to the ID's selector, and make sure that no transform removes the ID"));
     }
 }

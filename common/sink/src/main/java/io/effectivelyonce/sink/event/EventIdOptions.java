@@ -71,10 +71,10 @@ public final class EventIdOptions {
         if (values.isSet(key)) {
             return;
         }
-        String missing = key + " is missing. It must be the name under which these events were applied so far, or they"
-                + " are applied again. ";
+        String missing = key + " is missing. It must be the name under which these events were applied so far."
+                + " Otherwise they are applied again. ";
         if (RedriveOptions.isEnabled(values.configured())) {
-            rules.report(key, missing + "Set it to the consumer name of the sink that has rejected them");
+            rules.report(key, missing + "Set it to the consumer name of the sink that rejected them");
             return;
         }
         String name = values.optional("name").orElse("NAME");
@@ -86,8 +86,9 @@ public final class EventIdOptions {
     /** Warns of a placeholder in an option that sets ids apart, such as a consumer name, because it isn't replaced. */
     public static Optional<String> placeholderWarning(OptionValues values, String key) {
         return values.text(key).contains("${") || ForeignPlaceholders.TEXT.occurIn(values.text(key))
-                ? Optional.of(key + " takes no placeholders and is the same for all records, so events with equal ids"
-                        + " count as duplicates. If ids are unique only within a topic or a tenant, add its selector to "
+                ? Optional.of(key + " takes no placeholders and is the same for all records, so events with equal IDs"
+                        + " count as duplicates. If IDs are unique only within a topic or a tenant, add its selector"
+                        + " to "
                         + FROM)
                 : Optional.empty();
     }

@@ -13,7 +13,7 @@ public enum EventIdType {
             return UuidParser.parse(text)
                     .map(EventId.OfUuid::new)
                     .orElseThrow(() -> new RecordException(
-                            "the event id is not a UUID, and its length is " + text.length() + QuotedText.hint(text)
+                            "the event ID is not a UUID, and its length is " + text.length() + QuotedText.hint(text)
                                     + ": have the producer write one, or set event.id.type=text"));
         }
 
@@ -27,11 +27,11 @@ public enum EventIdType {
     TEXT("text") {
         @Override
         public EventId parse(String text) {
-            TextValidator.requireValid("the event id", text);
+            TextValidator.requireValid("the event ID", text);
             if (text.getBytes(StandardCharsets.UTF_8).length > MAX_LENGTH) {
                 throw new RecordException(
-                        "the event id is longer than " + MAX_LENGTH + " bytes and would not fit into the index of the"
-                                + " claims table; choose a shorter one with event.id.from");
+                        "the event ID is longer than " + MAX_LENGTH + " bytes and would not fit into the dedupe"
+                                + " table's index; choose a shorter one with event.id.from");
             }
             return new EventId.OfText(text);
         }

@@ -19,7 +19,7 @@ final class HashedId {
     private HashedId() {}
 
     static UUID of(String joined) {
-        TextValidator.requireValid("the event id", joined);
+        TextValidator.requireValid("the event ID", joined);
         ByteBuffer hash = ByteBuffer.wrap(sha256().digest(joined.getBytes(StandardCharsets.UTF_8)));
         long high = hash.getLong();
         long low = hash.getLong();

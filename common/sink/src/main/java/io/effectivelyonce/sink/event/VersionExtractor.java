@@ -101,7 +101,7 @@ public final class VersionExtractor {
                     .multiply(BigInteger.valueOf(1_000_000))
                     .add(BigInteger.valueOf(at.get(ChronoField.MICRO_OF_SECOND)));
         } catch (DateTimeException e) {
-            throw invalid("is not a whole number, nor a time with an offset such as 2026-11-30T10:00:00Z"
+            throw invalid("is not a whole number, nor a timestamp with an offset such as 2026-11-30T10:00:00Z"
                     + QuotedText.hint(time.value()));
         }
     }
@@ -115,7 +115,8 @@ public final class VersionExtractor {
             throw new RecordException(
                     reaction,
                     "the version at " + from
-                            + " is a time, and this header converter reads some times as milliseconds and others as text. Set"
+                            + " is a timestamp, and this header converter reads some timestamps as milliseconds and"
+                            + " others as strings. Set"
                             + " header.converter=org.apache.kafka.connect.storage.StringConverter on the connector");
         }
     }
@@ -147,7 +148,7 @@ public final class VersionExtractor {
         }
         if (value instanceof String text) {
             if (!isWhole(text)) {
-                throw invalid("is text but not a whole number" + QuotedText.hint(text));
+                throw invalid("is a string but not a whole number" + QuotedText.hint(text));
             }
             return new BigInteger(text);
         }
@@ -206,7 +207,7 @@ public final class VersionExtractor {
         return new RecordException(
                 reaction,
                 "the version at " + from + " " + problem
-                        + "; a version is a whole number from 0 to 9223372036854775806, also in a tombstone. Set version.from"
-                        + " to where it is, or let the producer send it");
+                        + "; a version is a whole number from 0 to 9223372036854775806, even in a tombstone. Point"
+                        + " version.from to it, or have the producer send it");
     }
 }

@@ -43,7 +43,7 @@ public final class FilteredTypeLog {
         String found = condition.describe(record);
         if (logged.add(found)) {
             LOG.info(
-                    "{}: the record is counted as filtered, because it has {}, so {} doesn't choose it. {} not logged.",
+                    "{}: the record is counted as filtered, because it has {}, so {} doesn't match it. {} not logged.",
                     Coordinates.of(record),
                     found,
                     option,

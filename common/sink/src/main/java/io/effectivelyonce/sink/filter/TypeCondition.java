@@ -84,7 +84,7 @@ public record TypeCondition(
         Optional<String> type = typeOf(record);
         String found = type.map(name -> FilteredTypeLog.isTypeName(name)
                         ? "the type '" + name + "'"
-                        : "a text that is not the name of a type")
+                        : "a string that is not a type name")
                 .orElse("no value");
         String precedence = fallback.filter(other -> !other.canonical().equals(selector.canonical()))
                 .map(other -> " (that header is read before " + other + ", unless the statement has its own when.from)")

@@ -62,7 +62,7 @@ public final class TypeLists {
             if (key.endsWith(IN)
                     && !value.contains("`")
                     && NOT_A_LIST.matcher(value).find()) {
-                warnings.add(key + " is compared letter by letter, so it has no patterns, and quotes match only quotes;"
+                warnings.add(key + " is matched literally, so patterns don't work and quotes match only quotes;"
                         + " separate several values with commas");
             }
         });

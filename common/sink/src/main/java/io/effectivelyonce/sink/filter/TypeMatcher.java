@@ -75,9 +75,9 @@ public final class TypeMatcher {
         return new RecordException(
                 isSeries ? Reaction.FAIL : onUntyped,
                 (isSeries ? UNTYPED_TO_STOP + " records in a row have" : "the record has") + " no type at " + selector
-                        + selector.hint(record) + ", which " + option + " needs; let the producer send it, or set "
-                        + TypeLists.fromOf(option) + " to where it is, such as header.__TypeId__ or value.type. If the"
-                        + " topic has records without a type on purpose, " + Risk.UNTYPED_RECORDS.howToAccept());
+                        + selector.hint(record) + ", which " + option + " needs; have the producer send it, or set "
+                        + TypeLists.fromOf(option) + " to its location, such as header.__TypeId__ or value.type. If"
+                        + " the topic intentionally has records without a type, " + Risk.UNTYPED_RECORDS.howToAccept());
     }
 
     private void failIfSimilar(String type, SinkRecord record) {
@@ -97,7 +97,7 @@ public final class TypeMatcher {
                     option + " lists '" + similar.get() + "', but the record has " + condition.describe(record)
                             + ", so it would be skipped. Add the record's type to " + String.join(" and to ", lacking)
                             + (type.contains(",") ? ", with backticks around it" : "")
-                            + ". If it is another type that you want to skip, " + Risk.SIMILAR_TYPES.howToAccept());
+                            + ". If it is a different type that you want to skip, " + Risk.SIMILAR_TYPES.howToAccept());
         }
         if (dissimilar.size() < MAX_CACHED_TYPES) {
             dissimilar.add(type);

@@ -146,7 +146,7 @@ public final class ConnectJsonWriter {
         } else if (value instanceof LogicalValueFormatter.Json text) {
             rawJson(text.text());
         } else {
-            throw invalid("is of type " + value.getClass().getSimpleName() + ", which has no form in JSON");
+            throw invalid("is of type " + value.getClass().getSimpleName() + ", which JSON can't represent");
         }
     }
 
@@ -212,7 +212,7 @@ public final class ConnectJsonWriter {
         } else if (number instanceof BigInteger whole) {
             json.writeNumber(whole);
         } else {
-            throw invalid("is of type " + number.getClass().getSimpleName() + ", which has no form in JSON");
+            throw invalid("is of type " + number.getClass().getSimpleName() + ", which JSON can't represent");
         }
     }
 

@@ -13,7 +13,7 @@ final class JsonSchemas {
     /** @param json maps, lists and plain values */
     static Schema parse(Object json) {
         if (!(json instanceof Map<?, ?> written)) {
-            throw invalid("has a part that is missing or no JSON object");
+            throw invalid("has a part that is missing or not a JSON object");
         }
         SchemaBuilder schema = ofType(written);
         if (Boolean.TRUE.equals(written.get("optional"))) {
@@ -73,7 +73,7 @@ final class JsonSchemas {
         if (value instanceof String text) {
             return text;
         }
-        throw invalid("has " + what + " that is missing or no text");
+        throw invalid("has " + what + " that is missing or not a string");
     }
 
     private static DataException invalid(String problem) {

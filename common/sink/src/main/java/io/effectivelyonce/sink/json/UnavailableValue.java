@@ -237,8 +237,8 @@ public final class UnavailableValue {
      */
     public RecordException fault(String where) {
         return new RecordException("the value" + (where.isEmpty() ? "" : " at " + where)
-                + " is Debezium's placeholder for a value that the change left as it was and that the database did not"
-                + " send; the document would lose that value. " + REMEDY
+                + " is Debezium's placeholder for an unchanged (TOASTed) value that the database did not send; the"
+                + " document would lose that value. " + REMEDY
                 + ". Then take a snapshot of it for the rows that have changed before (see "
                 + MessageParts.REPAIR_OF_COPY + "). The placeholder is set by "
                 + OPTION);

@@ -145,8 +145,8 @@ public final class InFlightLimit {
         }
         if (current() < before && warning.isDue("")) {
             LOG.warn(
-                    "The server {}, so it gets less work: at most {} records at once instead of {}. Successes raise this limit again;"
-                            + " the metric {} shows it.",
+                    "The server {}, so the task backs off to at most {} records at once instead of {}. Successes"
+                            + " raise this limit again; the metric {} shows it.",
                     end == End.TOO_BUSY
                             ? "is too busy"
                             : "has not responded within " + request.took() / 1_000_000 + " ms",

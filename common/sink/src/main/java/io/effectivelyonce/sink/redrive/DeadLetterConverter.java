@@ -92,8 +92,8 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
             throw new RecordException(
                     "the record has no header " + PREFIX + name + ", so its original topic, partition and offset are"
                             + " unknown; Connect adds this header if errors.deadletterqueue.context.headers.enable is"
-                            + " true. Remove redrive.dead.letters if ids and names don't depend on topic, partition or"
-                            + " offset");
+                            + " true. Remove redrive.dead.letters if IDs and names don't depend on topic, partition"
+                            + " or offset");
         }
         return header.value().toString();
     }

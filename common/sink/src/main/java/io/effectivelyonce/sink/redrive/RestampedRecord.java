@@ -72,11 +72,11 @@ public final class RestampedRecord extends SinkRecord {
         return new RecordException(
                         Reaction.FAIL,
                         use
-                                + " needs the record's own timestamp, which a dead letter may have lost if one of its queues has"
-                                + " message.timestamp.type=LogAppendTime, or if a converter or transform has handed it on to"
-                                + " a second queue. Write the record from its topic instead: "
+                                + " needs the record's own timestamp, which a dead letter may have lost if one of its"
+                                + " DLQs has message.timestamp.type=LogAppendTime, or if a converter or transform"
+                                + " sent it to a second DLQ. Write the record from its topic instead: "
                                 + PrintedCommand.of("reapply", "SINK").with("--record", position)
-                                + ". For later dead letters, give the queue message.timestamp.type=CreateTime")
+                                + ". For later dead letters, configure the DLQ with message.timestamp.type=CreateTime")
                 .withReason(REASON);
     }
 

@@ -37,8 +37,8 @@ public final class ReusedOffsetDetector {
             "The topic was probably recreated or is on another cluster, so new events would be mistaken for old ones";
 
     private static final String HIGHER_OFFSET =
-            "the target has a higher offset of another partition or topic as its version, as after the topic has got more"
-                    + " partitions, or after a change of topic.prefix or of the key's type";
+            "the target has a higher offset of another partition or topic as its version, which can happen after the"
+                    + " topic gets more partitions, or after a change of topic.prefix or of the key's type";
 
     private final InstantSource clock;
     private final LongAdder count = new LongAdder();
@@ -124,8 +124,9 @@ public final class ReusedOffsetDetector {
                 RecordException.Reaction.FAIL,
                 "the record is new, but " + HIGHER_OFFSET + ", so it would be dropped." + spelling + " " + REMEDY
                         + ". Only if another sink has filled the target from these same records, set "
-                        + TooOldBehavior.OPTION + "=skip instead, and only until this one has caught up, because"
-                        + " that also drops events that are older than the claims or, in an index, from a recreated topic");
+                        + TooOldBehavior.OPTION + "=skip instead, and only until this one has caught up, because that"
+                        + " also drops events that are older than the stored event IDs or, in an index, from a"
+                        + " recreated topic");
     }
 
     /**

@@ -25,9 +25,9 @@ public final class TooOldRecordHandler {
     private static final Logger LOG = LoggerFactory.getLogger(TooOldRecordHandler.class);
     private static final String UNKNOWN = ", so it is unknown whether the event was applied. ";
     private static final String CHOICES =
-            "Set behavior.on.too.old=apply if such events have had no effect yet, skip if they have had it"
-                    + " or are not wanted, reject if the connector has a dead letter queue that is to keep them, or fail to"
-                    + " stop at them";
+            "Set behavior.on.too.old=apply if such events have not been applied yet, skip if they have been or are"
+                    + " not wanted, reject to send them to the connector's dead letter queue, or fail to fail the"
+                    + " task";
 
     private final TooOldBehavior behavior;
     private final LongAdder count;
@@ -80,9 +80,10 @@ public final class TooOldRecordHandler {
         boolean skipped = behavior == TooOldBehavior.SKIP;
         if ((skipped || behavior == TooOldBehavior.APPLY) && warning.isDue("")) {
             LOG.info(
-                    "{}: the record is too old and is {}, as behavior.on.too.old specifies: {}. Such records so far: {}.",
+                    "{}: the record is outside the deduplication window and is {}, as behavior.on.too.old specifies:"
+                            + " {}. Such records so far: {}.",
                     Coordinates.of(record),
-                    skipped ? "skipped" : "applied, perhaps for the second time",
+                    skipped ? "skipped" : "applied, possibly a second time",
                     reason,
                     count.sum());
         }

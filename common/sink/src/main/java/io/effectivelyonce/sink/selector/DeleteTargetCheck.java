@@ -188,7 +188,7 @@ public final class DeleteTargetCheck {
         if (!isAccepted) {
             throw new RecordException(
                     RecordException.Reaction.FAIL,
-                    "the delete may go to another table or index than the data that it deletes, because " + cause
+                    "the delete may go to a different table or index from the data that it deletes, because " + cause
                             + ". Use a name that is the same for all records of a key, or stop deleting. If each"
                             + " delete does get the name of its key's writes, " + ACCEPT);
         }

@@ -41,7 +41,7 @@ public final class IdText {
         Object value = found.value();
         if (selector.root() == SelectorRoot.HEADER) {
             throw new RecordException(selector + " is " + typeOf(found)
-                    + ", not text: the header converter has converted it, so two ids could have become one. Set"
+                    + ", not a string: the header converter has converted it, so two IDs could have become one. Set"
                     + " header.converter=org.apache.kafka.connect.storage.StringConverter on the connector");
         }
         if (value instanceof Long
@@ -52,8 +52,8 @@ public final class IdText {
             return value.toString();
         }
         throw new RecordException(selector + " is " + typeOf(found)
-                + "; an id must be text or a whole number: name another field, or use a converter or a transform that"
-                + " makes a text of it");
+                + "; an ID must be a string or a whole number: select another field, or convert it to a string with a"
+                + " converter or transform");
     }
 
     /**
@@ -74,9 +74,10 @@ public final class IdText {
         if (selector.root() == SelectorRoot.HEADER && !(value instanceof Boolean)) {
             throw new RecordException(
                     RecordException.Reaction.FAIL,
-                    selector + " is " + typeOf(found) + ", not text: the header converter has converted it, so it may"
-                            + " equal no listed type. Set header.converter=org.apache.kafka.connect.storage.StringConverter"
-                            + " on the connector. A version that is a header with a time then gets another unit");
+                    selector + " is " + typeOf(found) + ", not a string: the header converter has converted it, so it"
+                            + " may not match any listed type. Set"
+                            + " header.converter=org.apache.kafka.connect.storage.StringConverter on the connector."
+                            + " That changes the unit of a version that comes from a timestamp header");
         }
         boolean decimal = value instanceof Double || value instanceof Float || value instanceof BigDecimal;
         return value instanceof Boolean || decimal ? value.toString() : ofNumber(selector, found);

@@ -34,9 +34,9 @@ public final class LostBytes {
         }
         if (isObjectName(text)) {
             throw new RecordException(from
-                    + " is the name of a Java object, not an id: the producer's StringConverter was given bytes, and"
+                    + " is the name of a Java object, not an ID: the producer's StringConverter was given bytes, and"
                     + " they are lost. Set binary.id.handling.mode=text on the outbox transform, or"
-                    + " binary.handling.mode=hex on Debezium's connector. Then publish those events again that no other"
+                    + " binary.handling.mode=hex on Debezium's connector. Then republish the events that no other"
                     + " sink has applied");
         }
         // A small Long or Integer begins with a zero byte. Below 128 it loses no bytes, but it is refused too, or the
@@ -111,13 +111,14 @@ public final class LostBytes {
     private static RecordException notText(Selector from) {
         String option = from.root().word() + ".converter";
         String remedy = from.root() == SelectorRoot.HEADER
-                ? "Let the producer write the header as text in UTF-8. If the connector reads only binary headers, set "
+                ? "Have the producer write the header as text in UTF-8. If the connector reads only binary headers,"
+                        + " set "
                         + option + "=org.apache.kafka.connect.converters.ByteArrayConverter instead"
                 : "Set " + option + " to the converter for the producer's serializer:"
                         + " org.apache.kafka.connect.converters.LongConverter for a Long,"
                         + " org.apache.kafka.connect.converters.IntegerConverter for an Integer, or"
                         + " org.apache.kafka.connect.converters.ByteArrayConverter for other bytes";
-        return new RecordException(from + " was read as text, but its bytes are binary or not UTF-8, so different ids"
+        return new RecordException(from + " was read as text, but its bytes are binary or not UTF-8, so different IDs"
                 + " could become one. " + remedy);
     }
 }

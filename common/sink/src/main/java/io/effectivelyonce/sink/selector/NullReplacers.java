@@ -46,7 +46,7 @@ final class NullReplacers {
             if (!steps.isEmpty()) {
                 remedies.put(
                         part,
-                        String.join("; ", steps) + ". A null changes what is written or sent, so first settle any"
+                        String.join("; ", steps) + ". A null changes what is written or sent, so first resolve any"
                                 + " requests in doubt. To accept the defaults instead, "
                                 + Risk.REPLACED_NULLS.howToAccept());
             }
@@ -67,7 +67,7 @@ final class NullReplacers {
         String converter = RawOptions.text(props, option);
         String line = option + "." + OPTION + "=false";
         if (converter.equals(APICURIOS_AVRO)) {
-            return Optional.of("Apicurio's converter replaces nulls, and has no option against that, so use JSON");
+            return Optional.of("Apicurio's converter replaces nulls, and has no option to prevent that, so use JSON");
         }
         String keepsNulls = option + ".ignore.default.for.nullables";
         if (converter.equals(CONFLUENTS_AVRO)
@@ -84,8 +84,8 @@ final class NullReplacers {
         Matcher kafkas = COPYING_TRANSFORM.matcher(type);
         boolean isKafkas = kafkas.matches() && kafkas.group("part").equalsIgnoreCase(part.word());
         if (isKafkas && lacksOption(type)) {
-            return Optional.of(transform + " replaces nulls, and has no option against that in this version of Kafka,"
-                    + " so do without it");
+            return Optional.of(transform + " replaces nulls, and has no option to prevent that in this version of"
+                    + " Kafka, so remove it");
         }
         boolean copies = isKafkas || (part == SelectorRoot.VALUE && unwrapsIntoCopy(props, transform, type));
         return copies && !isChosen(props, transform)

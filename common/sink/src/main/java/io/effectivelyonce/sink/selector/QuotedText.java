@@ -12,7 +12,7 @@ public final class QuotedText {
     /** Returns a remark in brackets after a space if the value is text in quotes, or else an empty string. */
     public static String hint(Object value) {
         return value instanceof String text && isQuoted(text)
-                ? " (the text has quotes around it, which Spring Kafka adds to a header that isn't a String; let the"
+                ? " (the text has quotes around it, which Spring Kafka adds to a header that isn't a String; have the"
                         + " producer call toString())"
                 : "";
     }

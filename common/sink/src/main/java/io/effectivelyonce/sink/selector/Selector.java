@@ -186,7 +186,7 @@ public final class Selector {
             if (found != null && !(found instanceof Struct) && !(found instanceof Map)) {
                 throw new RecordException(text + " can't be read, because "
                         + unparsedHint(depth, found)
-                                .orElse(parent.canonical() + " is no object; let the producer send one"));
+                                .orElse(parent.canonical() + " is not an object; have the producer send one"));
             }
         }
     }

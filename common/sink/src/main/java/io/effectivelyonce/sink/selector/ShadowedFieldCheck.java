@@ -54,9 +54,9 @@ public final class ShadowedFieldCheck {
         throw new RecordException(
                 RecordException.Reaction.FAIL,
                 syntax.formatted(name) + " stands for " + meaning(name) + ", but the record's value has a field of"
-                        + " that name with another value; write " + syntax.formatted("value." + name) + " for the field"
-                        + ownSpelling + ". The field changes what is written or sent, so first settle any requests in"
-                        + " doubt, and correct stored keys. To ignore the field instead, "
+                        + " that name with a different value; write " + syntax.formatted("value." + name) + " for the field"
+                        + ownSpelling + ". The field changes what is written or sent, so first resolve any requests"
+                        + " in doubt, and correct stored keys. To ignore the field instead, "
                         + Risk.SHADOWED_FIELDS.howToAccept());
     }
 
@@ -99,7 +99,7 @@ public final class ShadowedFieldCheck {
     private static String meaning(String name) {
         return switch (name) {
             case "value" -> "the Kafka record's whole value";
-            case EVENT_ID -> "the id that event.id.from selects";
+            case EVENT_ID -> "the ID that event.id.from selects";
             default -> "the Kafka record's " + name;
         };
     }

@@ -32,6 +32,6 @@ final class UnparsedJson {
                 ? found + "; set " + part + CONVERTER + ", and list '" + path.get(0) + "' in " + part + ".converter."
                         + OPTION
                 : found + ", and ExactJsonConverter's " + OPTION + " reads only top-level fields of a key or a value;"
-                        + " let the producer send it as such a field";
+                        + " have the producer send it as such a field";
     }
 }

@@ -250,9 +250,10 @@ public final class LostRecordDetector {
         }
         count.add(gap.size());
         LOG.error(
-                "topic {}, partition {}: Kafka removed offsets {} to {} before the task read them, or the sink's offset is"
-                        + " from another Kafka cluster or was set back. Look for missing events in the target. If there are"
-                        + " any, publish them again from their source, and raise the topic's retention.",
+                "topic {}, partition {}: Kafka removed offsets {} to {} before the task read them, or the sink's"
+                        + " offset is from another Kafka cluster or was rewound. Look for missing events in the"
+                        + " target. If there are any, publish them again from their source, and raise the topic's"
+                        + " retention.",
                 partition.topic(),
                 partition.partition(),
                 gap.from(),

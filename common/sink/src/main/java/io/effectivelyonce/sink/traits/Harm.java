@@ -3,23 +3,22 @@ package io.effectivelyonce.sink.traits;
 /** What an edit does to a sink that has already written, and the section of the manual that prevents it. */
 public enum Harm {
     OTHER_IDS(
-            "the sink no longer recognises earlier events, so each one that is read or published again has a second"
-                    + " effect",
+            "the sink can no longer deduplicate earlier events, so any that are redelivered or republished are"
+                    + " applied again",
             Section.EVENT_ID),
     LATE_CLAIMS(
-            "the sink doesn't know that the earlier events have no claims, so a replay gives each of them a second"
-                    + " effect",
+            "the sink doesn't know that the IDs of earlier events were never stored, so a replay applies them again",
             Section.CLAIMS),
     OTHER_IDEMPOTENCY_KEYS(
-            "the service no longer recognises earlier requests, so each one that is sent again has a second effect",
+            "the service can no longer deduplicate earlier requests, so resending one duplicates its side effect",
             Section.EVENT_ID),
     KEYS_FOR_UNKNOWN_REQUESTS(
-            "the sink repeats its unknown requests under keys that the service has never seen, so each can have a"
-                    + " second effect; resolve them before this edit",
+            "the sink retries requests in doubt under keys that the service has never seen, which can duplicate their"
+                    + " side effects; resolve them before this edit",
             Section.UNKNOWN),
     OTHER_VERSIONS(
-            "the stored versions can't be compared with the new ones, so updates can be dropped as stale, or old ones"
-                    + " win",
+            "the stored versions can't be compared with the new ones, so updates can be dropped as stale, or old"
+                    + " events can win",
             Section.VERSION),
     OTHER_WRITE_METHOD(
             "the index has documents that were written by the other method, so their updates can be dropped, or old"
@@ -35,29 +34,30 @@ public enum Harm {
             "unless move-index copies them, the documents stay behind in the old index, and updates and deletes miss them",
             Section.INDEX),
     OTHER_KEY(
-            "what the sink has written stays under its old key, so updates write a second copy, and deletes miss it",
+            "existing data stays under its old key, so updates write a second copy, and deletes miss it",
             Section.STORED),
     OTHER_DECODING(
-            "the same record can get another ID or key, so earlier events can be applied again, and updates and deletes"
-                    + " can miss their rows or documents",
+            "the same record can get a different ID or key, so earlier events can be applied again, and updates and"
+                    + " deletes can miss their rows or documents",
             Section.DECODING),
     OTHER_DELETES(
-            "earlier deletes stay in their old form, so what they have deleted can show up again", Section.STORED),
+            "earlier deletes stay in their old form, so deleted data can reappear", Section.STORED),
     OTHER_DATABASE(
-            "unless you move the whole database, what the sink has stored stays behind, so earlier events can have a"
-                    + " second effect",
+            "unless you move the whole database, the sink's state stays behind, so earlier events can be applied"
+                    + " again",
             Section.STORED),
     OTHER_SERVER(
-            "the new address has none of the sink's latest events, so what the sink has stored stays behind, and"
-                    + " earlier events can have a second effect",
+            "the new address has none of the sink's latest events, so the sink's state stays behind, and earlier"
+                    + " events can be applied again",
             Section.STORED),
     OTHER_HOLDS(
-            "unless you rename the table too, its held keys stay behind, so later events overtake their dead letters",
+            "unless you rename the table too, its blocked keys stay behind, so later events overtake their dead"
+                    + " letters",
             Section.TABLE),
     NO_HOLDS(
-            "later events of a key overtake its dead letter, and the task doesn't start while a key is still held",
+            "later events of a key overtake its dead letter, and the task doesn't start while a key is still blocked",
             Section.STORED),
-    OTHER_QUEUE("the CLI no longer sees the old queue's dead letters, nor your decisions about them", Section.STORED),
+    OTHER_QUEUE("the CLI no longer sees the old DLQ's dead letters, nor your decisions about them", Section.STORED),
     OTHER_CONNECTOR(
             "the new sink doesn't know what the deployed connector has written, so it can repeat or undo events",
             Section.MIGRATION);

@@ -38,7 +38,7 @@ public final class Truncates {
         static Position parse(String option, String text) {
             Matcher parts = TEXT.matcher(text);
             if (!parts.matches()) {
-                throw new ConfigException(option, text, "must be " + FORM + ", as the stopped task has printed it");
+                throw new ConfigException(option, text, "must be " + FORM + ", as printed by the failed task");
             }
             return new Position(
                     parts.group(1),
@@ -116,7 +116,7 @@ public final class Truncates {
         }
         throw new RecordException(
                 RecordException.Reaction.FAIL,
-                "the source table was truncated, and the copy still has its rows. Remove them, and add "
+                "the source table was truncated, and the CDC replica still has its rows. Remove them, and add "
                         + position.text() + " to " + FOLLOWED + "; or keep them, and add it to " + IGNORED
                         + ". See docs/guides/change-data-capture.md#after-a-truncate");
     }

@@ -43,7 +43,7 @@ class TaskMetricsTest {
                 refusingEverything(SinkTaskContext.class, refusingEverything(PluginMetrics.class, null));
         TaggedCounter retries = new TaggedCounter(RETRIES, TaskMetrics.of(refusing));
 
-        assertThat(LogCapture.during(() -> retries.add("40P01"))).contains("Some metrics of the task are missing");
+        assertThat(LogCapture.during(() -> retries.add("40P01"))).contains("Some task metrics are missing");
     }
 
     /** An object whose methods all throw, except that {@code pluginMetrics} returns the given metrics. */

@@ -49,7 +49,7 @@ class ConflictCheckTest {
 
         assertThat(order(1, "Changed", "paid", DUPLICATE)).isEmpty();
         assertThat(order(1, type, status, DUPLICATE).orElseThrow().getMessage())
-                .contains("offset 0", "same event id", "under a new id", "set event.id.from")
+                .contains("offset 0", "same event ID", "under a new ID", "set event.id.from")
                 .doesNotContain(status);
     }
 
@@ -113,7 +113,7 @@ class ConflictCheckTest {
 
         assertThat(LogCapture.during(() ->
                         assertThat(order(1, "Changed", "repaired", DUPLICATE)).isEmpty()))
-                .contains("same event id");
+                .contains("same event ID");
     }
 
     @Test

@@ -148,7 +148,7 @@ class VersionExtractorTest {
         assertThat(versions.of(records.value("2024-10-04T12:34:56.789012Z"))).isEqualTo(1_728_045_296_789_012L);
         assertThat(versions.of(records.value("2024-10-04T14:34:56+02:00"))).isEqualTo(1_728_045_296_000_000L);
         assertThatThrownBy(() -> versions.of(records.value("2024-10-04T12:34:56")))
-                .hasMessageContaining("a time with an offset");
+                .hasMessageContaining("a timestamp with an offset");
         assertThatThrownBy(() -> versions.of(records.value("+294247-01-10T04:00:25.2Z")))
                 .hasMessageContaining("is higher than");
     }

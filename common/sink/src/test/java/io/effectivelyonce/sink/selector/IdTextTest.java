@@ -62,7 +62,7 @@ class IdTextTest {
         assertThatThrownBy(() -> IdText.of(FIELD, SelectedValue.of(decimal, new BigDecimal("1.50"))))
                 .isInstanceOf(RecordException.class)
                 .hasMessageContaining("value.id is of type " + Decimal.LOGICAL_NAME)
-                .hasMessageContaining("name another field")
+                .hasMessageContaining("select another field")
                 .hasMessageNotContaining("1.50");
         assertThatThrownBy(() -> IdText.of(FIELD, SelectedValue.of(null, 1.0))).hasMessageContaining("Double");
         assertThatThrownBy(() -> IdText.of(FIELD, SelectedValue.of(null, true))).hasMessageContaining("Boolean");

@@ -119,7 +119,7 @@ public final class ExtremeRecords {
         assertThat(task.deadLetters())
                 .extracting(DeadLetter::reason)
                 .isNotEmpty()
-                .noneMatch(reason -> reason.contains("takes more memory"));
+                .noneMatch(reason -> reason.contains("requires more memory"));
         return applied;
     }
 

@@ -169,7 +169,7 @@ public abstract class AbstractClaimsIT extends SuitePart {
         try (SinkTaskHarness task = setup.start()) {
             assertThat(task.write(log).deadLetters())
                     .singleElement()
-                    .satisfies(letter -> assertThat(letter.reason()).contains("offset 2", "under a new id"));
+                    .satisfies(letter -> assertThat(letter.reason()).contains("offset 2", "under a new ID"));
             assertThat(task.count(Outcome.DUPLICATE)).isOne();
         }
         writeAlone(setup, log.toArray(SinkRecord[]::new));
@@ -183,10 +183,10 @@ public abstract class AbstractClaimsIT extends SuitePart {
         SinkRecord other = payment(1, id, 6);
         try (SinkTaskHarness task = setup.start()) {
             task.write(payment(0, id, 5));
-            assertThat(task.awaitFailureAt(other)).hasMessageContaining("under a new id");
+            assertThat(task.awaitFailureAt(other)).hasMessageContaining("under a new ID");
         }
 
-        assertStops(setup, other, "under a new id");
+        assertStops(setup, other, "under a new ID");
         writeAlone(setup, payment(2, id, 5));
         assertThat(balance()).isEqualTo("5");
     }

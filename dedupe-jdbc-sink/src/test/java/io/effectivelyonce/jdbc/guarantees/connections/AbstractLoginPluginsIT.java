@@ -83,9 +83,9 @@ public abstract class AbstractLoginPluginsIT extends SuitePart {
         JdbcSinkProperties setup = server.counting()
                 .set("connection.socketFactory", "com.example.Missing")
                 .set("connection.cloudSqlInstance", "project:region:instance");
-        assertThat(setup.problems().toString()).contains("socketFactory names is missing", "folder lib");
+        assertThat(setup.problems().toString()).contains("socketFactory names is missing", "lib directory");
         try (SinkTaskHarness task = setup.start()) {
-            assertThatThrownBy(() -> task.write(payments(0, 1))).hasMessageContaining("folder lib");
+            assertThatThrownBy(() -> task.write(payments(0, 1))).hasMessageContaining("lib directory");
         }
     }
 }

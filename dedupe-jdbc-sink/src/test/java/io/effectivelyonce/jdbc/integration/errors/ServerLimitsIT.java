@@ -119,7 +119,7 @@ class ServerLimitsIT {
             assertThat(task.count("retries-total", "57014")).isBetween(1L, 8L);
             // How far the last successes raise the limit again depends on their speed.
             assertThat(task.metric("in-flight-limit").intValue()).isLessThan(500);
-            assertThat(log.text()).contains("so it gets less work");
+            assertThat(log.text()).contains("so the task backs off");
         }
         assertThat(postgres.count("notes")).isEqualTo(200);
     }

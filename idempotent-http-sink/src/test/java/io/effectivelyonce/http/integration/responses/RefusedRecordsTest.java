@@ -134,7 +134,7 @@ class RefusedRecordsTest {
                         receiver.url(), Map.of("errors.tolerance", "none", "response.rules", "reject:422"))) {
             List<SinkRecord> records = new ArrayList<>(List.of(mails.mail("a", "bad"), mails.mail("a", "after it")));
 
-            assertThat(task.awaitFailureAt(records)).hasMessageContaining("the task stops here");
+            assertThat(task.awaitFailureAt(records)).hasMessageContaining("the task fails here");
             assertThat(receiver.done()).isEmpty();
             assertThat(task.count(Outcome.APPLIED)).isZero();
         }

@@ -117,7 +117,7 @@ class ConnectorTesterIT extends AbstractCommandIT {
                 {"key": "order-1", "value": {"amount": 6}}
                 """;
 
-        test(records, database("--target")).exits(1).prints("the same event id");
+        test(records, database("--target")).exits(1).prints("the same event ID");
     }
 
     @Test

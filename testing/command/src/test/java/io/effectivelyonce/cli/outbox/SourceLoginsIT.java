@@ -51,7 +51,7 @@ class SourceLoginsIT {
         assertUnchecked("no identity");
 
         Files.writeString(token, "of-another-identity");
-        assertUnchecked("password refused").hides("of-another-identity");
+        assertUnchecked("password rejected").hides("of-another-identity");
 
         Files.writeString(token, postgres.server().password());
         status().exits(0);

@@ -343,7 +343,7 @@ class StoppedOutboxIT {
         // The connector keeps its sessions, so only the CLI has the wrong identity.
         Files.writeString(token, "of-another-identity");
         outbox.awaitJson(1, "cannot-know");
-        awaitAnswer(() -> outbox.run("verify").prints("cannot know", "password refused"));
+        awaitAnswer(() -> outbox.run("verify").prints("cannot know", "password rejected"));
         Path ownLogin = Files.createFile(stack.folder().resolve("operator.properties"));
         outbox.run("status", "--command-config", ownLogin.toString()).exits(1).prints("could not be checked");
     }

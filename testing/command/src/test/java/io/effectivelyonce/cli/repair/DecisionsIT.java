@@ -150,7 +150,7 @@ class DecisionsIT extends AbstractCommandIT {
                 .exits(0)
                 .prints("amount = 30");
         // Only a process of its own shows the log.
-        runUnpacked("status NAME --verbose").prints("idle").hides("same event id");
+        runUnpacked("status NAME --verbose").prints("idle").hides("same event ID");
 
         run("reapply NAME --key k --out-of-order").exits(0).prints("left out: it was dismissed by ann");
         run(confirmed("reapply NAME --key k --out-of-order")).exits(0);

@@ -104,7 +104,7 @@ class StoredFailureIT extends AbstractCommandIT {
         String section = Files.readString(SecuredStack.ROOT.resolve("docs/reference/http-rules.md"))
                 .split("\n### Retry a declined payment", 2)[1]
                 .split("\n#", 2)[0];
-        assertThat(section).containsSubsequence("unknown list", "Only if", "under a new id");
+        assertThat(section).containsSubsequence("unknown list", "Only if", "under a new ID");
         return COMMAND.matcher(section)
                 .results()
                 .map(command -> command.group(1).replace("SINK", "NAME").replace("ID", id))

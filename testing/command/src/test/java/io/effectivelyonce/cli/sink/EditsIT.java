@@ -68,7 +68,7 @@ class EditsIT extends AbstractCommandIT {
 
         pay(701);
         awaitOffset(3);
-        assertNamed(changed("errors.deadletterqueue.topic.name=other.NAME"), "the old queue's dead letters");
+        assertNamed(changed("errors.deadletterqueue.topic.name=other.NAME"), "the old DLQ's dead letters");
 
         send("bad", "{}");
         preview("tasks.max=2").exits(1).prints("outcome: invalid", "choose another with --record");
@@ -313,7 +313,7 @@ class EditsIT extends AbstractCommandIT {
             awaitOffset(2);
             connect().stop(name);
 
-            assertNamed(changed("idempotency.key.prefix=shop-"), "the service no longer recognises");
+            assertNamed(changed("idempotency.key.prefix=shop-"), "the service can no longer deduplicate");
             assertHarmless("name=audit", "delivery.consumer=audit", "request.body={}");
             assertNamed(changed("topics=NAME,NAME.added"), "immediately applies past events", added);
             assertNamed(changed("topics=", "topics.regex=NAME(\\.added)?"), "topics.regex", added);

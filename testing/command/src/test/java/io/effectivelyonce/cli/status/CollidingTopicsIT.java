@@ -109,7 +109,7 @@ class CollidingTopicsIT extends AbstractCommandIT {
         set("transforms.merge.replacement=$0-copy");
         run("preview " + configFile() + WORKERS_JARS).exits(0).hides("collision", "collide");
         set("transforms.merge.type=com.example.Router");
-        run("status --verbose " + configFile()).prints(COLLISION + "the options don't show");
+        run("status --verbose " + configFile()).prints(COLLISION + "the topic names that the transforms produce");
         run("status " + configFile()).hides("one index");
     }
 

@@ -209,7 +209,7 @@ class AllTypesIT {
             await().atMost(SampleCopy.LIMIT).ignoreExceptions().untilAsserted(() -> {
                 assertThat(failureOf(own, "replaced"))
                         .contains("set transforms.rename.replace.null.with.default=false");
-                assertThat(failureOf(own, "flattened")).contains("has no option against that");
+                assertThat(failureOf(own, "flattened")).contains("has no option to prevent that");
                 assertThat(own.copy.rows("select * from kept")).isNotEmpty();
             });
             assertThat(own.copy.rows("select rebate is null from kept")).containsExactly("t");
